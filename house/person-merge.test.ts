@@ -9,6 +9,7 @@ import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { migrationsOf } from "#kernel/kernel.ts";
 import { mergePerson } from "#kernel/person-merge.ts";
 import { stepsOf } from "#kernel/step.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
@@ -28,7 +29,7 @@ interface Ground {
 
 async function open(t: { after(action: () => Promise<void>): void }, engine: TestEngine): Promise<Ground> {
   const clock = new ManualClock();
-  const store = await engine.open(t, { clock });
+  const store = await engine.open(t, { clock, migrations: migrationsOf(slices) });
   const kernel = await openTestKernel({ slices, store, clock, authenticator: createAuthenticator });
   t.after(() => kernel.close());
   const school = await buildMatrixSchool(kernel);

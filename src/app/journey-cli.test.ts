@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { bareEnvironment } from "./testing/environment.ts";
 import { adminEmail, openTestNode, password, type TestNode } from "./testing/test-node.ts";
 
 const launcher = join(import.meta.dirname, "../../bin/lyceum.js");
@@ -36,7 +37,7 @@ interface Outcome {
 function lyceum(who: string, words: readonly string[]): Promise<Outcome> {
   return new Promise((resolve) => {
     const environment = {
-      PATH: process.env.PATH,
+      ...bareEnvironment,
       HOME: home,
       XDG_CONFIG_HOME: join(home, who),
       LYCEUM_URL: opened.addresses.http.url,

@@ -13,6 +13,7 @@ import { restore } from "./commands/restore.ts";
 import { type Node, openNode } from "./compose.ts";
 import { type Config, readConfig } from "./config.ts";
 import { placesOf } from "./places.ts";
+import { bareEnvironment } from "./testing/environment.ts";
 
 const email = "rowan@school.test";
 const password = "correct horse battery";
@@ -88,7 +89,7 @@ async function ask(
 
 /** Runs the command line with the same profile each time. */
 function lyceum(...words: string[]): Promise<string> {
-  const env = { PATH: process.env.PATH, HOME: folder, XDG_CONFIG_HOME: join(folder, "config") };
+  const env = { ...bareEnvironment, HOME: folder, XDG_CONFIG_HOME: join(folder, "config") };
   return new Promise((resolve, reject) => {
     const child = execFile(process.execPath, [launcher, ...words], { env }, (error, out, err) =>
       error === null ? resolve(out) : reject(new Error(`${words.join(" ")}: ${out}${err}`)),

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { after, before, describe } from "node:test";
 import { setTimeout } from "node:timers/promises";
+import { bareEnvironment } from "./testing/environment.ts";
 
 const program = join(import.meta.dirname, "main.ts");
 
@@ -24,7 +25,7 @@ interface Started {
 
 function run(words: readonly string[], environment: Record<string, string> = {}) {
   const child = spawn(process.execPath, [program, ...words], {
-    env: { PATH: process.env.PATH, ...environment },
+    env: { ...bareEnvironment, ...environment },
   });
   let stdout = "";
   let stderr = "";

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
+import { bareEnvironment } from "./testing/environment.ts";
 
 const launcher = join(import.meta.dirname, "../../bin/lyceum.js");
 const direct = [process.execPath, launcher];
@@ -28,7 +29,7 @@ interface Served {
 async function serve(data: string, [program = "", ...words]: readonly string[]): Promise<Served> {
   const ports = ["--http-port", "0", "--grpc-port", "0"];
   const starter = spawn(program, [...words, "serve", "--data", data, "--web-root", data, ...ports], {
-    env: { PATH: process.env.PATH, HOME: process.env.HOME },
+    env: { ...bareEnvironment, HOME: process.env.HOME },
     stdio: ["ignore", "pipe", "ignore"],
   });
   const lines: string[] = [];

@@ -10,6 +10,7 @@ import { Secret, TOTP } from "otpauth";
 import type { JsonObject } from "#base/json.ts";
 import { type CliParts, runCli } from "#doors/cli/program.ts";
 import { sessionOperations } from "./session-operations.ts";
+import { bareEnvironment } from "./testing/environment.ts";
 import { adminEmail, openTestNode, password, type TestNode } from "./testing/test-node.ts";
 
 const launcher = join(import.meta.dirname, "../../bin/lyceum.js");
@@ -48,7 +49,7 @@ after(async () => {
 
 function lyceum(words: readonly string[], stdin: string) {
   return new Promise<{ status: number; out: string; err: string }>((resolve) => {
-    const env = { PATH: process.env.PATH, HOME: home, LYCEUM_URL: opened.addresses.http.url };
+    const env = { ...bareEnvironment, HOME: home, LYCEUM_URL: opened.addresses.http.url };
     const child = execFile(process.execPath, [launcher, ...words], { cwd: home, env }, (error, out, err) => {
       resolve({ status: error === null ? 0 : Number(error.code ?? -1), out, err });
     });

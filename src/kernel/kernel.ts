@@ -116,7 +116,7 @@ export interface Kernel {
 export async function openKernel(parts: KernelParts): Promise<Kernel> {
   const { store, blobs, tokens, limiter, inspector, mailer, textIndex, publicUrl, clock, random } = parts;
   const registry = createRegistry(parts.slices);
-  const migrations = [...kernelMigrations, ...parts.slices.flatMap((slice) => slice.migrations)];
+  const migrations = migrationsOf(parts.slices);
   await store.migrate(migrations);
   const restoredCopy = await watchRestoredCopy(store);
   const { cluster } = store;
@@ -225,4 +225,9 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     });
   }
   return kernel;
+}
+
+/** The schema of a kernel with these slices, in the order of its migrations. */
+export function migrationsOf(slices: readonly Slice[]): Slice["migrations"] {
+  return [...kernelMigrations, ...slices.flatMap((slice) => slice.migrations)];
 }

@@ -7,6 +7,7 @@ import { after, before, test } from "node:test";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { migrationsOf } from "#kernel/kernel.ts";
 import type { Decision } from "#kernel/policy.ts";
 import type { Slice } from "#kernel/slice.ts";
 import { openTestKernel } from "#kernel/testing.ts";
@@ -55,8 +56,11 @@ export function eachCourse(
     let built: BuiltCourse | null = null;
     const closing: (() => Promise<void>)[] = [];
     before(async () => {
-      const store = await engine.open({ after: (close) => closing.push(close) });
       const all = [identitySlice({ coursesTaughtBy }), coursesSlice, ...slices];
+      const store = await engine.open(
+        { after: (close) => closing.push(close) },
+        { migrations: migrationsOf(all) },
+      );
       const kernel = await openTestKernel({ slices: all, store });
       closing.unshift(kernel.close);
       built = await buildCourse(kernel);

@@ -2,6 +2,7 @@
 import type { TestContext } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import type { TestEngine } from "#engines/store/testing/each-engine.ts";
+import { migrationsOf } from "#kernel/kernel.ts";
 import { openTestKernel, type TestKernel, type TestKernelOptions } from "#kernel/testing.ts";
 import { createAuthenticator } from "./authenticator.ts";
 import { type BuiltSchool, buildSchool } from "./fixtures.ts";
@@ -23,12 +24,15 @@ export async function openIdentity(
 ): Promise<TestKernel & Pick<TestSchool, "teach">> {
   const taught = new Map<string, TaughtCourse[]>();
   const clock = new ManualClock();
-  const store = await engine.open(t, { clock });
+  const slices = [
+    identitySlice({ coursesTaughtBy: async (_database, personId) => taught.get(personId) ?? [] }),
+  ];
+  const store = await engine.open(t, { clock, migrations: migrationsOf(slices) });
   const kernel = await openTestKernel({
     ...options,
     store,
     clock,
-    slices: [identitySlice({ coursesTaughtBy: async (_database, personId) => taught.get(personId) ?? [] })],
+    slices,
     authenticator: createAuthenticator,
   });
   t.after(() => kernel.close());

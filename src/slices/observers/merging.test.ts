@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { migrationsOf } from "#kernel/kernel.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { coursesTaughtBy } from "../courses/api.ts";
 import { coursesSlice } from "../courses/slice.ts";
@@ -16,8 +17,8 @@ import type { ObserversTables } from "./tables.ts";
 type Person = Pick<BuiltPerson, "id" | "name">;
 
 async function open(t: { after(action: () => Promise<void>): void }, engine: TestEngine) {
-  const store = await engine.open(t);
   const slices = [identitySlice({ coursesTaughtBy }), coursesSlice, observersSlice];
+  const store = await engine.open(t, { migrations: migrationsOf(slices) });
   const kernel = await openTestKernel({ slices, store, authenticator: createAuthenticator });
   t.after(() => kernel.close());
   const { student, otherStudent, thirdStudent, instructor, admin } = await buildSchool(kernel);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { migrationsOf } from "#kernel/kernel.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { coursesTaughtBy } from "../courses/api.ts";
 import { coursesSlice } from "../courses/slice.ts";
@@ -19,8 +20,8 @@ interface Created {
 
 async function open(t: { after(action: () => Promise<void>): void }, engine: TestEngine) {
   const clock = new ManualClock();
-  const store = await engine.open(t, { clock });
   const slices = [identitySlice({ coursesTaughtBy }), coursesSlice, observersSlice];
+  const store = await engine.open(t, { clock, migrations: migrationsOf(slices) });
   const kernel = await openTestKernel({ slices, store, clock, authenticator: createAuthenticator });
   t.after(() => kernel.close());
   const { student, otherStudent, thirdStudent, admin } = await buildSchool(kernel);

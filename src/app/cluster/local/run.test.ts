@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, before, test } from "node:test";
+import { bareEnvironment } from "../../testing/environment.ts";
 import { schoolClient } from "../school-client.ts";
 
 const runner = join(import.meta.dirname, "run.ts");
@@ -50,7 +51,7 @@ after(async () => {
 
 function start(file: string, words: readonly string[]): ChildProcess {
   const child = spawn(process.execPath, [file, ...words], {
-    env: { PATH: process.env.PATH },
+    env: bareEnvironment,
     stdio: ["ignore", "pipe", "pipe"],
   });
   running.push(child);

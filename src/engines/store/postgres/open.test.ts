@@ -151,7 +151,7 @@ test("a broken connection is unavailable, changes nothing, and the next command 
   const broken = store.write(async (tx) => {
     await marks(tx.database).insertInto("marks").values({ name: "lost", position: 1 }).execute();
     await database.query(
-      "select pg_terminate_backend(pid) from pg_stat_activity where state = 'idle in transaction'",
+      "select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and state = 'idle in transaction'",
     );
     await marks(tx.database).insertInto("marks").values({ name: "lost too", position: 2 }).execute();
   });

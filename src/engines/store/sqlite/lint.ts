@@ -11,9 +11,21 @@ interface ForeignKey {
   readonly on_delete: string;
 }
 
-/** Throws with every problem if the schema has something that can't be replicated. */
-export function lintSchema(database: DatabaseSync, migration: string): void {
-  const findings = schemaFindings(database);
+interface SchemaObject {
+  readonly type: string;
+  readonly name: string;
+  readonly sql: string;
+}
+
+/**
+ * Runs `change`, and throws with every problem if it left something that can't be replicated. Only checks what is new
+ * or different, because checking every table after every migration took most of the time of a first start.
+ */
+export function lintChange(database: DatabaseSync, migration: string, change: () => void): void {
+  const before = new Set(objectsOf(database).map(({ sql }) => sql));
+  change();
+  const changed = objectsOf(database).filter(({ sql }) => !before.has(sql));
+  const findings = [...findingsIn(database, changed)];
   if (findings.length > 0) {
     throw new AssertionError(`Migration ${migration} cannot be replicated:\n- ${findings.join("\n- ")}`);
   }
@@ -21,13 +33,16 @@ export function lintSchema(database: DatabaseSync, migration: string): void {
 
 /** What can't be replicated, one sentence each. Empty if everything is fine. */
 export function schemaFindings(database: DatabaseSync): string[] {
-  return [...findingsIn(database)];
+  return [...findingsIn(database, objectsOf(database))];
 }
 
-function* findingsIn(database: DatabaseSync): Generator<string> {
-  const objects = database
+function objectsOf(database: DatabaseSync): SchemaObject[] {
+  return database
     .prepare("SELECT type, name, sql FROM main.sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\'")
-    .all() as { type: string; name: string; sql: string }[];
+    .all() as unknown as SchemaObject[];
+}
+
+function* findingsIn(database: DatabaseSync, objects: readonly SchemaObject[]): Generator<string> {
   for (const { type, name, sql } of objects) {
     if (type === "trigger") yield `trigger "${name}": it would fire again where the changeset is applied`;
     else if (type === "view")

@@ -1,5 +1,6 @@
 /** Runs the same tests on every engine: SQLite in a temporary folder, and a real PostgreSQL. */
-import { mkdtemp, rm } from "node:fs/promises";
+import { rmSync } from "node:fs";
+import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe } from "node:test";
@@ -7,12 +8,12 @@ import { type Clock, ManualClock } from "#base/clock.ts";
 import type { Migration, Store } from "../port.ts";
 import { openPostgresStore } from "../postgres/open.ts";
 import { openSqliteStore } from "../sqlite/open.ts";
-import { createTestDatabase } from "./postgres-cluster.ts";
+import { borrowTestDatabase, createTestDatabase } from "./postgres-cluster.ts";
 
 export interface OpenTestStoreOptions {
   /** Default: a `ManualClock`. */
   readonly clock?: Clock;
-  /** Run before the test gets the store. Absent for tests that migrate themselves. */
+  /** The whole schema, which makes opening faster. Absent for tests that migrate themselves. */
   readonly migrations?: readonly Migration[];
 }
 
@@ -27,6 +28,7 @@ const engines: readonly TestEngine[] = [
     name: "sqlite",
     async open(t, { clock = new ManualClock(), migrations } = {}) {
       const folder = await mkdtemp(join(tmpdir(), "lyceum-store-"));
+      if (migrations !== undefined) await cp(await templateFor(migrations), folder, { recursive: true });
       const store = await openSqliteStore({ folder: join(folder, "store"), clock });
       t.after(async () => {
         await store.close();
@@ -39,7 +41,9 @@ const engines: readonly TestEngine[] = [
   {
     name: "postgres",
     async open(t, { clock = new ManualClock(), migrations } = {}) {
-      const database = await createTestDatabase();
+      const database = await (migrations === undefined
+        ? createTestDatabase()
+        : borrowTestDatabase(schemaOf(migrations)));
       const store = await openPostgresStore({ url: database.url, clock, log: { error: failOnError } });
       t.after(async () => {
         await store.close();
@@ -59,4 +63,20 @@ export function eachEngine(title: string, define: (engine: TestEngine) => void):
 /** A problem in the background of a test makes that test fail. */
 function failOnError(fields: object, message: string): void {
   throw new Error(message, { cause: fields });
+}
+
+const schemaOf = (migrations: readonly Migration[]) => migrations.map(({ name }) => name).join();
+const templates = new Map<string, string>();
+
+/** A folder with a migrated SQLite store, created once per process. Copying is faster than migrating. */
+async function templateFor(migrations: readonly Migration[]): Promise<string> {
+  const known = templates.get(schemaOf(migrations));
+  if (known !== undefined) return known;
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-template-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  const store = await openSqliteStore({ folder: join(folder, "store"), clock: new ManualClock() });
+  await store.migrate(migrations);
+  await store.close();
+  templates.set(schemaOf(migrations), folder);
+  return folder;
 }

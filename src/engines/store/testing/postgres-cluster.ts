@@ -1,24 +1,22 @@
 /**
- * A real PostgreSQL for tests. It starts once per test process on a free port, with a temporary folder, and stops after
- * the tests. If it can't start, the tests fail. They are never skipped.
+ * Databases in a real PostgreSQL for tests. `npm test` starts one server for all files, and a file that runs alone
+ * starts its own. If it can't start, the tests fail. They are never skipped.
  */
 import { after } from "node:test";
 import pg from "pg";
-import { freePorts } from "#base/free-ports.ts";
-import { postgresPassword, startPostgres } from "./postgres-server.ts";
+import { type PostgresServer, serverForTests } from "./postgres-server.ts";
 
-interface Cluster {
-  /** The address of the database with this name. */
-  url(database: string): string;
-  stop(): Promise<void>;
-}
-
-let cluster: Promise<Cluster> | null = null;
+let server: Promise<PostgresServer> | null = null;
 let databases = 0;
 
+/** Emptied databases that the next test can use, by their schema. */
+const idle = new Map<string, TestDatabase[]>();
+
 after(async () => {
-  const running = cluster;
-  cluster = null;
+  for (const database of [...idle.values()].flat()) await database.drop();
+  idle.clear();
+  const running = server;
+  server = null;
   await (await running)?.stop();
 });
 
@@ -29,10 +27,11 @@ export interface TestDatabase {
   drop(): Promise<void>;
 }
 
-/** An empty database, in this process's PostgreSQL or in the one at LYCEUM_TEST_DATABASE_URL. */
+/** A new database without tables. */
 export async function createTestDatabase(): Promise<TestDatabase> {
-  cluster ??= externalCluster() ?? startCluster();
-  const { url } = await cluster;
+  server ??= serverForTests();
+  const address = (await server).url;
+  const url = (database: string) => Object.assign(new URL(address), { pathname: `/${database}` }).href;
   databases += 1;
   const name = `lyceum_test_${process.pid}_${databases}`;
   await runOn(url("postgres"), `create database ${name} template template0 encoding 'UTF8' locale 'C'`);
@@ -45,6 +44,28 @@ export async function createTestDatabase(): Promise<TestDatabase> {
   };
 }
 
+/** One statement for all tables, so that foreign keys are only checked at its end. */
+const deleteAllRows = `do $$ begin
+  execute (select 'with ' || string_agg(format('%I as (delete from %I)', 'of_' || tablename, tablename), ', ') || ' select'
+    from pg_tables where schemaname = 'public' and tablename <> 'store_migrations');
+  alter sequence store_feed_positions restart;
+end $$`;
+
+/**
+ * A database without rows, which may have the tables of an earlier test with the same `schema`. Emptying tables is
+ * much faster than creating them.
+ */
+export async function borrowTestDatabase(schema: string): Promise<TestDatabase> {
+  const database = idle.get(schema)?.pop() ?? (await createTestDatabase());
+  return {
+    ...database,
+    async drop() {
+      await database.query(deleteAllRows);
+      idle.set(schema, [...(idle.get(schema) ?? []), database]);
+    },
+  };
+}
+
 async function runOn(url: string, sql: string): Promise<pg.QueryResult> {
   const client = new pg.Client({ connectionString: url });
   await client.connect();
@@ -53,38 +74,4 @@ async function runOn(url: string, sql: string): Promise<pg.QueryResult> {
   } finally {
     await client.end();
   }
-}
-
-function externalCluster(): Promise<Cluster> | null {
-  const address = process.env.LYCEUM_TEST_DATABASE_URL;
-  if (address === undefined) return null;
-  const url = (database: string): string => {
-    const named = new URL(address);
-    named.pathname = `/${database}`;
-    return named.href;
-  };
-  return Promise.resolve({ url, stop: async () => {} });
-}
-
-/** Another process may take the free port first. */
-const startsMax = 4;
-
-async function startCluster(): Promise<Cluster> {
-  for (let start = 1; ; start++) {
-    try {
-      return await startOnce();
-    } catch (error) {
-      if (start === startsMax)
-        throw new Error("PostgreSQL for the tests cannot be started.", { cause: error });
-    }
-  }
-}
-
-async function startOnce(): Promise<Cluster> {
-  const [port = 0] = await freePorts(1);
-  const { stop } = await startPostgres(port);
-  return {
-    url: (database) => `postgres://postgres:${postgresPassword}@127.0.0.1:${port}/${database}`,
-    stop,
-  };
 }

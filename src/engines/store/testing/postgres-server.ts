@@ -8,12 +8,15 @@ import { chmod, chown, cp, lstat, mkdtemp, readFile, rename, rm, writeFile } fro
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { assert } from "#base/assert.ts";
+import { freePorts } from "#base/free-ports.ts";
 
 export interface PostgresServer {
+  /** With a user who may create databases. */
+  readonly url: string;
   stop(): Promise<void>;
 }
 
-export const postgresPassword = "for-tests";
+const postgresPassword = "for-tests";
 
 /** The user that runs PostgreSQL, which refuses root. */
 interface Account {
@@ -36,8 +39,26 @@ const settings = [
   "unix_socket_directories=",
 ];
 
+/** Another process may take the free port first. */
+const startsMax = 4;
+
+/** The server at LYCEUM_TEST_DATABASE_URL, which is left running, or else a new one. */
+export async function serverForTests(): Promise<PostgresServer> {
+  const url = process.env.LYCEUM_TEST_DATABASE_URL;
+  if (url !== undefined) return { url, stop: async () => {} };
+  for (let start = 1; ; start++) {
+    try {
+      const [port = 0] = await freePorts(1);
+      return await startPostgres(port);
+    } catch (error) {
+      if (start === startsMax)
+        throw new Error("PostgreSQL for the tests cannot be started.", { cause: error });
+    }
+  }
+}
+
 /** A new server on this port, in a temporary folder. */
-export async function startPostgres(port: number): Promise<PostgresServer> {
+async function startPostgres(port: number): Promise<PostgresServer> {
   const account = process.getuid?.() === 0 ? accountOf("nobody") : null;
   const programs = account === null ? await packagedPrograms() : await programsForAnyone();
   const folder = await mkdtemp(join(tmpdir(), "lyceum-postgres-"));
@@ -62,6 +83,7 @@ export async function startPostgres(port: number): Promise<PostgresServer> {
     const stopNow = () => void server.kill("SIGQUIT");
     process.once("exit", stopNow);
     return {
+      url: `postgres://postgres:${postgresPassword}@127.0.0.1:${port}/postgres`,
       async stop() {
         process.off("exit", stopNow);
         server.kill("SIGINT");

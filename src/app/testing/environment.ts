@@ -1,0 +1,5 @@
+/**
+ * The environment for a process that a test starts. It has none of the developer's settings, but shares the code that
+ * the test run has compiled, which halves the time of each start.
+ */
+export const bareEnvironment = { PATH: process.env.PATH, NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE };
