@@ -1,0 +1,91 @@
+/**
+ * A small school as a release left it, with jobs and events still waiting. It is kept as one ZIP file: the data folder,
+ * and what that release answered once it had done the waiting work itself.
+ */
+import { createWriteStream } from "node:fs";
+import { mkdir, readdir, readFile } from "node:fs/promises";
+import { dirname, join, relative } from "node:path";
+import { pipeline } from "node:stream/promises";
+import yauzl from "yauzl";
+import yazl from "yazl";
+import { ManualClock } from "#base/clock.ts";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import { openNode } from "../compose.ts";
+import { readConfig, settings } from "../config.ts";
+import { slices } from "../slices.ts";
+
+export const keptFolder = join(import.meta.dirname, "testdata");
+
+/** A session's token, an operation and its input. */
+export type Call = readonly [token: string, operation: string, input: JsonObject];
+
+export interface Release {
+  readonly names: readonly string[];
+  /** In order. Background work finishes before each call. */
+  readonly answers: readonly { readonly call: Call; readonly output: JsonValue }[];
+}
+
+/** Names that are stored in a school's database or settings, so that later releases have to know them. */
+export function storedNames(): string[] {
+  return [
+    ...Object.values(settings).map(({ name }) => `setting ${name}`),
+    ...slices.flatMap(({ jobs = [] }) => jobs.map(({ name }) => `job ${name}`)),
+    ...slices.flatMap(({ followers = [] }) => followers.map(({ name }) => `subscriber ${name}`)),
+  ];
+}
+
+export type OpenSchool = Awaited<ReturnType<typeof openSchool>>;
+
+/** Opens the school in `folder`. Its clock is stopped, so that sessions and imports never expire. */
+export async function openSchool(folder: string) {
+  const flags = { data: join(folder, "data"), "public-url": "http://localhost" };
+  const { config } = readConfig({ flags, environment: {}, file: null });
+  const clock = new ManualClock(Date.UTC(2027, 0, 11, 9));
+  const errors: unknown[] = [];
+  const { kernel, close } = await openNode({
+    config,
+    clock,
+    webRoot: null,
+    log(level, message, facts) {
+      if (level === "error") errors.push({ message, ...facts });
+    },
+  });
+  async function call<Output = JsonValue>(...[token, operation, input]: Call): Promise<Output> {
+    const { output } = await kernel.call({
+      operation,
+      input,
+      token,
+      idempotencyKey: null,
+      atLeast: null,
+      requestId: "kept-school",
+      origin: { door: "internal", address: null, agent: null },
+    });
+    return output as Output;
+  }
+  /** Jobs emit events, which enqueue more jobs, so this takes a few rounds. */
+  async function finishWork(): Promise<void> {
+    for (let round = 0; round < 3; round++) await kernel.settle();
+  }
+  return { kernel, clock, tokens: kernel.services.tokens, errors, call, finishWork, close };
+}
+
+export async function pack(folder: string, release: Release, file: string): Promise<void> {
+  const zip = new yazl.ZipFile();
+  zip.addBuffer(Buffer.from(JSON.stringify(release, null, 2)), "release.json");
+  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
+    const path = join(entry.parentPath, entry.name);
+    if (entry.isFile()) zip.addFile(path, relative(folder, path));
+  }
+  zip.end();
+  await pipeline(zip.outputStream, createWriteStream(file));
+}
+
+export async function unpack(file: string, folder: string): Promise<Release> {
+  const zip = await yauzl.fromBufferPromise(await readFile(file), { lazyEntries: true });
+  for await (const entry of zip.eachEntry()) {
+    const path = join(folder, entry.fileName);
+    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+    await pipeline(await zip.openReadStreamPromise(entry), createWriteStream(path, { mode: 0o600 }));
+  }
+  return JSON.parse(await readFile(join(folder, "release.json"), "utf8")) as Release;
+}
