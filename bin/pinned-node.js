@@ -16,6 +16,7 @@ const packages = {
 const lowest = [24, 18];
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"];
 const lookMs = 250;
+const quickImports = `--import=${new URL("./quick-imports.js", import.meta.url)}`;
 
 /** The folder where Lyceum is installed. */
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -23,7 +24,7 @@ export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 /** Runs the pinned Node with these arguments, and ends with the same status. */
 export function runPinnedNode(words, environment = {}) {
   const node = chooseNode();
-  const child = spawn(node, words, {
+  const child = spawn(node, [quickImports, ...words], {
     stdio: "inherit",
     env: {
       ...process.env,

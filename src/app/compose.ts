@@ -273,6 +273,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           // gRPC without TLS only works on this machine, even behind a proxy that handles TLS for HTTP.
           host: tls !== null || isLoopback(config.host) ? config.host : "127.0.0.1",
           port: config.grpcPort,
+          // Many schools never use gRPC. But in a cluster, a pause at the first call could cause an election.
+          isLazy: membership === null,
           ...(tls === null ? {} : { tls }),
         });
         opened.push(() => door.close());

@@ -2,7 +2,6 @@
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
 import type { Store } from "#engines/store/port.ts";
-import { openPostgresStore } from "#engines/store/postgres/open.ts";
 import type { GroupTiming } from "#engines/store/replica/group.ts";
 import { type MemberOptions, openSqliteStore } from "#engines/store/sqlite/open.ts";
 import type { Log } from "#kernel/kernel.ts";
@@ -19,13 +18,22 @@ export interface StoreParts {
   readonly log: Log;
 }
 
-export function openStore({ config, folder, membership, clock, random, log }: StoreParts): Promise<Store> {
-  if (config.databaseUrl !== null)
+export async function openStore({
+  config,
+  folder,
+  membership,
+  clock,
+  random,
+  log,
+}: StoreParts): Promise<Store> {
+  if (config.databaseUrl !== null) {
+    const { openPostgresStore } = await import("#engines/store/postgres/open.ts");
     return openPostgresStore({
       url: config.databaseUrl,
       clock,
       log: { error: (facts, message) => log("error", message, { ...facts }) },
     });
+  }
   return openSqliteStore({
     folder,
     version,

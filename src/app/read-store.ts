@@ -1,7 +1,6 @@
 /** Opens a school's store for reading, next to the process that serves it. */
 import { systemClock } from "#base/clock.ts";
 import type { Store } from "#engines/store/port.ts";
-import { openPostgresStore } from "#engines/store/postgres/open.ts";
 import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
 
 /** The store to read. */
@@ -12,6 +11,7 @@ export type ReadSource =
 export async function openStoreToRead(source: ReadSource): Promise<Pick<Store, "read" | "close">> {
   if (source.engine === "sqlite") return openSqliteReader({ folder: source.folder });
   const { url, statementMsMax } = source;
+  const { openPostgresStore } = await import("#engines/store/postgres/open.ts");
   return openPostgresStore({
     url,
     statementMsMax,

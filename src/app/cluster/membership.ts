@@ -2,7 +2,7 @@
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
 import { loadIdentity, type StoredIdentity } from "#engines/peer/credentials-folder.ts";
-import { createPeerTransport, type PeerTransport } from "#engines/peer/transport.ts";
+import type { PeerTransport } from "#engines/peer/transport.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { Log } from "#kernel/kernel.ts";
@@ -43,6 +43,7 @@ export async function openMembership(parts: MembershipParts): Promise<Membership
   const stored = await identityIn(places.cluster);
   if (stored === null) return null;
   const { clusterId, nodeId } = stored.identity;
+  const { createPeerTransport } = await import("#engines/peer/transport.ts");
   const transport = createTransport(() =>
     createPeerTransport({
       selfId: nodeId,

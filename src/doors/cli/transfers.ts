@@ -6,7 +6,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { SingleBar } from "cli-progress";
-import { DetailedError, Upload } from "tus-js-client";
+import type { DetailedError } from "tus-js-client";
 import { cleanFileName } from "#engines/blobs/file-name.ts";
 import type { FileReference } from "#kernel/held-blobs.ts";
 import { type ClientParts, problemOf, type Session, send, sessionHeaders } from "./client.ts";
@@ -79,12 +79,13 @@ export async function forgetUpload(parts: Pick<TransferParts, "folder">, uploadI
   await remembered.remove(uploadId);
 }
 
-function runUpload(
+async function runUpload(
   parts: TransferParts,
   file: { readonly path: string; readonly bytes: number; readonly resumeAt: string | null },
   bar: Progress,
   onUrl: (url: string) => Promise<void>,
 ): Promise<string> {
+  const { Upload } = await import("tus-js-client");
   return new Promise((done, failed) => {
     let kept = Promise.resolve();
     const upload = new Upload(createReadStream(file.path) as never, {
@@ -110,7 +111,7 @@ function runUpload(
 }
 
 function uploadFailure(error: Error | DetailedError): CliFailure {
-  const response = error instanceof DetailedError ? error.originalResponse : null;
+  const response = "originalResponse" in error ? error.originalResponse : null;
   const status = response?.getStatus() ?? 0;
   if (response === null || status === 0)
     return failureOf("unavailable", {

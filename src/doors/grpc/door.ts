@@ -3,57 +3,34 @@
  * only this machine can connect.
  */
 
-import { randomUUID } from "node:crypto";
 import {
   constants,
   createSecureServer,
   createServer,
   type Http2SecureServer,
   type Http2Server,
-  Http2ServerRequest,
   type IncomingHttpHeaders,
   type ServerHttp2Session,
   type ServerHttp2Stream,
 } from "node:http2";
 import { type AddressInfo, BlockList, isIPv6 } from "node:net";
 import { Server as TlsServer } from "node:tls";
-import type { DescService } from "@bufbuild/protobuf";
-import {
-  type ConnectRouter,
-  createContextKey,
-  createContextValues,
-  type HandlerContext,
-} from "@connectrpc/connect";
-import { connectNodeAdapter } from "@connectrpc/connect-node";
 import { present } from "#base/assert.ts";
-import type { Clock } from "#base/clock.ts";
 import { hangUp, rememberSocket } from "#base/hang-up.ts";
-import type { Kernel, Log } from "#kernel/kernel.ts";
 import { silenceMsMax, silentConnections } from "../silent-connections.ts";
-import { buildContract } from "./contract.ts";
-import { type FieldNumbers, readFieldNumbers } from "./field-numbers.ts";
-import { createHealthService } from "./health.ts";
-import { messageBytesMaxOf, pieceBytesMax } from "./message-size.ts";
-import { createMethods } from "./methods.ts";
-import { reflectionRoutes } from "./reflection.ts";
-import { GrpcResponse } from "./status-message.ts";
-import { createUnaryCalls } from "./unary-calls.ts";
-import { packageName } from "./wire-model.ts";
+import type { GrpcCalls, GrpcCallsOptions } from "./calls.ts";
 
 const streamsPerConnectionMax = 256;
 const drainMs = 10_000;
 
-export interface GrpcDoorOptions {
-  readonly kernel: Kernel;
+export interface GrpcDoorOptions extends GrpcCallsOptions {
   /** A certificate and key in PEM. Without them, only this machine can connect. */
   readonly tls?: { readonly cert: string | Buffer; readonly key: string | Buffer };
   readonly host: string;
   /** 0 picks a free one. */
   readonly port: number;
-  readonly log: Log;
-  readonly clock: Clock;
-  /** Default: the committed numbers. */
-  readonly fieldNumbers?: FieldNumbers;
+  /** Loads the libraries and builds the contract at the first call instead of at the start. That takes a moment. */
+  readonly isLazy?: boolean;
 }
 
 export interface GrpcDoor {
@@ -67,72 +44,38 @@ export interface GrpcDoor {
   close(): Promise<void>;
 }
 
-const remoteAddress = createContextKey<string | null>(null);
-
 export function createGrpcDoor(options: GrpcDoorOptions): GrpcDoor {
-  const { kernel, tls, host, port, log, clock } = options;
+  const { tls, host, port, log, clock } = options;
   if (tls === undefined && !isLoopback(host))
     throw new Error(
       `Unencrypted gRPC would expose tokens, so it only works on this machine, not on ${host}. Set LYCEUM_TLS_CERT and LYCEUM_TLS_KEY, or LYCEUM_HOST=127.0.0.1.`,
     );
-  const contract = buildContract(kernel.registry, options.fieldNumbers ?? readFieldNumbers());
-  const service = (name: string): DescService =>
-    present(contract.linked.getService(name), `descriptor of ${name}`);
-  const names = contract.wire.services.map(({ name }) => `${packageName}.${name}`);
-  const health = createHealthService(
-    service("grpc.health.v1.Health"),
-    names,
-    () => kernel.unready() === null,
-  );
-  const implementations = createMethods({
-    kernel,
-    contract,
-    log,
-    clock,
-    addressOf: (context: HandlerContext) => context.values.get(remoteAddress),
-    newRequestId: randomUUID,
-  });
-  const unaryCalls = createUnaryCalls({
-    kernel,
-    contract,
-    log,
-    clock,
-    newRequestId: randomUUID,
-  });
-  const handler = connectNodeAdapter({
-    connect: false,
-    grpcWeb: false,
-    readMaxBytes: pieceBytesMax,
-    contextValues: (request) =>
-      createContextValues().set(remoteAddress, request.socket.remoteAddress ?? null),
-    routes(router: ConnectRouter) {
-      for (const { name, methods } of contract.wire.services) {
-        const implementation = present(implementations.get(name), name);
-        for (const method of methods) {
-          const { methods: described } = service(`${packageName}.${name}`);
-          const descriptor = present(
-            described.find((each) => each.name === method.name),
-            method.name,
-          );
-          router.rpc(descriptor, implementation[descriptor.localName] as never, {
-            readMaxBytes: messageBytesMaxOf(kernel.registry, method),
-          });
-        }
-      }
-      health.routes(router);
-      reflectionRoutes(router, service("grpc.reflection.v1.ServerReflection"), contract.linked);
-    },
-  });
+  let loading: Promise<GrpcCalls> | null = null;
+  let calls: GrpcCalls | null = null;
+  const load = () => {
+    loading ??= import("./calls.ts").then(({ createGrpcCalls }) => {
+      calls = createGrpcCalls(options);
+      return calls;
+    });
+    return loading;
+  };
   const settings = { maxConcurrentStreams: streamsPerConnectionMax, initialWindowSize: 1024 * 1024 };
   const server: Http2Server | Http2SecureServer =
     tls === undefined ? createServer({ settings }) : createSecureServer({ ...tls, settings });
   server.on(
     "stream",
     (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _flags: number, rawHeaders: string[]) => {
-      if (unaryCalls(stream, headers)) return;
-      handler(new Http2ServerRequest(stream, headers, {}, rawHeaders), new GrpcResponse(stream));
-      // After the response, the client's remaining data isn't read. Without a reset, the stream would stay open.
-      stream.once("wantTrailers", () => setImmediate(() => stream.close(constants.NGHTTP2_NO_ERROR)));
+      if (calls !== null) return calls.answer(stream, headers, rawHeaders);
+      // The client can give up while the call waits.
+      stream.on("error", () => {});
+      load()
+        .then(({ answer }) => {
+          if (!stream.closed && !stream.destroyed) answer(stream, headers, rawHeaders);
+        })
+        .catch((error: unknown) => {
+          log("error", "couldn't answer a gRPC call", { error: String(error) });
+          stream.close(constants.NGHTTP2_INTERNAL_ERROR);
+        });
     },
   );
   const silent = silentConnections(server, clock);
@@ -159,7 +102,8 @@ export function createGrpcDoor(options: GrpcDoorOptions): GrpcDoor {
     useCertificate(next) {
       if (server instanceof TlsServer) server.setSecureContext({ ...next });
     },
-    start() {
+    async start() {
+      if (options.isLazy !== true) await load();
       return new Promise((resolve, reject) => {
         server.once("error", reject);
         server.listen(port, host, () => {
@@ -169,7 +113,8 @@ export function createGrpcDoor(options: GrpcDoorOptions): GrpcDoor {
       });
     },
     async close() {
-      health.drain();
+      if (loading !== null) await Promise.allSettled([loading]);
+      calls?.drain();
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
       for (const session of sessions) session.close();
       const stopSilent = clock.after(silenceMsMax, () => silent.closeAll());

@@ -3,8 +3,9 @@
  * path that a browser opens is a page of the app.
  */
 import { existsSync } from "node:fs";
-import { join } from "node:path";
-import fastifyStatic, { type FastifyStaticOptions } from "@fastify/static";
+import { readdir } from "node:fs/promises";
+import { join, relative, sep } from "node:path";
+import fastifyStatic from "@fastify/static";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Headers } from "./security-headers.ts";
 
@@ -23,24 +24,24 @@ export async function addWebApp(
   headers: () => Headers,
 ): Promise<WebApp> {
   if (root === null || !existsSync(join(root, "index.html"))) return { page: () => null };
-  const files = {
+  await app.register(fastifyStatic, {
     root,
+    serve: false,
     cacheControl: false,
     preCompressed: true,
-    setHeaders(reply: Parameters<NonNullable<FastifyStaticOptions["setHeaders"]>>[0], path: string) {
+    setHeaders(reply, path) {
       reply.headers(headers()).header("cache-control", path.includes("/assets/") ? forGood : askAgain);
     },
-  } satisfies FastifyStaticOptions;
-  // Outside the scope below, so that any other path can return a page.
-  await app.register(fastifyStatic, { ...files, serve: false });
-  await app.register(async (scope) => {
-    scope.addHook("onRoute", (route) => {
-      // One visit loads many files, which cost almost nothing.
-      route.config = { ...route.config, rateLimit: false };
-    });
-    // A route for each existing file, so that other paths never reach the disk.
-    await scope.register(fastifyStatic, { ...files, decorateReply: false, wildcard: false, index: false });
   });
+  // One visit loads many files, which cost almost nothing.
+  const options = { config: { rateLimit: false } } as const;
+  const files = await pathsUnder(root);
+  // A route for each folder, because hundreds of routes are slow to set up. Other paths never reach the disk.
+  for (const route of new Set([...files].map((path) => path.replace(/^(\/[^/]+\/).+/, "$1*"))))
+    app.get<{ Params: { "*"?: string } }>(route, options, (request, reply) => {
+      const path = route.replace("*", () => request.params["*"] ?? "");
+      return files.has(path) ? reply.sendFile(path) : reply.callNotFound();
+    });
   return {
     page(request, reply) {
       if (!wantsPage(request)) return null;
@@ -48,6 +49,15 @@ export async function addWebApp(
       return reply.sendFile(path === "/sign-in" ? "sign-in.html" : "index.html");
     },
   };
+}
+
+/** The addresses of all files in `root`, except hidden ones. */
+async function pathsUnder(root: string): Promise<ReadonlySet<string>> {
+  const entries = await readdir(root, { recursive: true, withFileTypes: true });
+  const paths = entries
+    .filter((entry) => !entry.isDirectory())
+    .map((entry) => `/${relative(root, join(entry.parentPath, entry.name)).replaceAll(sep, "/")}`);
+  return new Set(paths.filter((path) => !path.includes("/.")));
 }
 
 /** Whether a browser is opening a page, and not a program looking for something that doesn't exist. */

@@ -59,6 +59,7 @@ const readable = [
   librariesAround(fileURLToPath(import.meta.resolve("mammoth"))),
   librariesAround(fileURLToPath(import.meta.resolve("pdfjs-dist/legacy/build/pdf.mjs"))),
   fileURLToPath(import.meta.resolve("../../../package.json")),
+  fileURLToPath(import.meta.resolve("../../../bin")),
 ];
 
 /** The `node_modules` folder that contains this file. */

@@ -5,7 +5,6 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { createTransport } from "nodemailer";
 import { wholeWord } from "#base/whole-words.ts";
 import { composed, domainOf } from "./compose.ts";
 import type { Mailer } from "./port.ts";
@@ -23,13 +22,14 @@ const filesMaxDefault = 2_000;
 const tidyEvery = 100;
 
 export function createOutboxMailer({ folder, from, filesMax = filesMaxDefault }: OutboxOptions): Mailer {
-  const transport = createTransport({ streamTransport: true, buffer: true, newline: "windows" });
   let written = 0;
   return {
     kind: "outbox",
     domain: domainOf(from),
     async send(mail) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
+      const { createTransport } = await import("nodemailer");
+      const transport = createTransport({ streamTransport: true, buffer: true, newline: "windows" });
       const { message } = await transport.sendMail(composed(mail, from));
       // Named by the message's id, so a mail that is sent again replaces itself.
       const name = `${mail.messageId.replaceAll(/[^A-Za-z0-9._-]/g, "-")}.eml`;
@@ -39,9 +39,7 @@ export function createOutboxMailer({ folder, from, filesMax = filesMaxDefault }:
       if (written++ % tidyEvery === 0) await dropOldest(folder, filesMax);
     },
     forget: (words) => forgetMails(folder, words),
-    async close() {
-      transport.close();
-    },
+    async close() {},
   };
 }
 

@@ -1,5 +1,4 @@
 /** Mail over SMTP (RFC 5321), through nodemailer. */
-import { createTransport } from "nodemailer";
 import { composed, domainOf } from "./compose.ts";
 import { type Mailer, MailRefused } from "./port.ts";
 
@@ -20,25 +19,29 @@ export function createSmtpMailer({ url, from }: SmtpOptions): Mailer {
   const host = hostname.replace(/^\[|\]$/g, "");
   const isImplicitTls = protocol === "smtps:";
   const hasLogin = username !== "";
-  const transport = createTransport({
-    pool: true,
-    maxConnections: connectionsMax,
-    host,
-    port: port === "" ? (isImplicitTls ? 465 : 587) : Number(port),
-    secure: isImplicitTls,
-    // A password is only sent encrypted. Without one, TLS is used if the server offers it.
-    requireTLS: !isImplicitTls && hasLogin && !isThisMachine(host),
-    ...(hasLogin ? { auth: { user: decodeURIComponent(username), pass: decodeURIComponent(password) } } : {}),
-    connectionTimeout: connectMsMax,
-    greetingTimeout: connectMsMax,
-    socketTimeout: quietMsMax,
-  });
+  const transport = import("nodemailer").then(({ createTransport }) =>
+    createTransport({
+      pool: true,
+      maxConnections: connectionsMax,
+      host,
+      port: port === "" ? (isImplicitTls ? 465 : 587) : Number(port),
+      secure: isImplicitTls,
+      // A password is only sent encrypted. Without one, TLS is used if the server offers it.
+      requireTLS: !isImplicitTls && hasLogin && !isThisMachine(host),
+      ...(hasLogin
+        ? { auth: { user: decodeURIComponent(username), pass: decodeURIComponent(password) } }
+        : {}),
+      connectionTimeout: connectMsMax,
+      greetingTimeout: connectMsMax,
+      socketTimeout: quietMsMax,
+    }),
+  );
   return {
     kind: "smtp",
     domain: domainOf(from),
     async send(mail) {
       try {
-        await transport.sendMail(composed(mail, from));
+        await (await transport).sendMail(composed(mail, from));
       } catch (error) {
         throw isFinal(error) ? new MailRefused(reasonOf(error), { cause: error }) : error;
       }
@@ -46,7 +49,7 @@ export function createSmtpMailer({ url, from }: SmtpOptions): Mailer {
     // Sent mails are not kept here.
     forget: async () => 0,
     async close() {
-      transport.close();
+      (await transport).close();
     },
   };
 }

@@ -45,8 +45,8 @@ test("a certificate is signed by the authority, names the node, and is for the k
   assert.equal(own.ca, false);
   assert.deepEqual(identityOf(own), identity);
   assert.equal(identityOf(root), null);
-  assert(isForRequest(own, certificateRequest));
-  assert(!isForRequest(own, (await createNodeKeyAndRequest()).certificateRequest));
+  assert(await isForRequest(own, certificateRequest));
+  assert(!(await isForRequest(own, (await createNodeKeyAndRequest()).certificateRequest)));
   const credentials = { certificate, privateKey, authority: authority.certificate };
   assert.equal(credentialsProblem(credentials, identity, now), null);
   assert.match(fingerprintOf(authority.certificate), /^[0-9a-f]{64}$/);

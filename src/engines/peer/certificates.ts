@@ -2,23 +2,8 @@
  * The cluster's certificate authority and its nodes' certificates (ECDSA P-256). A certificate names the cluster and
  * the node, not a host, because nodes can move and have several names.
  */
-import "reflect-metadata";
 import { createHash, createPrivateKey, createPublicKey, randomBytes, X509Certificate } from "node:crypto";
-import {
-  AuthorityKeyIdentifierExtension,
-  BasicConstraintsExtension,
-  ExtendedKeyUsage,
-  ExtendedKeyUsageExtension,
-  KeyUsageFlags,
-  KeyUsagesExtension,
-  PemConverter,
-  Pkcs10CertificateRequest,
-  Pkcs10CertificateRequestGenerator,
-  SubjectAlternativeNameExtension,
-  SubjectKeyIdentifierExtension,
-  X509CertificateGenerator,
-  X509Certificate as X509CertificateText,
-} from "@peculiar/x509";
+import type { Pkcs10CertificateRequest } from "@peculiar/x509";
 import type { NodeId } from "#raft/configuration.ts";
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
@@ -59,20 +44,24 @@ export async function createAuthority(options: {
   readonly clusterId: string;
   readonly now: number;
 }): Promise<Authority> {
+  const x509 = await library();
   const keys = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const certificate = await X509CertificateGenerator.createSelfSigned({
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     serialNumber: newSerialNumber(),
     name: `CN=Lyceum cluster ${options.clusterId}`,
     ...validity(options.now, authorityDays),
     signingAlgorithm: algorithm,
     keys,
     extensions: [
-      new BasicConstraintsExtension(true, 0, true),
-      new KeyUsagesExtension(KeyUsageFlags.keyCertSign | KeyUsageFlags.cRLSign, true),
-      await SubjectKeyIdentifierExtension.create(keys.publicKey),
+      new x509.BasicConstraintsExtension(true, 0, true),
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.cRLSign, true),
+      await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
     ],
   });
-  return { certificate: pem(certificate.rawData, "CERTIFICATE"), privateKey: await privateKeyPem(keys) };
+  return {
+    certificate: await pem(certificate.rawData, "CERTIFICATE"),
+    privateKey: await privateKeyPem(keys),
+  };
 }
 
 /** A new key, which never leaves its node, and a certificate request for it. */
@@ -96,7 +85,7 @@ export async function createRequestForKey(privateKey: string): Promise<string> {
 /** The SHA-256 of the key in a request, in hexadecimal. Null if the request is invalid or not signed by its own key. */
 export async function keyHashOf(certificateRequest: string): Promise<string | null> {
   try {
-    const request = parseRequest(certificateRequest);
+    const request = await parseRequest(certificateRequest);
     if (!(await request.verify())) return null;
     return createHash("sha256").update(Buffer.from(request.publicKey.rawData)).digest("hex");
   } catch {
@@ -119,14 +108,15 @@ export async function issueNodeCertificate(options: {
   /** For tests. Default: a year and a half. */
   readonly validDays?: number;
 }): Promise<string> {
+  const x509 = await library();
   const { authority, clusterId, nodeId, now } = options;
-  const request = parseRequest(options.certificateRequest);
+  const request = await parseRequest(options.certificateRequest);
   if (!(await request.verify().catch(() => false)))
     throw new CertificateRequestInvalid(
       "the certificate request isn't signed by its own key; create a new one",
     );
-  const issuer = new X509CertificateText(authority.certificate);
-  const certificate = await X509CertificateGenerator.create({
+  const issuer = new x509.X509Certificate(authority.certificate);
+  const certificate = await x509.X509CertificateGenerator.create({
     serialNumber: newSerialNumber(),
     subject: `CN=${nodeId}`,
     issuer: issuer.subject,
@@ -135,20 +125,26 @@ export async function issueNodeCertificate(options: {
     publicKey: request.publicKey,
     signingKey: await importSigningKey(authority.privateKey),
     extensions: [
-      new BasicConstraintsExtension(false, undefined, true),
-      new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
-      new ExtendedKeyUsageExtension([ExtendedKeyUsage.serverAuth, ExtendedKeyUsage.clientAuth]),
-      new SubjectAlternativeNameExtension([{ type: "url", value: identityUri({ clusterId, nodeId }) }]),
-      await SubjectKeyIdentifierExtension.create(request.publicKey),
-      await AuthorityKeyIdentifierExtension.create(issuer.publicKey),
+      new x509.BasicConstraintsExtension(false, undefined, true),
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
+      new x509.ExtendedKeyUsageExtension([
+        x509.ExtendedKeyUsage.serverAuth,
+        x509.ExtendedKeyUsage.clientAuth,
+      ]),
+      new x509.SubjectAlternativeNameExtension([{ type: "url", value: identityUri({ clusterId, nodeId }) }]),
+      await x509.SubjectKeyIdentifierExtension.create(request.publicKey),
+      await x509.AuthorityKeyIdentifierExtension.create(issuer.publicKey),
     ],
   });
   return pem(certificate.rawData, "CERTIFICATE");
 }
 
 /** Whether a certificate belongs to the key of this request. */
-export function isForRequest(certificate: X509Certificate, certificateRequest: string): boolean {
-  const wanted = Buffer.from(parseRequest(certificateRequest).publicKey.rawData);
+export async function isForRequest(
+  certificate: X509Certificate,
+  certificateRequest: string,
+): Promise<boolean> {
+  const wanted = Buffer.from((await parseRequest(certificateRequest)).publicKey.rawData);
   return wanted.equals(certificate.publicKey.export({ type: "spki", format: "der" }));
 }
 
@@ -201,16 +197,18 @@ function identityUri({ clusterId, nodeId }: NodeIdentity): string {
   return `lyceum://${clusterId}/${nodeId}`;
 }
 
-function parseRequest(text: string): Pkcs10CertificateRequest {
+async function parseRequest(text: string): Promise<Pkcs10CertificateRequest> {
+  const x509 = await library();
   try {
-    return new Pkcs10CertificateRequest(text);
+    return new x509.Pkcs10CertificateRequest(text);
   } catch (cause) {
     throw new CertificateRequestInvalid("this isn't a certificate request (PKCS#10, PEM)", { cause });
   }
 }
 
 async function requestFor(keys: KeyPair): Promise<string> {
-  const request = await Pkcs10CertificateRequestGenerator.create({
+  const x509 = await library();
+  const request = await x509.Pkcs10CertificateRequestGenerator.create({
     name: "CN=Lyceum node",
     keys,
     signingAlgorithm: algorithm,
@@ -227,8 +225,9 @@ async function privateKeyPem(keys: KeyPair): Promise<string> {
   return pem(await crypto.subtle.exportKey("pkcs8", keys.privateKey), "PRIVATE KEY");
 }
 
-function pem(raw: ArrayBuffer, tag: string): string {
-  return `${PemConverter.encode(raw, tag)}\n`;
+async function pem(raw: ArrayBuffer, tag: string): Promise<string> {
+  const x509 = await library();
+  return `${x509.PemConverter.encode(raw, tag)}\n`;
 }
 
 function validity(now: number, days: number): { notBefore: Date; notAfter: Date } {
@@ -240,4 +239,10 @@ function newSerialNumber(): string {
   const bytes = randomBytes(16);
   bytes.writeUInt8((bytes.readUInt8(0) & 0x3f) | 0x40, 0);
   return bytes.toString("hex");
+}
+
+/** Only loaded when a certificate is created, which is rare. */
+async function library() {
+  await import("reflect-metadata");
+  return import("@peculiar/x509");
 }

@@ -57,7 +57,7 @@ async function joinAt(
   // From here on, TLS checks that the pinned authority certified the node that answers.
   const session = await dial({ address, authority, own: null, expected: null, clock, timeoutMs: attemptMs });
   try {
-    return checkedAnswer(await answerOf(session, token, request), { authority, request, clock });
+    return await checkedAnswer(await answerOf(session, token, request), { authority, request, clock });
   } finally {
     hangUp(session);
   }
@@ -111,7 +111,7 @@ async function answerOf(
 }
 
 /** Checks that the certificate is from the pinned authority, for our own key, and names what the answer says. */
-function checkedAnswer(
+async function checkedAnswer(
   answer: WireAnswer,
   {
     authority,
@@ -122,7 +122,7 @@ function checkedAnswer(
     readonly request: Omit<JoinRequest, "token">;
     readonly clock: Clock;
   },
-): JoinAnswer {
+): Promise<JoinAnswer> {
   const { nodeId, clusterId, certificate, masterKey, members } = answer;
   const issued = new X509Certificate(certificate);
   const identity = identityOf(issued);
@@ -133,7 +133,7 @@ function checkedAnswer(
     identity.clusterId !== clusterId
   )
     throw new JoinRefused("invalid_answer", "the cluster responded with a certificate that isn't its own");
-  if (!isForRequest(issued, request.certificateRequest))
+  if (!(await isForRequest(issued, request.certificateRequest)))
     throw new JoinRefused(
       "invalid_answer",
       "the cluster responded with a certificate for another node's key: create a new token and join again",

@@ -2,7 +2,6 @@
  * Finds the media type of a file from its bytes alone, because the name and type that a sender claims prove nothing. It
  * reads only the beginning, except for text, which must be text to the end.
  */
-import { fileTypeFromBuffer } from "file-type";
 import type { PortFile } from "./file-port.ts";
 
 /** If the bytes reveal nothing. */
@@ -15,6 +14,7 @@ const pieceBytes = 1024 * 1024;
 export async function mediaTypeOf(file: PortFile, bytes: number): Promise<string> {
   const head = new Uint8Array(Math.min(bytes, headBytesMax));
   await file.read(head, 0);
+  const { fileTypeFromBuffer } = await import("file-type");
   const known = await fileTypeFromBuffer(head);
   if (known !== undefined) return known.mime;
   if (bytes === 0 || !(await isText(file, bytes))) return unknownMediaType;
