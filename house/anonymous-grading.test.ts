@@ -234,7 +234,7 @@ async function transcript(world: World, grader: BuiltPerson): Promise<string[]> 
     }
   };
   const operations = kernel.kernel.registry.operations.filter(({ name }) => !name.startsWith("cluster."));
-  const reads = operations.filter(({ kind }) => kind === "read");
+  const reads = operations.filter(({ kind }) => kind !== "command");
   for (const operation of reads) await ask(operation, "");
   const courseId = idIn(school, "courses.getCourse", "courseId");
   for (const { id: personId, name } of [student, classmate]) {

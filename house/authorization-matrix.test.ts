@@ -81,13 +81,13 @@ test("a limited access token does nothing beyond its limits, whatever its owner 
     }
     return names;
   };
-  const kindOf = new Map(operations.map(({ name, kind }) => [name, kind]));
+  const writing = new Set(operations.filter(({ writes }) => writes).map(({ name }) => name));
   const common = ["identity.getSchool", "identity.whoAmI", "cluster.getLeader"].sort();
   for (const owner of [admin, teacher]) {
     const reading = await allowed(owner, { readOnly: true });
     assert(reading.length > 20);
     assert.deepEqual(
-      reading.filter((name) => kindOf.get(name) === "command"),
+      reading.filter((name) => writing.has(name)),
       [],
     );
     const inGrades = await allowed(owner, { areas: ["grades"] });
@@ -114,7 +114,7 @@ test("who may do what, also in a course that is archived, or in the trash", asyn
   // If only members of a course may do something, it is about that course, so people outside get "not found".
   const isOfCourse = (_row: Row, index: number) => live[index]?.cells.at(-1) === "-";
   const goesOn = (row: Row, index: number) =>
-    row.operation.kind === "command" && isOfCourse(row, index) && row.cells.includes("yes");
+    row.operation.writes && isOfCourse(row, index) && row.cells.includes("yes");
   agree("authorization-matrix-archived.txt", [
     "# Generated with authorization-matrix.txt: the same course, archived. Only rows that differ.",
     "# closed: would be allowed, and is refused with course_archived.",
@@ -159,10 +159,10 @@ test("nobody without a session does anything but what says so", async () => {
 });
 
 async function decide(operation: RegisteredOperation, actor: Actor, input: unknown): Promise<string> {
-  const { kind } = operation;
+  const { writes } = operation;
   const { value } = await kernel.kernel.store.read(async (database) => {
     const decision = await decideOperation(operation, { actor, input, database, now: kernel.clock.now() });
-    return decision.allowed && kind === "command" && closedBecause(database) !== null ? "closed" : decision;
+    return decision.allowed && writes && closedBecause(database) !== null ? "closed" : decision;
   });
   if (value === "closed") return "closed";
   if (value.allowed) return "yes";

@@ -46,7 +46,7 @@ async function foundBy(name: string, actorName: string) {
 test("every read that is not for anyone says what it found, whoever asks", async () => {
   const unsaid: string[] = [];
   for (const { name, kind, policy } of kernel.kernel.registry.operations) {
-    if (kind !== "read" || policy.claim === "anyone") continue;
+    if (kind === "command" || policy.claim === "anyone") continue;
     for (const actor of ["admin", "teacher", "student", "outsider"]) {
       const { facts, rules } = await foundBy(name, actor);
       if (facts.length + rules.length === 0) unsaid.push(`${name} as ${actor}`);

@@ -501,6 +501,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     system: {
       getRestore: {},
       openSchool: {},
+      checkFiles: {},
       listJobs: {},
       retryJob: { jobId: courseId },
       cancelJob: { jobId: courseId },

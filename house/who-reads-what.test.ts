@@ -135,14 +135,14 @@ function note(reached: Reached, words: Iterable<string>, role: Role, way: Way): 
  */
 const isOfAuditTrail = ({ name }: RegisteredOperation) => /AuditEntries$/.test(name);
 
-/** Calls every read with every input, as everyone. */
+/** Calls every read and stream with every input, as everyone. */
 async function readEverything(): Promise<Reached> {
   const { registry, store } = kernel.kernel;
   const tables = registry.slices.flatMap((slice) => Object.keys(slice.tables));
   const known = idsIn(await rowsOf(store, tables));
   const reached: Reached = new Map();
   for (const operation of registry.operations)
-    if (operation.kind === "read" && !isOfAuditTrail(operation))
+    if (operation.kind !== "command" && !isOfAuditTrail(operation))
       for (const input of inputsOf(operation, known, values))
         for (const role of roles) {
           const result = await kernel.call(tokens.get(role) ?? null, operation.name, input);

@@ -47,7 +47,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
 /** Reads first, then changes, and deletions last, so that there is always something to read. */
 function inOrder(operations: readonly RegisteredOperation[]): readonly RegisteredOperation[] {
   const rank = ({ kind, name }: RegisteredOperation) => {
-    if (kind === "read") return 0;
+    if (kind !== "command") return 0;
     if (
       /\.(changePassword|erase|merge|beginTotp|confirmTotp|\w*TwoStep|setPersonActive|\w*[Rr]eset\w*)/.test(
         name,

@@ -3,6 +3,7 @@
  * long or not text at all, incomplete bodies. No answer may be an internal error, a refused command must change nothing,
  * and no one may see what they are not allowed to.
  */
+
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -11,6 +12,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import { eventsOf } from "#base/stream-events.ts";
 import type { RegisteredOperation } from "#kernel/registry.ts";
 import { type Asked, createInputs } from "./fuzz/inputs.ts";
 import { type FuzzedSchool, openFuzzedSchool, type Somebody } from "./fuzz/school.ts";
@@ -81,7 +83,7 @@ async function fuzz(
     const asked = inputs.next(operation);
     let answer = await school.ask(operation, somebody, asked);
     // On a busy machine a search can run out of time, which is a correct answer: it says to try again.
-    for (let tries = 1; answer.status === 503 && operation.kind === "read" && tries < triesMax; tries++) {
+    for (let tries = 1; answer.status === 503 && !operation.writes && tries < triesMax; tries++) {
       await sleep(retryPauseMs);
       answer = await school.ask(operation, somebody, asked);
     }
@@ -92,14 +94,14 @@ async function fuzz(
     assert.ok(answer.status < 500, `${what}\n  was answered ${answer.status}: ${answer.text.slice(0, 500)}`);
     assert.doesNotMatch(answer.text, ourInsides, what);
     if (answer.status >= 400) demandProblem(answer, what);
+    else if (operation.kind === "stream") await demandCleanEnd(answer.text, what);
     for (const secret of school.hiddenFrom(somebody))
       assert.ok(!answer.text.includes(secret), `${what}\n  showed ${somebody.name} «${secret}»`);
 
     const after = await school.digest();
     if (answer.status >= 400)
       assert.deepEqual(after, before, `${what}\n  was refused, and changed something`);
-    if (operation.kind === "read")
-      assert.deepEqual(after, before, `${what}\n  is a read, and changed something`);
+    if (!operation.writes) assert.deepEqual(after, before, `${what}\n  only reads, and changed something`);
     if (after === before) continue;
     isWhole = await school.mend();
     before = await school.digest();
@@ -118,6 +120,13 @@ function demandProblem(answer: { readonly text: string; readonly type: string },
   const { code, detail } = JSON.parse(answer.text) as JsonObject;
   assert.match(String(code), /^[a-z][a-z_]+$/, what);
   assert.notEqual(detail, "", what);
+}
+
+/** The status of a stream is sent first, so a fault only shows in its last event. */
+async function demandCleanEnd(text: string, what: string): Promise<void> {
+  const last = (await Array.fromAsync(eventsOf(new Response(text)))).at(-1);
+  const isClean = last?.event === "end" || (last?.event === "error" && last.data.status < 500);
+  assert.ok(isClean, `${what}\n  ended with ${JSON.stringify(last)}`);
 }
 
 function describeCall(call: {

@@ -124,8 +124,12 @@ async function runWords(
     },
   };
   const status = await runCli(parts, [...words, ...more]);
-  const said = stdout.text === "" ? null : (JSON.parse(stdout.text) as JsonObject);
-  if (status === 0) return { output: said };
+  const isStream = operation.kind === "stream";
+  const documents = (isStream ? stdout.text.split("\n") : [stdout.text])
+    .filter((text) => text !== "")
+    .map((text) => JSON.parse(text) as JsonObject);
+  const said = documents.at(-1) ?? null;
+  if (status === 0) return { output: isStream ? documents : said };
   const error = said?.error as JsonObject | undefined;
   return { code: error === undefined ? `exit ${status}: ${stderr.text}` : String(error.code) };
 }

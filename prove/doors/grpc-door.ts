@@ -65,8 +65,10 @@ export async function openGrpc(kernel: TestKernel): Promise<OpenDoor> {
     ask: (operation, input, token) =>
       refusable(async () => {
         const { method, call } = methodOf(operation);
-        const answer = (await call(codec.encode(method.input, input), bearer(token))) as MessageValue;
-        return { output: outputOf(operation, answer) };
+        const answer = await call(codec.encode(method.input, input), bearer(token));
+        if (operation.kind !== "stream") return { output: outputOf(operation, answer as MessageValue) };
+        const pieces = await Array.fromAsync(answer as AsyncIterable<MessageValue>);
+        return { output: pieces.map((piece) => outputOf(operation, piece)) };
       }),
     send: (operation, input, sending, token) =>
       refusable(async () => {

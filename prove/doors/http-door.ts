@@ -1,8 +1,10 @@
 /** HTTP, as a program uses it: JSON, uploads with tus, and files from the addresses in answers. */
+
 import { sessionOperations } from "#app/session-operations.ts";
 import { systemClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import { eventsOf } from "#base/stream-events.ts";
 import { createHttpDoor } from "#doors/http/server.ts";
 import type { RegisteredOperation } from "#kernel/registry.ts";
 import type { TestKernel } from "#kernel/testing.ts";
@@ -38,6 +40,7 @@ export async function openHttp(kernel: TestKernel): Promise<OpenDoor> {
     token: string | null,
   ): Promise<Outcome> => {
     const response = await request(url, operation, input, token);
+    if (response.ok && operation.kind === "stream") return piecesOf(response);
     const text = await response.text();
     if (!response.ok) return { code: codeIn(text) };
     const isJson = (response.headers.get("content-type") ?? "").includes("json");
@@ -77,6 +80,15 @@ export async function openHttp(kernel: TestKernel): Promise<OpenDoor> {
       return takenFile("", new Uint8Array(await response.arrayBuffer()));
     },
   };
+}
+
+async function piecesOf(response: Response): Promise<Outcome> {
+  const output: JsonValue[] = [];
+  for await (const { event, data } of eventsOf<JsonValue>(response)) {
+    if (event === "piece") output.push(data);
+    else return event === "end" ? { output } : { code: data.code };
+  }
+  throw new Error(`the stream of ${response.url} has no end`);
 }
 
 function request(

@@ -4,12 +4,12 @@
  */
 import type { z } from "zod";
 import type { FileReference } from "#kernel/held-blobs.ts";
-import type { TypedOperation } from "#kernel/operation.ts";
+import type { Operation, TypedOperation } from "#kernel/operation.ts";
 import type { slices } from "./slices.ts";
 
 export type { ProblemDocument } from "#doors/http/problem.ts";
 
-type Any = TypedOperation<string, "read" | "command", z.ZodObject, z.ZodType>;
+type Any = TypedOperation<string, Operation["kind"], z.ZodObject, z.ZodType>;
 /** Operations of slices that keep their types in the list (`as const satisfies Slice`). */
 type Known<Each> = Each extends Any ? (string extends Each["name"] ? never : Each) : never;
 type Typed = Known<(typeof slices)[number]["operations"][number]>;
@@ -28,8 +28,9 @@ export type InputOf<Name extends OperationName> = Operations[Name]["input"];
 export type OutputOf<Name extends OperationName> = Operations[Name]["output"];
 export type ReadName = NamesOf<"read">;
 export type CommandName = NamesOf<"command">;
+export type StreamName = NamesOf<"stream">;
 
-type NamesOf<Kind extends "read" | "command"> = {
+type NamesOf<Kind extends Operation["kind"]> = {
   [Name in OperationName]: Operations[Name]["kind"] extends Kind ? Name : never;
 }[OperationName];
 

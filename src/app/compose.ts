@@ -285,6 +285,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
         });
         const listening = { httpUrl: address.url, grpc };
         announcer?.announce(membership?.listensAt(listening) ?? aboutAlone(config, listening));
+        opened.push(() => kernel.drainStreams());
         // Runs first when the node closes, so that its last requests still find a leader.
         if (cluster !== null) opened.push(() => handOver(cluster, clock, log));
         return { http: address, grpc };

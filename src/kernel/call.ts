@@ -4,7 +4,7 @@
  * This node answers reads from one snapshot: it checks who asks and whether they may, then reads. Commands go to the
  * leader (`router.ts`) and run there (`run-command.ts`).
  */
-import { present } from "#base/assert.ts";
+import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { OutcomeUnknown } from "#engines/errors.ts";
 import type { Database, ReadOptions } from "#engines/store/port.ts";
@@ -198,7 +198,7 @@ export async function whoIs(parts: CallParts, token: string | null): Promise<Act
 }
 
 /** Checks the input against the operation's schema, and the token. */
-async function understood(parts: CallParts, operation: RegisteredOperation, request: CallRequest) {
+export async function understood(parts: CallParts, operation: RegisteredOperation, request: CallRequest) {
   const now = parts.clock.now();
   const claims = request.token === null ? null : await parts.authenticator.verify(request.token, now);
   return { claims, internalActor: null, now, input: inputOf(operation, request) };
@@ -206,6 +206,7 @@ async function understood(parts: CallParts, operation: RegisteredOperation, requ
 
 async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
   const { operation, request, input, claims, internalActor, now } = one;
+  assert(operation.kind === "read", `${operation.name} is a stream: use kernel.stream()`);
   const { origin, signal } = request;
   const { membership } = parts;
   membership?.standing.demandReadable();
@@ -316,7 +317,8 @@ async function lookUpUpload(
   }
 }
 
-function operationOf(kernel: Kernel, request: Pick<CallRequest, "operation">): RegisteredOperation {
+/** The operation of a request. Refuses unknown names. */
+export function operationOf(kernel: Kernel, request: Pick<CallRequest, "operation">): RegisteredOperation {
   const operation = kernel.registry.byName(request.operation);
   if (operation === undefined)
     throw new Refusal("not_found", `There is no operation named ${request.operation}.`);

@@ -2,6 +2,7 @@
  * The kernel, which every feature builds on. It updates the schema, answers calls, and runs followers, jobs and
  * schedules.
  */
+
 import type { Clock } from "#base/clock.ts";
 import { createIdSource } from "#base/ids.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
@@ -41,6 +42,8 @@ import { createRouter } from "./router.ts";
 import type { AttemptLimiter, FileInspector, Services, TokenSealer } from "./services.ts";
 import type { Slice } from "./slice.ts";
 import { arriveMsMax, createStanding } from "./standing.ts";
+import { createOpenStreams } from "./streams/open-streams.ts";
+import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
 import { kernelMigrations } from "./tables.ts";
 import { readInstants, timeZoneOf } from "./typed-instants.ts";
 
@@ -85,6 +88,10 @@ export interface Kernel {
   newId(now: number): string;
   /** Answers a request. Throws `Refusal`, `Unavailable`, or anything else for a bug. */
   call(request: CallRequest): Promise<CallAnswer>;
+  /** Starts a streamed answer. Throws like `call`. */
+  stream(request: CallRequest): Promise<StreamAnswer>;
+  /** Ends all streams within a few seconds and refuses new ones. Otherwise closing doors would wait for them. */
+  drainStreams(): Promise<void>;
   /** Checks who asks and whether they may, without doing it. For doors that accept files first. */
   admit(request: CallRequest): Promise<Actor>;
   /** Who a token belongs to. For doors that accept files before a call. */
@@ -165,12 +172,15 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     ...(reports === null ? [] : [reports]),
   ];
 
+  const streams = createOpenStreams(clock);
   const kernel: Kernel = {
     registry,
     store,
     newId,
     services,
     call: (request) => call(kernel, callParts, request),
+    stream: (request) => runStream(kernel, callParts, streams, request),
+    drainStreams: streams.drain,
     admit: (request) => admission(kernel, callParts, request),
     ticketedRead: (request, position) => ticketedRead(kernel, callParts, request, position),
     demandStillGiven: (file) => demandStillGiven(kernel, callParts, file),

@@ -2,6 +2,7 @@
  * Operations are the building blocks of Lyceum. Everything that people and programs can do is declared once, as a plain
  * object. The doors derive their routes, methods, commands and documentation from it.
  */
+
 import type { Kysely } from "kysely";
 import type { z } from "zod";
 import type { BlobStore } from "#engines/blobs/port.ts";
@@ -14,6 +15,7 @@ import type { ClusterSight } from "./read.ts";
 import type { Services } from "./services.ts";
 import type { Slice } from "./slice.ts";
 import type { Step } from "./step.ts";
+import { type PieceSchema, type PieceSchemas, pieceSchema, type StreamSpec } from "./streams/stream.ts";
 import type { UnderView } from "./view.ts";
 
 /** Where a call came from, for the audit trail and the limits on guessing. */
@@ -25,7 +27,7 @@ export interface Origin {
   readonly agent: string | null;
 }
 
-interface CommonContext<Input> {
+export interface CommonContext<Input> {
   readonly input: Input;
   readonly actor: Actor;
   readonly origin: Origin;
@@ -92,7 +94,7 @@ export type Secret = string | string[] | null;
 /** The refusals that an operation declares: each code, with the kind that decides its status. */
 export type DeclaredRefusals = Readonly<Record<string, RefusalKind>>;
 
-interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType> {
+export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType> {
   /** `<slice>.<verbNoun>`. The names at all doors are derived from it. */
   readonly name: string;
   /** One sentence for the API reference: what it does, in the user's words. */
@@ -172,7 +174,11 @@ export interface CommandSpec<
 export interface Operation {
   readonly name: string;
   readonly summary: string;
-  readonly kind: "read" | "command";
+  readonly kind: "read" | "command" | "stream";
+  /** Whether it can change something: a command, or a stream with commands. */
+  readonly writes: boolean;
+  /** The deadline of a stream and the names of its commands. Null for other kinds. */
+  readonly stream: { readonly deadlineMs: number; readonly commands: readonly string[] } | null;
   readonly input: z.ZodObject;
   readonly output: z.ZodType;
   readonly policy: Policy<never>;
@@ -188,14 +194,14 @@ export interface Operation {
   readonly prepare: ((context: PrepareContext<never, never>) => Promise<unknown>) | null;
   /** What a read does before its snapshot. */
   readonly prepareRead: ((context: ReadPrepareContext<never, never>) => Promise<unknown>) | null;
-  readonly handle: (context: never) => Promise<unknown>;
+  readonly handle: (context: never) => Promise<unknown> | AsyncGenerator<unknown, void>;
   readonly secrets: Readonly<Record<string, (mint: never) => Promise<Secret>>>;
 }
 
 /** An operation with its types, for the typed clients. */
 export interface TypedOperation<
   Name extends string,
-  Kind extends "read" | "command",
+  Kind extends Operation["kind"],
   Input extends z.ZodObject,
   Output extends z.ZodType,
 > extends Operation {
@@ -210,6 +216,9 @@ export interface TypedOperation<
  * `export const operation = operationFor<CoursesTables>();`
  */
 export function operationFor<Tables>() {
+  function operation<const Name extends string, Input extends z.ZodObject, Pieces extends PieceSchemas>(
+    spec: StreamSpec<Tables, Input, Pieces> & { readonly name: Name },
+  ): TypedOperation<Name, "stream", Input, PieceSchema<Pieces>>;
   function operation<
     const Name extends string,
     Input extends z.ZodObject,
@@ -231,17 +240,21 @@ export function operationFor<Tables>() {
     spec: (
       | ReadSpec<Tables, z.ZodObject, z.ZodType, unknown>
       | CommandSpec<Tables, z.ZodObject, z.ZodType, unknown, string>
+      | StreamSpec<Tables, z.ZodObject, PieceSchemas>
     ) & {
       readonly name: string;
     },
   ): Operation {
-    const { name, summary, kind, input, output, policy } = spec;
+    const { name, summary, kind, input, policy } = spec;
+    const commands = spec.kind === "stream" ? (spec.commands ?? []).map((command) => command.name) : [];
     return {
       name,
       summary,
       kind,
       input,
-      output,
+      output: spec.kind === "stream" ? pieceSchema(spec.pieces) : spec.output,
+      writes: kind === "command" || commands.length > 0,
+      stream: spec.kind === "stream" ? { deadlineMs: spec.deadlineMs, commands } : null,
       policy,
       refusals: spec.refusals ?? {},
       examples: spec.examples ?? [],

@@ -132,7 +132,7 @@ export async function admit(
   const { input, now } = asked;
   const decision = await decideOperation(operation, { actor, input, database, now });
   if (!decision.allowed) throw refusalOfDecision(decision);
-  const closed = operation.kind === "command" ? closedBecause(database) : null;
+  const closed = operation.writes ? closedBecause(database) : null;
   if (closed !== null) throw closed;
   return actor;
 }

@@ -7,6 +7,7 @@ import { z } from "zod";
 import { assert } from "#base/assert.ts";
 import { type InputLimits, inputLimitsOf } from "./input-limits.ts";
 import type { Operation } from "./operation.ts";
+import { systemOnly } from "./policy.ts";
 import type { Slice } from "./slice.ts";
 
 export interface RegisteredOperation extends Operation {
@@ -66,6 +67,11 @@ function register(slice: Slice, operation: Operation): RegisteredOperation {
     operation.accepts === null || "uploadId" in operation.input.shape,
     `operation ${operation.name} accepts a blob, so its input needs an uploadId`,
   );
+  for (const name of operation.stream?.commands ?? [])
+    assert(
+      slice.operations.some((each) => each.name === name && each.policy === systemOnly),
+      `${operation.name} runs ${name} as Lyceum itself, so that must be systemOnly and in the same slice`,
+    );
   const words = verbNoun.replaceAll(/([A-Z])/g, "-$1").toLowerCase();
   return {
     ...operation,

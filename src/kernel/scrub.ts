@@ -4,7 +4,7 @@
  */
 import { BlobError, type BlobStat, type BlobStore } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { type Store, tablesOf } from "#engines/store/port.ts";
+import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { BlobTables } from "./blob-holds.ts";
 import type { Log } from "./kernel.ts";
 import type { Schedule } from "./schedules.ts";
@@ -26,16 +26,7 @@ export function scrubSchedule(parts: {
     name: "scrub-blobs",
     everyMs: scrubEveryMs,
     async run() {
-      const { value: rows } = await store.read((database) =>
-        tablesOf<BlobTables>(database)
-          .selectFrom("blobs")
-          .select(["sha256", "bytes"])
-          .where("sha256", ">", after)
-          .where("released_at", "is", null)
-          .orderBy("sha256")
-          .limit(scrubBlobsMax)
-          .execute(),
-      );
+      const { value: rows } = await store.read((database) => blobsInUse(database, after));
       let bytesRead = 0;
       for (const { sha256, bytes } of rows) {
         if (bytesRead >= scrubBytesMax) return false;
@@ -54,18 +45,38 @@ async function look(
   { blobs, log }: { readonly blobs: BlobStore; readonly log: Log },
   blob: BlobStat,
 ): Promise<void> {
-  const fault = await faultOf(blobs, blob);
-  if (fault === null) return;
-  try {
-    if (await blobs.mend(blob)) return;
+  const found = await checkBlob(blobs, blob);
+  if (typeof found === "string") return;
+  const { fault, because } = found;
+  if (because === null)
     log("error", `a file in use is ${fault}; restore it from a backup or upload it again`, { ...blob });
-  } catch (error) {
-    if (!(error instanceof Unavailable)) throw error;
+  else
     log(
       "error",
       `a file in use is ${fault} and couldn't be fetched from another node; if this continues, restore it from a backup or upload it again`,
-      { ...blob, because: error.message },
+      { ...blob, because },
     );
+}
+
+/** What is still wrong with a blob. */
+interface BlobProblem {
+  readonly fault: "missing" | "damaged";
+  /** Why the other nodes couldn't be asked. Null if none of them has a good copy. */
+  readonly because: string | null;
+}
+
+/** Reads a blob, and replaces a bad one with another node's copy. */
+export async function checkBlob(
+  blobs: BlobStore,
+  blob: BlobStat,
+): Promise<"intact" | "repaired" | BlobProblem> {
+  const fault = await faultOf(blobs, blob);
+  if (fault === null) return "intact";
+  try {
+    return (await blobs.mend(blob)) ? "repaired" : { fault, because: null };
+  } catch (error) {
+    if (!(error instanceof Unavailable)) throw error;
+    return { fault, because: error.message };
   }
 }
 
@@ -81,4 +92,38 @@ async function faultOf(blobs: BlobStore, { sha256, bytes }: BlobStat): Promise<"
     if (error instanceof BlobError && error.code === "damaged") return "damaged";
     throw error;
   }
+}
+
+function inUse(database: Database) {
+  return tablesOf<BlobTables>(database).selectFrom("blobs").where("released_at", "is", null);
+}
+
+/** The next blobs that a row refers to, in the order of their names. */
+export function blobsInUse(database: Database, after: string): Promise<BlobStat[]> {
+  return inUse(database)
+    .select(["sha256", "bytes"])
+    .where("sha256", ">", after)
+    .orderBy("sha256")
+    .limit(scrubBlobsMax)
+    .execute();
+}
+
+/** The number of blobs that a row refers to. */
+export async function countBlobsInUse(database: Database): Promise<number> {
+  const { count } = await inUse(database)
+    .select((eb) => eb.fn.countAll().as("count"))
+    .executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+/** The first few holders of a blob. */
+export async function holdersOf(database: Database, sha256: string): Promise<string[]> {
+  const rows = await tablesOf<BlobTables>(database)
+    .selectFrom("blob_holders")
+    .select("holder")
+    .where("sha256", "=", sha256)
+    .orderBy("holder")
+    .limit(10)
+    .execute();
+  return rows.map(({ holder }) => holder);
 }

@@ -2,6 +2,7 @@
  * A complete kernel for tests: a real store, real files in a temporary folder, and a clock and randomness that the test
  * controls. Tokens are simplified, unless a test uses identity's own: a token is the actor as JSON.
  */
+
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -19,6 +20,7 @@ import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { Actor } from "./actor.ts";
 import type { Authenticator } from "./authenticator.ts";
+import type { CallAnswer, CallRequest } from "./call.ts";
 import { type Failure, Refusal, toFailure } from "./errors.ts";
 import type { FeedEvent } from "./event.ts";
 import { readEvents } from "./feed.ts";
@@ -108,7 +110,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   let requests = 0;
 
   const attempt = (token: string | null, operation: string, input: JsonObject, how: CallOptions = {}) =>
-    kernel.call({
+    wholeAnswer(kernel, {
       operation,
       input,
       token,
@@ -153,6 +155,13 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
       await rm(folder, { recursive: true, force: true });
     },
   };
+}
+
+/** The answer of any operation. The output of a stream is the list of its pieces. */
+async function wholeAnswer(kernel: Kernel, request: CallRequest): Promise<CallAnswer> {
+  if (kernel.registry.byName(request.operation)?.kind !== "stream") return kernel.call(request);
+  const { pieces, position } = await kernel.stream(request);
+  return { output: await Array.fromAsync(pieces), position: position(), replayed: false };
 }
 
 /** The maximum number of rows that a command can change, so that others don't wait. */

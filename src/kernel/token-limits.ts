@@ -9,11 +9,17 @@ export const tokenLimited = "token_limited";
 
 /** The policy's decision, if the token's limits allow the operation at all. */
 export async function decideWithinLimits(
-  { name, kind, policy, underView }: Pick<Operation, "name" | "kind" | "policy" | "underView">,
+  {
+    name,
+    kind,
+    writes,
+    policy,
+    underView,
+  }: Pick<Operation, "name" | "kind" | "writes" | "policy" | "underView">,
   question: Question<unknown>,
   { readOnly, areas, courseIds }: TokenLimits,
 ): Promise<Decision> {
-  if (kind === "command" && readOnly) return deny("This access token can only read.");
+  if (writes && readOnly) return deny("This access token can only read.");
   // Who is signed in and the school's name, which every program needs first.
   const isCommonKnowledge = kind === "read" && underView === "open";
   const area = name.slice(0, name.indexOf("."));

@@ -18,7 +18,7 @@ export type UnderView = "closed" | "open" | "narrowed";
 
 /** Whether the actor can do this: the policy's decision, within the limits of an access token or a view. */
 export function decideOperation(
-  operation: Pick<Operation, "name" | "kind" | "policy" | "underView">,
+  operation: Pick<Operation, "name" | "kind" | "writes" | "policy" | "underView">,
   question: Question<unknown>,
 ): Decision | Promise<Decision> {
   const { actor } = question;
@@ -30,13 +30,13 @@ export function decideOperation(
 }
 
 async function decideUnderView(
-  { kind, policy, underView }: Pick<Operation, "kind" | "policy" | "underView">,
+  { writes, policy, underView }: Pick<Operation, "writes" | "policy" | "underView">,
   question: Question<unknown>,
   courseId: string | null,
 ): Promise<Decision> {
   if (underView === "closed")
     return denyView("You can't see personal pages while viewing the school as someone else.");
-  if (kind === "command" && underView !== "open") return readOnly;
+  if (writes && underView !== "open") return readOnly;
   if (courseId === null || underView !== null) return policy.decide(question as Question<never>);
   const { decision, facts } = await traced(policy, question as Question<never>);
   const courses = facts.flatMap((fact) => (fact.about === "course" ? [fact.id] : []));

@@ -2,6 +2,7 @@
  * The typed client for all operations. The session is in a cookie that scripts can't read. Commands carry a key, so
  * sending one again after a lost answer never runs it twice.
  */
+import { eventsOf } from "../../src/base/stream-events.ts";
 import { reportConnection } from "./connection.ts";
 import type {
   CommandInput,
@@ -10,6 +11,9 @@ import type {
   ReadInput,
   ReadName,
   ReadOutput,
+  StreamInput,
+  StreamName,
+  StreamPiece,
 } from "./contract.ts";
 import { fetchFromNodes, hasMoved } from "./nodes.ts";
 import { callPausesMs, pause, spread } from "./patience.ts";
@@ -107,20 +111,44 @@ export function command<Name extends CommandName>(
   input: CommandInput<Name>,
   key: string = crypto.randomUUID(),
 ): Promise<CommandOutput<Name>> {
-  const init = {
+  const init = post(input, key, "application/json");
+  return patiently(() => send(pathOf(name), init)) as Promise<CommandOutput<Name>>;
+}
+
+/** The pieces of a streamed answer. It's retried until it starts. After that, losing the node is an error. */
+export async function* stream<Name extends StreamName>(
+  name: Name,
+  input: StreamInput<Name>,
+  signal: AbortSignal,
+): AsyncGenerator<StreamPiece<Name>> {
+  const init = { ...post(input, crypto.randomUUID(), "text/event-stream"), signal };
+  const response = await patiently(() => responseTo(pathOf(name), init), signal);
+  for await (const { event, data } of eventsOf<StreamPiece<Name>>(response)) {
+    if (event === "end") return;
+    if (event === "error") throw await problemOf(new Response(JSON.stringify(data), { status: data.status }));
+    yield data;
+  }
+  throw offline();
+}
+
+function post(input: unknown, key: string, accept: string): RequestInit {
+  return {
     method: "POST",
     headers: {
-      accept: "application/json",
+      accept,
       "content-type": "application/json",
       "idempotency-key": key,
       ...sessionHeaders,
     },
     body: JSON.stringify(input),
   };
-  return patiently(() => send(pathOf(name), init)) as Promise<CommandOutput<Name>>;
 }
 
 async function send(path: string, init: RequestInit): Promise<unknown> {
+  return (await responseTo(path, init)).json();
+}
+
+async function responseTo(path: string, init: RequestInit): Promise<Response> {
   const response = await fetchFromNodes(path, init).catch((error: unknown) => {
     if (init.signal?.aborted) throw error;
     reportConnection("lost");
@@ -128,7 +156,7 @@ async function send(path: string, init: RequestInit): Promise<unknown> {
   });
   if (response.status >= 502 && response.status <= 504) reportConnection("busy");
   else reportConnection(hasMoved() ? "moved" : "fine");
-  if (response.ok) return response.json();
+  if (response.ok) return response;
   throw await problemOf(response);
 }
 

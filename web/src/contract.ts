@@ -2,6 +2,7 @@
 import type {
   CommandName as AnyCommandName,
   ReadName as AnyReadName,
+  StreamName as AnyStreamName,
   FileLink,
   InputOf,
   OutputOf,
@@ -12,6 +13,9 @@ export type CommandName = AnyCommandName;
 export type ReadInput<Name extends ReadName> = InputOf<Name>;
 export type CommandInput<Name extends CommandName> = InputOf<Name>;
 export type CommandOutput<Name extends CommandName> = OutputOf<Name>;
+export type StreamName = AnyStreamName;
+export type StreamInput<Name extends StreamName> = InputOf<Name>;
+export type StreamPiece<Name extends StreamName> = OutputOf<Name>;
 /** Over HTTP, a file is a link. */
 export type ReadOutput<Name extends ReadName> = Name extends
   | "materials.getCourseMaterial"

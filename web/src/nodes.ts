@@ -33,12 +33,16 @@ export async function fetchFromNodes(path: string, init: RequestInit): Promise<R
   const order = [current, ...["", ...sisters].filter((node) => node !== current)];
   let failure: unknown = null;
   for (const node of order) {
+    const limit = new AbortController();
+    const timer = setTimeout(() => limit.abort(), answerMsMax);
     try {
       const response = await fetch(node + path, {
         ...init,
         credentials: "include",
-        signal: limited(init.signal),
+        signal: init.signal == null ? limit.signal : AbortSignal.any([init.signal, limit.signal]),
       });
+      // A stream can take long. Its reader notices when the node goes silent.
+      if (response.headers.get("content-type")?.startsWith("text/event-stream")) clearTimeout(timer);
       current = node;
       return response;
     } catch (error) {
@@ -61,9 +65,4 @@ export async function findNode(): Promise<boolean> {
     () => true,
     () => false,
   );
-}
-
-function limited(signal: AbortSignal | null | undefined): AbortSignal {
-  const limit = AbortSignal.timeout(answerMsMax);
-  return signal == null ? limit : AbortSignal.any([signal, limit]);
 }

@@ -61,6 +61,8 @@ test("work in a browser goes on at another node when its own is killed, and happ
   const [stayer] = await openAs("rowan", first.child.url, "/jobs");
   const [admin] = await openAs("rowan", second.child.url, "/cluster");
   await admin.getByText(say("cluster.well", { voters: 3, count: 1 })).waitFor();
+  await admin.getByRole("button", { name: say("fileCheck.start") }).click();
+  await admin.getByText(say("fileCheck.fine")).waitFor();
 
   process.kill(first.child.pid, "SIGKILL");
   await teacher.getByRole("button", { name: say("courses.create") }).click();

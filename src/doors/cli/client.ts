@@ -46,9 +46,25 @@ export async function callOperation(
   operation: RegisteredOperation,
   call: { readonly input: JsonObject; readonly idempotencyKey: string },
 ): Promise<CallResult> {
+  const response = await requestOperation(parts, session, operation, call);
+  const nodes = response.headers.get("lyceum-nodes");
+  return {
+    output: await bodyOf(response),
+    position: response.headers.get("lyceum-position"),
+    nodes: nodes === null ? null : nodes.split(", "),
+  };
+}
+
+/** Calls `operation` and returns the response before its body has arrived. Throws `CliFailure`. */
+export async function requestOperation(
+  parts: ClientParts,
+  session: Session,
+  operation: RegisteredOperation,
+  call: { readonly input: JsonObject; readonly idempotencyKey: string },
+): Promise<Response> {
   const target = new URL(operation.path, session.servers.current);
   const headers: Record<string, string> = {
-    accept: "application/json",
+    accept: operation.kind === "stream" ? "text/event-stream" : "application/json",
     ...sessionHeaders(session, parts.agent),
   };
   const request: RequestInit = { method: operation.method, headers };
@@ -59,14 +75,8 @@ export async function callOperation(
     request.body = JSON.stringify(call.input);
   }
   const response = await send(parts, session.servers, `${target.pathname}${target.search}`, request);
-  const body = await bodyOf(response);
-  if (!response.ok) throw problemOf(response.status, body);
-  const nodes = response.headers.get("lyceum-nodes");
-  return {
-    output: body,
-    position: response.headers.get("lyceum-position"),
-    nodes: nodes === null ? null : nodes.split(", "),
-  };
+  if (!response.ok) throw problemOf(response.status, await bodyOf(response));
+  return response;
 }
 
 /** The headers with the session and how recent the answer must be. */

@@ -179,7 +179,10 @@ function addOperation(parts: CliParts, parent: Command, { name, operation, onSta
       "--input <file>",
       "read the input as JSON from a file, or from standard input with -. Other options override it",
     )
-    .option("--json", "print the result as JSON")
+    .option(
+      "--json",
+      operation.kind === "stream" ? "print each piece as a line of JSON" : "print the result as JSON",
+    )
     .option(
       "--field <path>",
       "print only this field of the result, such as courseId, items.0.title or items.*.courseId",
@@ -191,7 +194,7 @@ function addOperation(parts: CliParts, parent: Command, { name, operation, onSta
   if (isPaged(operation)) command.option("--all", "get all pages in one result");
   if (watchOf(parts.registry, operation) !== null)
     command.option("--wait", "wait until the work in the background is done or needs a decision");
-  if (operation.kind === "command")
+  if (operation.kind !== "read")
     command.option("--idempotency-key <key>", "with the same key, this is never done twice");
   command.action(async (...given: unknown[]) => {
     const [words, options] = wordsField === undefined ? [[], given[0]] : [given[0], given[1]];

@@ -134,7 +134,7 @@ function cell(name: string, value: JsonValue): string {
 }
 
 /** A value in one line: the name of an object, or its most useful fields. */
-function inLine(name: string, value: JsonValue): string {
+export function inLine(name: string, value: JsonValue): string {
   if (Array.isArray(value))
     return value.some((each) => isObject(each) && nameOf(each) === null)
       ? String(value.length)

@@ -1,6 +1,7 @@
 /**
  * Runs a command: collects the input, transfers files, calls the operation, prints the result, and saves the session.
  */
+
 import { randomUUID } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join, parse, resolve } from "node:path";
@@ -16,9 +17,16 @@ import type { RegisteredOperation, Registry } from "#kernel/registry.ts";
 import type { TextFile } from "#kernel/text-file.ts";
 import { readInstants } from "#kernel/typed-instants.ts";
 import { trustAuthority } from "./certificates.ts";
-import { type CallResult, type ClientParts, callOperation, type Session } from "./client.ts";
+import {
+  type CallResult,
+  type ClientParts,
+  callOperation,
+  requestOperation,
+  type Session,
+} from "./client.ts";
 import { CliFailure, failureOf, fileExit, usage } from "./failure.ts";
 import { type Flag, readJson, readValue } from "./flags.ts";
+import { showStream } from "./live-view.ts";
 import { oneField } from "./one-field.ts";
 import { moreHint, nextCursorOf, withAllPages } from "./pages.ts";
 import { configFolder, defaultServer, openProfiles, type Profile, type Profiles } from "./profiles.ts";
@@ -95,6 +103,12 @@ export async function runOperation(
   recallDevice(parts, run, operation, input);
   const idempotencyKey = options.idempotencyKey ?? randomUUID();
   await checkInput(operation, input, options);
+  if (operation.kind === "stream") {
+    const response = await requestOperation(run.client, run.session, operation, { input, idempotencyKey });
+    const position = await showStream(terminal, response, options);
+    await keepSession(parts, run, operation, { output: null, position, nodes: null });
+    return 0;
+  }
   if (options.uploadId !== undefined) input.uploadId = options.uploadId;
   const result = await callOnce(parts, run, operation, { input, idempotencyKey, options });
   const answer = await keepSession(

@@ -44,7 +44,7 @@ export function givenRequestId(headers: MetadataReader): string | null {
 
 /** The metadata of a response. */
 export function answerMetadata(
-  { position, replayed }: CallAnswer,
+  { position, replayed }: Omit<CallAnswer, "output">,
   store: Pick<Store, "history">,
 ): Readonly<Record<string, string>> {
   const told = { [positionMetadata]: positionText(position, store) };

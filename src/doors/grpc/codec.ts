@@ -49,7 +49,8 @@ export function createCodec(files: FileRegistry): Codec {
       });
     for (const field of plan.fields) {
       const at = `${path}${field.jsonName}`;
-      const raw = message[field.property];
+      const raw =
+        field.oneof === null ? message[field.property] : chosen(message[field.oneof], field.property);
       const clearing = plan.clearing.get(field.name);
       const cleared = clearing !== undefined && message[clearing] === true;
       const decoded = raw === undefined ? undefined : decodeField(field, raw, at, problems);
@@ -142,6 +143,8 @@ export function createCodec(files: FileRegistry): Codec {
         message[field.property] = Object.fromEntries(
           Object.entries(own as JsonObject).map(([key, each]) => [key, encodeOne(of, each)]),
         );
+      if (field.oneof !== null)
+        message[field.oneof] = { case: field.property, value: message[field.property] };
     }
     return message;
   }
@@ -186,6 +189,12 @@ interface Plan {
   readonly fields: (WireField & { readonly property: string })[];
   /** By field name: the bool that sets the field to null. */
   readonly clearing: Map<string, string>;
+}
+
+/** The value of a oneof, if `property` is the one that is set. */
+function chosen(oneof: unknown, property: string): unknown {
+  const set = oneof as { readonly case?: string; readonly value?: unknown };
+  return set.case === property ? set.value : undefined;
 }
 
 function propertyOf(descriptor: DescMessage, name: string): string {

@@ -56,6 +56,9 @@ function implement(parts: MethodParts, codec: Codec, method: WireMethod): Implem
     case "upload":
       return (messages: AsyncIterable<PartMessage>, context) =>
         upload(parts, codec, method, messages, context);
+    case "pieces":
+      return (message: MessageValue, context) =>
+        streamed(parts, method, context, pieces(parts, codec, method, message, context));
     case "download":
       return (message: MessageValue, context) =>
         streamed(parts, method, context, download(parts, codec, method, message, context));
@@ -128,6 +131,24 @@ async function* uploadParts(
     else if (part.case === "chunk") yield { case: "chunk", bytes: part.value as Uint8Array };
     else throw invalidField("part", "Each message of the stream must have either the start or a chunk.");
   }
+}
+
+async function* pieces(
+  parts: MethodParts,
+  codec: Codec,
+  method: WireMethod,
+  message: MessageValue,
+  context: HandlerContext,
+) {
+  const input = codec.decode(method.input, message);
+  const answer = await parts.kernel.stream({
+    ...frameOf(parts, context),
+    operation: method.operation,
+    input,
+  });
+  for await (const piece of answer.pieces) yield codec.encode(method.output, piece);
+  const told = answerMetadata({ position: answer.position(), replayed: false }, parts.kernel.store);
+  for (const [name, value] of Object.entries(told)) context.responseTrailer.set(name, value);
 }
 
 async function* download(

@@ -136,7 +136,7 @@ class Derivation {
       return {
         ...shared,
         comment: operation.summary,
-        shape: "unary",
+        shape: operation.kind === "stream" ? "pieces" : "unary",
         request,
         input: request,
         response: output,
@@ -215,6 +215,8 @@ class Derivation {
     if (defOf(inner).type === "object") {
       const id = nounIdOf(inner);
       const output = id === null ? this.#object(name, inner, false, "") : this.#noun(id, inner);
+      if (operation.kind === "stream")
+        for (const [at, field] of output.fields.entries()) output.fields[at] = { ...field, oneof: "piece" };
       return { output, outputBoxed: false };
     }
     const box = emptyMessage(name, "");

@@ -146,8 +146,8 @@ function inputTable(operation: JsonObject, document: JsonObject): string {
 }
 
 function outputTable(operation: JsonObject, document: JsonObject): string {
-  const done = object(object(operation.responses)["200"]);
-  const schema = object(object(object(done.content)["application/json"]).schema);
+  const content = object(object(object(operation.responses)["200"]).content);
+  const schema = object(object(content["application/json"] ?? content["text/event-stream"]).schema);
   const rows = fieldsOf(schema, document);
   return rows.length === 0 ? "" : `<h4>Gives</h4>${fieldTable(rows)}`;
 }

@@ -1,6 +1,8 @@
 /** The OpenAPI 3.1 document, derived from the operations: inputs, outputs, errors and shared headers. */
+
 import { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import { heartbeatMs } from "#base/stream-events.ts";
 import { failureTable, type RefusalKind } from "#kernel/errors.ts";
 import { type DayMeans, dayMeaning } from "#kernel/instant-field.ts";
 import type { DeclaredRefusals, Operation } from "#kernel/operation.ts";
@@ -83,7 +85,11 @@ function describe(operation: RegisteredOperation, schemas: SchemaShelf): JsonObj
           ref("parameters", "Consistency"),
           ref("parameters", "IfNoneMatch"),
         ]
-      : [ref("parameters", "IdempotencyKey"), ref("parameters", "Session")],
+      : [
+          ref("parameters", "IdempotencyKey"),
+          ref("parameters", "Session"),
+          ...(operation.kind === "stream" ? [ref("parameters", "Position")] : []),
+        ],
     ...(isRead ? {} : { requestBody: requestBody(operation, schemas) }),
     responses: { ...successes(operation, schemas), ...refusals(operation) },
   };
@@ -102,6 +108,13 @@ function descriptionOf(operation: Operation): string {
       "Returns the text. With `Accept: application/json`, returns it as JSON, with all other fields.",
     );
   if (operation.returns === "blobs") lines.push("Each file in the response has a short-lived `url`.");
+  if (operation.stream !== null)
+    lines.push(
+      "Answers with server-sent events. Each `piece` has one of the fields of the response. The last event is `end` " +
+        "with the `position`, or `error` with a problem document. Without one of them, the answer is incomplete.",
+      `Close the connection to cancel. A comment arrives every ${heartbeatMs / 1_000} seconds while the server is working. ` +
+        `After ${operation.stream.deadlineMs / 1_000} seconds, the stream ends with \`deadline_exceeded\`.`,
+    );
   return lines.join("\n\n");
 }
 
@@ -143,6 +156,14 @@ function requestBody(operation: RegisteredOperation, schemas: SchemaShelf): Json
 
 function successes(operation: RegisteredOperation, schemas: SchemaShelf): JsonObject {
   const schema = schemas.take(operation.output, "output");
+  if (operation.kind === "stream")
+    return {
+      "200": {
+        description: "The answer has started. The schema describes the data of each `piece` event.",
+        headers: { "X-Request-Id": ref("headers", "RequestId") },
+        content: { "text/event-stream": { schema } },
+      },
+    };
   const isRead = operation.kind === "read";
   const headers = {
     "Lyceum-Position": ref("headers", "Position"),
@@ -174,7 +195,10 @@ function refusals(operation: Operation): JsonObject {
     ...(operation.policy.claim === "anyone"
       ? {}
       : { unauthenticated: "unauthenticated", forbidden: "forbidden", not_found: "not_found" }),
-    ...(operation.kind === "command"
+    ...(operation.kind === "stream"
+      ? { too_large: "too_large", deadline_exceeded: "failed_precondition" }
+      : {}),
+    ...(operation.writes
       ? { conflict: "conflict", too_large: "too_large", course_archived: "failed_precondition" }
       : {}),
     ...operation.refusals,

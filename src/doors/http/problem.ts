@@ -63,7 +63,8 @@ export function sendProblem(
     .send(JSON.stringify(problemDocument(failure, { status, title: row.title, requestId: request.id })));
 }
 
-function problemDocument(
+/** A failure as a problem document. */
+export function problemDocument(
   failure: Failure,
   facts: { readonly status: number; readonly title: string; readonly requestId: string },
 ): ProblemDocument {

@@ -1,4 +1,5 @@
 /** Serves the operations over HTTP, with one route each. There are no rules of any feature here. */
+
 import { hash } from "node:crypto";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Clock } from "#base/clock.ts";
@@ -7,7 +8,7 @@ import type { CallAnswer } from "#kernel/call.ts";
 import { invalidField, Refusal } from "#kernel/errors.ts";
 import type { FileReference } from "#kernel/held-blobs.ts";
 import type { InputLimits } from "#kernel/input-limits.ts";
-import type { Kernel } from "#kernel/kernel.ts";
+import type { Kernel, Log } from "#kernel/kernel.ts";
 import type { Origin } from "#kernel/operation.ts";
 import { systemOnly } from "#kernel/policy.ts";
 import type { TicketedRead } from "#kernel/read-tickets.ts";
@@ -20,6 +21,7 @@ import { contentDisposition } from "./content-disposition.ts";
 import type { Metrics } from "./metrics.ts";
 import type { PositionCookies } from "./position.ts";
 import { queryReader } from "./query-input.ts";
+import { clientLeft, sendStream } from "./send-stream.ts";
 import type { Credentials, SessionCookies, SessionOperations } from "./session-cookie.ts";
 
 export interface RouteParts {
@@ -29,6 +31,7 @@ export interface RouteParts {
   readonly sessions: SessionOperations;
   readonly metrics: Metrics;
   readonly clock: Clock;
+  readonly log: Log;
   /** Creates a short-lived signed address for a file from a read. */
   readonly fileUrl: (file: FileReference, read: TicketedRead) => Promise<string>;
 }
@@ -41,7 +44,10 @@ export function publicOperations(kernel: Kernel): readonly RegisteredOperation[]
 /** Adds a route for each operation. */
 export function addOperationRoutes(app: FastifyInstance, parts: RouteParts): void {
   for (const operation of publicOperations(parts.kernel)) {
-    const answer = operation.kind === "read" ? readRoute(parts, operation) : commandRoute(parts, operation);
+    const answer = { read: readRoute, command: commandRoute, stream: streamRoute }[operation.kind](
+      parts,
+      operation,
+    );
     const observe = parts.metrics.observerOf(operation.name);
     app.route({
       method: operation.method,
@@ -110,6 +116,27 @@ function commandRoute(parts: RouteParts, operation: RegisteredOperation): Route 
       .header("content-type", "application/json; charset=utf-8")
       .header("cache-control", "no-store")
       .send(JSON.stringify(output));
+  };
+}
+
+function streamRoute(parts: RouteParts, operation: RegisteredOperation): Route {
+  const { kernel, cookies, positions } = parts;
+  return async (request, reply) => {
+    const credentials = cookies.credentialsOf(request);
+    cookies.refuseForgery(request, credentials);
+    const answer = await kernel.stream({
+      operation: operation.name,
+      input: await kernel.readInstants(operation, (request.body ?? {}) as JsonValue),
+      token: credentials.token,
+      idempotencyKey: keyOf(request),
+      atLeast: positions.wantedBy(request, credentials.fromCookie ? credentials.token : null),
+      strong: wantsStrong(request),
+      requestId: request.id,
+      origin: originOf(request),
+      signal: clientLeft(reply),
+    });
+    await sendStream(parts, reply, answer);
+    return reply;
   };
 }
 

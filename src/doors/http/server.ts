@@ -129,6 +129,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     cookies,
     positions: positionCookies({ store: kernel.store, tls }),
     sessions: options.sessions,
+    log,
     metrics,
     clock,
     fileUrl: cachedFileUrls(kernel, clock),

@@ -68,12 +68,12 @@ export async function explain(
 /** The result: what the policy says, unless the thing is read-only or the account is deactivated. */
 export function outcome(
   { decision, closed }: Pick<Awaited<ReturnType<typeof traced>>, "decision" | "closed">,
-  { kind }: Pick<Operation, "kind">,
+  { writes }: Pick<Operation, "writes">,
   { active }: Pick<Person, "active">,
 ): Pick<DecidedAct, "allowed" | "reason"> {
   if (!decision.allowed) return { allowed: false, reason: decision.message };
   if (!active) return { allowed: false, reason: "This account is deactivated, so no one can sign in to it." };
-  if (kind === "command" && closed !== null) return { allowed: false, reason: closed.message };
+  if (writes && closed !== null) return { allowed: false, reason: closed.message };
   return { allowed: true, reason: null };
 }
 

@@ -1,7 +1,9 @@
 /** Everything that belongs to the system slice. */
+
 import { holdsNobody } from "#kernel/person-life.ts";
 import type { Slice } from "#kernel/slice.ts";
 import { cancelJob } from "./cancel-job.ts";
+import { checkFiles } from "./check-files.ts";
 import { exportAuditEntries } from "./export-audit-entries.ts";
 import { getRestore } from "./get-restore.ts";
 import { listAuditEntries } from "./list-audit-entries.ts";
@@ -13,7 +15,16 @@ export const systemSlice = {
   name: "system",
   grpcService: "SystemService",
   summary: "For admins: background jobs, the audit trail, and opening a restored school.",
-  operations: [listJobs, retryJob, cancelJob, listAuditEntries, exportAuditEntries, getRestore, openSchool],
+  operations: [
+    listJobs,
+    retryJob,
+    cancelJob,
+    listAuditEntries,
+    exportAuditEntries,
+    getRestore,
+    openSchool,
+    checkFiles,
+  ],
   migrations: [],
   tables: {},
   person: holdsNobody,

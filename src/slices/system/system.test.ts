@@ -1,11 +1,14 @@
 /** What an admin can see and do, and that no one else can. */
 
 import assert from "node:assert/strict";
+import { rm, writeFile } from "node:fs/promises";
 import { type TestContext, test } from "node:test";
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { heldBlobs } from "#kernel/blob-holds.ts";
 import { jobFor } from "#kernel/job.ts";
 import { retryDelayMs } from "#kernel/job-claims.ts";
 import { operationFor } from "#kernel/operation.ts";
@@ -87,6 +90,26 @@ async function setUp(t: TestContext, engine: TestEngine) {
 }
 
 eachEngine("system", (engine) => {
+  test("the file check finds missing and damaged files", async (t) => {
+    const { kernel, upload, must } = await setUp(t, engine);
+    const { blobs } = kernel.services;
+    const expected: JsonObject[] = [];
+    for (const fault of ["none", "missing", "damaged"]) {
+      const sent = await blobs.upload(await upload("person:ada", "a.txt", Buffer.from(fault)));
+      const { sha256, bytes } = present(sent?.finished, "a finished upload");
+      await kernel.store.write(({ database }) => heldBlobs(database, 0).hold({ sha256, bytes }, "test:1"));
+      if (fault === "none") continue;
+      const path = await blobs.localPath(sha256);
+      await rm(path);
+      if (fault === "damaged") await writeFile(path, "DAMAGED");
+      expected.push({ sha256, bytes, fault, usedBy: [] });
+    }
+    const pieces = await must<JsonObject[]>(admin, "system.checkFiles", {});
+    assert.deepEqual(pieces[0], { progress: { checked: 0, total: 3 } });
+    assert.deepEqual(new Set(pieces.flatMap(({ problem }) => problem ?? [])), new Set(expected));
+    assert.deepEqual(pieces.at(-1), { summary: { checked: 3, repaired: 0, problems: 2 } });
+  });
+
   test("only admins see or touch anything", async (t) => {
     const { call, print } = await setUp(t, engine);
     const jobId = await print(1);
@@ -98,6 +121,7 @@ eachEngine("system", (engine) => {
       "system.exportAuditEntries": {},
       "system.getRestore": {},
       "system.openSchool": {},
+      "system.checkFiles": {},
     };
     assert.deepEqual(
       Object.keys(inputs).toSorted(),

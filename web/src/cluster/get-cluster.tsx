@@ -1,8 +1,10 @@
 /** The state of the cluster, for admins. */
+
 import { useState } from "react";
 import type { ClusterState } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { CheckFiles } from "../system/check-files.tsx";
 import { SystemPath } from "../system/system-path.tsx";
 import { Button } from "../ui/button.tsx";
 import { Notice } from "../ui/notice.tsx";
@@ -36,19 +38,22 @@ export function ClusterPage() {
           )
         }
       />
-      <Loaded of={cluster}>
-        {(state) =>
-          state.kind === "database" ? (
-            <EmptyState
-              icon="school"
-              title={text("cluster.databaseTitle")}
-              hint={text("cluster.databaseText")}
-            />
-          ) : (
-            <Group state={state} />
-          )
-        }
-      </Loaded>
+      <div className="stack-wide">
+        <Loaded of={cluster}>
+          {(state) =>
+            state.kind === "database" ? (
+              <EmptyState
+                icon="school"
+                title={text("cluster.databaseTitle")}
+                hint={text("cluster.databaseText")}
+              />
+            ) : (
+              <Group state={state} />
+            )
+          }
+        </Loaded>
+        {cluster.data !== undefined && <CheckFiles />}
+      </div>
       <AddNodeDialog isOpen={isAdding} onClose={() => setAdding(false)} />
     </>
   );

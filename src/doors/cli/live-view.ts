@@ -1,0 +1,80 @@
+/** Shows a streamed answer while it arrives. Ctrl+C closes the connection, which cancels the stream. */
+import { once } from "node:events";
+import type { JsonObject } from "#base/json.ts";
+import { eventsOf } from "#base/stream-events.ts";
+import { problemOf } from "./client.ts";
+import { failureOf } from "./failure.ts";
+import { oneField } from "./one-field.ts";
+import { inLine, render } from "./render.ts";
+import { columnsOf, type Terminal } from "./terminal.ts";
+
+interface ViewOptions {
+  readonly json?: true;
+  readonly quiet?: true;
+  readonly field?: string;
+}
+
+interface View {
+  show(piece: JsonObject): void;
+  end?(): void;
+}
+
+const eraseLine = "\r\u001b[2K";
+
+/** Prints each piece of `response`. Returns the position at its end, or throws `CliFailure`. */
+export async function showStream(
+  terminal: Terminal,
+  response: Response,
+  options: ViewOptions,
+): Promise<string> {
+  const view = viewFor(terminal, options);
+  try {
+    for await (const { event, data } of eventsOf<JsonObject>(response)) {
+      if (event === "end") return data.position;
+      if (event === "error") throw problemOf(data.status, data);
+      view.show(data);
+      if (terminal.stdout.writableNeedDrain) await once(terminal.stdout, "drain");
+    }
+  } finally {
+    view.end?.();
+  }
+  throw failureOf("unavailable", {
+    code: "interrupted",
+    message: "The connection to the server was lost, so the answer is incomplete.",
+    remedy: "Try again.",
+  });
+}
+
+function viewFor(terminal: Terminal, { json, quiet, field }: ViewOptions): View {
+  const { stdout, stderr } = terminal;
+  if (field !== undefined)
+    return {
+      show(piece) {
+        if (Object.hasOwn(piece, field.split(".")[0] ?? "")) stdout.write(oneField(piece, field));
+      },
+    };
+  if (json === true) return { show: (piece) => stdout.write(`${JSON.stringify(piece)}\n`) };
+
+  /** What is on the line with the cursor. */
+  let line: "nothing" | "text" | "progress" = "nothing";
+  const begin = (next: typeof line) => {
+    if (line === "progress") stderr.write(eraseLine);
+    if (line === "text" && next !== "text") stdout.write("\n");
+    line = next;
+  };
+  return {
+    show(piece) {
+      const { text, progress } = piece;
+      if (progress === undefined) {
+        begin(text === undefined ? "nothing" : "text");
+        stdout.write(text === undefined ? render(piece, columnsOf(terminal)) : inLine("", text));
+      } else if (stderr.isTTY === true && quiet !== true && line !== "text") {
+        begin("progress");
+        // Only one line can be erased.
+        const words = inLine("", progress).replaceAll(/\s+/g, " ");
+        stderr.write(words.slice(0, columnsOf({ stdout: stderr }) - 1));
+      }
+    },
+    end: () => begin("nothing"),
+  };
+}

@@ -1,0 +1,129 @@
+/**
+ * Runs a stream on the node that was asked. It holds no snapshot while it waits, so the policy decides again and again:
+ * for each read, each command, and before pieces.
+ */
+import { assert, present } from "#base/assert.ts";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { actorKey } from "../actor.ts";
+import { admission, type CallParts, type CallRequest, callAs, operationOf, understood } from "../call.ts";
+import { toFailure } from "../errors.ts";
+import type { Kernel } from "../kernel.ts";
+import { admit } from "../read.ts";
+import type { OpenStreams } from "./open-streams.ts";
+import type { StreamContext } from "./stream.ts";
+
+/** No piece is sent on a decision that is older than this. */
+export const decisionMsMax = 1_000;
+
+export interface StreamAnswer {
+  /** The handler only runs while someone asks for the next piece. Throws like `call`. */
+  readonly pieces: AsyncIterable<JsonObject>;
+  /** Aborted when the stream has ended. Then a door stops waiting for a client that doesn't read. */
+  readonly ended: AbortSignal;
+  /** The position of everything that the stream has read and stored so far. */
+  position(): number;
+}
+
+type Context = StreamContext<never, JsonObject>;
+
+/** Checks the input and the policy, and returns the answer. Throws like `call`. */
+export async function runStream(
+  kernel: Kernel,
+  parts: CallParts,
+  streams: OpenStreams,
+  request: CallRequest,
+): Promise<StreamAnswer> {
+  const { clock, store, log } = parts;
+  const { origin, requestId } = request;
+  const operation = operationOf(kernel, request);
+  const { deadlineMs, commands } = present(operation.stream, `${operation.name} is a stream`);
+  parts.membership?.standing.demandReadable();
+  const asked = await understood(parts, operation, request);
+  const actor = await admission(kernel, parts, request);
+  const caller = actor.kind === "anonymous" ? `address:${origin.address}` : actorKey(actor);
+  let decidedAt = clock.monotonic();
+  let position = Math.max(request.atLeast ?? 0, store.status().position);
+  let commandCount = 0;
+
+  const read: Context["read"] = async (work) => {
+    parts.membership?.standing.demandReadable();
+    const seen = await store.read(
+      async (database) =>
+        work(
+          tablesOf<never>(database),
+          await admit(parts, database, operation, { ...asked, now: clock.now() }),
+        ),
+      { atLeast: position, strong: request.strong === true },
+    );
+    decidedAt = clock.monotonic();
+    position = Math.max(position, seen.position);
+    return seen.value;
+  };
+  const decideAgain = () => read(async () => null);
+
+  const command: Context["command"] = async ({ name }, input) => {
+    assert(commands.includes(name), `${operation.name} must list ${name} in its commands`);
+    const key = JSON.stringify([caller, request.idempotencyKey, ++commandCount]);
+    await decideAgain();
+    const system = { kind: "system", name: operation.name } as const;
+    const answer = await callAs(kernel, parts, system, {
+      operation: name,
+      input: input as JsonValue,
+      token: null,
+      idempotencyKey: request.idempotencyKey === null ? null : parts.tokens.fingerprint(key),
+      atLeast: null,
+      requestId,
+      // Erasing a person doesn't look for their address in what Lyceum itself did.
+      origin: { door: "internal", address: null, agent: null },
+    });
+    position = Math.max(position, answer.position);
+    return answer.output as never;
+  };
+
+  const life = streams.add({
+    caller,
+    deadlineMs,
+    signal: request.signal,
+    cleanUp: () => handler.return().catch(logIfBug),
+  });
+  const { signal } = life;
+  const { input, now } = asked;
+  const context: Context = { input, actor, origin, now, signal, read, command, services: kernel.services };
+  const handler = operation.handle(context as never) as AsyncGenerator<unknown, void>;
+
+  /** For errors after the end, which no door sees. */
+  function logIfBug(err: unknown): void {
+    const isAbort = err instanceof Error && err.name === "AbortError";
+    if (!isAbort && toFailure(err).kind === "bug")
+      log("error", "a stream failed while it ended", { requestId, operation: operation.name, err });
+  }
+
+  /** The handler's next step, unless the stream ends first. */
+  function next(): Promise<IteratorResult<unknown>> {
+    signal.throwIfAborted();
+    return new Promise((resolve, reject) => {
+      const abort = () => reject(signal.reason);
+      signal.addEventListener("abort", abort);
+      handler
+        .next()
+        .finally(() => signal.removeEventListener("abort", abort))
+        .then(resolve, (error: unknown) => {
+          if (signal.aborted) logIfBug(error);
+          reject(error);
+        });
+    });
+  }
+
+  async function* pieces(): AsyncIterable<JsonObject> {
+    try {
+      for (let step = await next(); step.done !== true; step = await next()) {
+        if (clock.monotonic() - decidedAt >= decisionMsMax) await decideAgain();
+        yield operation.output.parse(step.value) as JsonObject;
+      }
+    } finally {
+      life.abort();
+    }
+  }
+  return { pieces: pieces(), ended: signal, position: () => position };
+}
