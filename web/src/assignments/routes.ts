@@ -1,0 +1,33 @@
+/** The addresses of the pages in this folder. */
+import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
+import { column, course, frame } from "../frame/layouts.tsx";
+
+export const assignmentsRoutes = [
+  createRoute({
+    getParentRoute: () => course,
+    path: "assignments",
+    component: lazyRouteComponent(() => import("./list-assignments.tsx"), "AssignmentsPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/assignments/$assignmentId",
+    component: lazyRouteComponent(() => import("./get-assignment.tsx"), "AssignmentPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/assignments/$assignmentId/submissions",
+    component: lazyRouteComponent(() => import("./get-submitted-assignment.tsx"), "SubmissionsPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/assignments/$assignmentId/rubric",
+    component: lazyRouteComponent(() => import("./edit-rubric.tsx"), "RubricPage"),
+  }),
+  createRoute({
+    getParentRoute: () => frame,
+    path: "courses/$courseId/assignments/$assignmentId/grade",
+    validateSearch: (search: Readonly<Record<string, unknown>>): { submission?: string } =>
+      typeof search.submission === "string" ? { submission: search.submission } : {},
+    component: lazyRouteComponent(() => import("./grade-submission.tsx"), "GradePage"),
+  }),
+] as const;

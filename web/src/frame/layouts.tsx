@@ -1,0 +1,47 @@
+/** What a page can be shown in. Each route names one of these as its parent. */
+import { createRootRoute, createRoute, Link, lazyRouteComponent, Outlet } from "@tanstack/react-router";
+import { useEffect } from "react";
+import { Gate } from "../identity/gate.tsx";
+import { useText } from "../ui/text.ts";
+import { Frame } from "./frame.tsx";
+
+/** Pages for people who aren't signed in. */
+export const root = createRootRoute({ component: Outlet, notFoundComponent: Lost });
+
+/** Pages that use the full width next to the menu, such as the reader. */
+export const frame = createRoute({ getParentRoute: () => root, id: "frame", component: Frame });
+
+/** Pages of normal width. */
+export const column = createRoute({ getParentRoute: () => frame, id: "column", component: Column });
+
+/** Pages below the tabs of a course. */
+export const course = createRoute({
+  getParentRoute: () => column,
+  path: "courses/$courseId",
+  component: lazyRouteComponent(() => import("../courses/get-course.tsx"), "CoursePage"),
+});
+
+function Column() {
+  return (
+    <div className="page">
+      <Outlet />
+    </div>
+  );
+}
+
+function Lost() {
+  const text = useText();
+  const title = text("lost.title");
+  useEffect(() => {
+    document.title = `${title} · Lyceum`;
+  }, [title]);
+  return (
+    <Gate>
+      <h1>{title}</h1>
+      <p className="soft">{text("lost.hint")}</p>
+      <Link to="/" className="button" data-look="primary">
+        {text("lost.home")}
+      </Link>
+    </Gate>
+  );
+}

@@ -1,0 +1,70 @@
+/** The addresses of the pages in this folder. */
+import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
+import { column, root } from "../frame/layouts.tsx";
+import { readMergeAddress } from "./merge-address.ts";
+import { readPeopleAddress } from "./people-address.ts";
+
+export const identityRoutes = [
+  createRoute({
+    getParentRoute: () => root,
+    path: "set-up",
+    component: lazyRouteComponent(() => import("./set-up-school.tsx"), "SetUpPage"),
+  }),
+  createRoute({
+    getParentRoute: () => root,
+    path: "invitation",
+    component: lazyRouteComponent(() => import("./accept-invitation.tsx"), "InvitationPage"),
+  }),
+  createRoute({
+    getParentRoute: () => root,
+    path: "forgot-password",
+    component: lazyRouteComponent(() => import("./forgot-password.tsx"), "ForgotPasswordPage"),
+  }),
+  createRoute({
+    getParentRoute: () => root,
+    path: "reset-password",
+    component: lazyRouteComponent(() => import("./reset-password.tsx"), "ResetPasswordPage"),
+  }),
+  createRoute({
+    getParentRoute: () => root,
+    path: "confirm-address",
+    component: lazyRouteComponent(() => import("./confirm-email.tsx"), "ConfirmEmailPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "account",
+    component: lazyRouteComponent(() => import("./account.tsx"), "AccountPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "people",
+    validateSearch: readPeopleAddress,
+    component: lazyRouteComponent(() => import("./list-people.tsx"), "PeoplePage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "people/imports",
+    component: lazyRouteComponent(() => import("./import-people.tsx"), "ImportPeoplePage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "people/imports/$importId",
+    component: lazyRouteComponent(() => import("./get-people-import.tsx"), "PeopleImportPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "people/$personId",
+    component: lazyRouteComponent(() => import("./get-person.tsx"), "PersonPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "people/$personId/merge",
+    validateSearch: readMergeAddress,
+    component: lazyRouteComponent(() => import("./merge-people.tsx"), "MergePeoplePage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "school",
+    component: lazyRouteComponent(() => import("./update-school.tsx"), "SchoolPage"),
+  }),
+] as const;

@@ -1,0 +1,26 @@
+/** The addresses of the pages in this folder. */
+import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
+import { column, course, frame } from "../frame/layouts.tsx";
+
+export const materialsRoutes = [
+  createRoute({
+    getParentRoute: () => course,
+    path: "/",
+    component: lazyRouteComponent(() => import("./get-course-contents.tsx"), "ContentsPage"),
+  }),
+  createRoute({
+    getParentRoute: () => course,
+    path: "reading",
+    component: lazyRouteComponent(() => import("./readers.tsx"), "ReadersPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/materials/$materialId/edit",
+    component: lazyRouteComponent(() => import("./edit-page.tsx"), "EditPagePage"),
+  }),
+  createRoute({
+    getParentRoute: () => frame,
+    path: "courses/$courseId/materials/$materialId",
+    component: lazyRouteComponent(() => import("./get-course-material.tsx"), "MaterialPage"),
+  }),
+] as const;
