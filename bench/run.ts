@@ -5,18 +5,24 @@
  *   npm run bench                 everything, seven pairs each
  *   npm run bench -- --sample     two short pairs each, to check that they run
  *   npm run bench -- store        only the benchmarks whose names begin like this
+ *   npm run bench -- pages --against DIR    compares with another checkout, installed and built
  */
 import { readdirSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { parseArgs } from "node:util";
 
 interface Benchmark {
-  bench(options: { rounds: number; sample: boolean; print: (line: string) => void }): Promise<void>;
+  bench(options: {
+    rounds: number;
+    sample: boolean;
+    against: string | null;
+    print: (line: string) => void;
+  }): Promise<void>;
 }
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { sample: { type: "boolean" }, rounds: { type: "string" } },
+  options: { sample: { type: "boolean" }, rounds: { type: "string" }, against: { type: "string" } },
 });
 const sample = values.sample === true;
 const rounds = Number(values.rounds ?? (sample ? 2 : 7));
@@ -34,5 +40,10 @@ for (const name of names) {
   const benchmark = (await import(`./${name}.ts`)) as Partial<Benchmark>;
   if (benchmark.bench === undefined) continue;
   console.log(`\n## ${name}`);
-  await benchmark.bench({ rounds, sample, print: (line) => console.log(`  ${line}`) });
+  await benchmark.bench({
+    rounds,
+    sample,
+    against: values.against ?? null,
+    print: (line) => console.log(`  ${line}`),
+  });
 }
