@@ -76,3 +76,8 @@ export function actorKey(actor: Actor): string {
       return "anonymous";
   }
 }
+
+/** Who to record as the author of a change: a person's id, or `system` for Lyceum itself. */
+export function changedBy(actor: Actor): string {
+  return actor.kind === "person" ? actor.personId : "system";
+}

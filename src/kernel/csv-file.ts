@@ -3,15 +3,12 @@
  * With commas, semicolons or tabs, and lines above the titles, such as `sep=`. Reads the file as a stream, so its size
  * doesn't matter. The caller knows the columns: the first line it recognizes has the titles.
  */
+
 import { pipeline, type Readable, Transform } from "node:stream";
 import { parse } from "csv-parse";
 import { parse as parseAtOnce } from "csv-parse/sync";
 import { unmarked } from "./csv-text.ts";
-
-/** A file that isn't the expected table. The message is for the person who uploaded it. */
-export class UnreadableCsv extends Error {
-  override readonly name = "UnreadableCsv";
-}
+import { UnreadableImport } from "./imports/spec.ts";
 
 export interface CsvRow {
   /** As counted by a text editor. */
@@ -47,7 +44,7 @@ export async function openCsvFile(open: () => Promise<Readable>, wish: CsvWish):
   const lines = (parser as AsyncIterable<Parsed>)[Symbol.asyncIterator]();
   for (let above = 0; above < linesAbove; above++) await next(lines);
   const header = await next(lines);
-  if (header === null) throw new UnreadableCsv("The file is empty.");
+  if (header === null) throw new UnreadableImport("The file is empty.");
   return { titles: header.record.map(unmarked), rows: rowsOf(lines, header.record.length) };
 }
 
@@ -81,7 +78,7 @@ async function next(lines: AsyncIterator<Parsed>): Promise<Parsed | null> {
   } catch (error) {
     const { code } = error as { readonly code?: unknown };
     if (typeof code !== "string" || !code.startsWith("CSV_")) throw error;
-    throw new UnreadableCsv(`The file isn't valid CSV: ${error instanceof Error ? error.message : code}.`);
+    throw new UnreadableImport(`The file isn't valid CSV: ${error instanceof Error ? error.message : code}.`);
   }
 }
 
@@ -177,7 +174,7 @@ async function lookAt(
       if (head.length >= headLengthMax) break;
       continue;
     }
-    if (chunk.includes(0)) throw new UnreadableCsv("This isn't a text file. Save the list as CSV.");
+    if (chunk.includes(0)) throw new UnreadableImport("This isn't a text file. Save the list as CSV.");
     try {
       strict.decode(chunk, { stream: true });
     } catch {

@@ -1,6 +1,8 @@
 /** Reads CSV tables by the meaning of their columns, in any order and with different titles. */
+
 import type { Readable } from "node:stream";
-import { type CsvRow, foldTitle, openCsvFile, UnreadableCsv } from "./csv-file.ts";
+import { type CsvRow, foldTitle, openCsvFile } from "./csv-file.ts";
+import { UnreadableImport } from "./imports/spec.ts";
 
 /** A line of the file. Missing columns are empty. */
 export interface TableRow<Column extends string> {
@@ -46,7 +48,7 @@ export async function openCsvTable<Column extends string>(
       .map((title) => title.trim())
       .join(", ")
       .slice(0, 200);
-    throw new UnreadableCsv(`The first line is missing these columns: ${lacking}. It has: ${found}.`);
+    throw new UnreadableImport(`The first line is missing these columns: ${lacking}. It has: ${found}.`);
   }
   const ignored = file.titles.filter((title, index) => columns[index] === null && title.trim() !== "");
   return {
@@ -54,17 +56,6 @@ export async function openCsvTable<Column extends string>(
     ignoredColumns: ignored.map((title) => title.trim().slice(0, 100)).slice(0, 50),
     rows: rowsOf(file.rows, columns, Object.keys(wish.names) as Column[]),
   };
-}
-
-/** Rows in chunks of `size`, to compare and write together. */
-export async function* inChunks<Row>(rows: AsyncIterable<Row>, size: number): AsyncGenerator<Row[]> {
-  let chunk: Row[] = [];
-  for await (const row of rows) {
-    if (chunk.push(row) < size) continue;
-    yield chunk;
-    chunk = [];
-  }
-  if (chunk.length > 0) yield chunk;
 }
 
 async function* rowsOf<Column extends string>(

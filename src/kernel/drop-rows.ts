@@ -7,7 +7,7 @@ import type { Kysely } from "kysely";
 const rowsAtOnce = 300;
 
 /** The tables whose rows have these columns. */
-type TablesWith<Tables, Columns> = {
+export type TablesWith<Tables, Columns> = {
   [Table in keyof Tables]: Tables[Table] extends Columns ? Table : never;
 }[keyof Tables] &
   string;
@@ -34,33 +34,4 @@ export async function dropRowsOfCourse<Tables>(
     if (numDeletedRows > 0n) return true;
   }
   return false;
-}
-
-interface LineOfImport {
-  readonly import_id: string;
-  readonly position: number;
-}
-
-/** Deletes the next lines of an import. Returns whether there were any. */
-export async function dropLines<Tables>(
-  tx: Kysely<Tables>,
-  table: TablesWith<Tables, LineOfImport>,
-  importId: string,
-): Promise<boolean> {
-  const db = tx as unknown as Kysely<Record<string, LineOfImport>>;
-  const lines: string = table;
-  const first = await db
-    .selectFrom(lines)
-    .select("position")
-    .where("import_id", "=", importId)
-    .orderBy("position")
-    .limit(1)
-    .executeTakeFirst();
-  if (first === undefined) return false;
-  await db
-    .deleteFrom(lines)
-    .where("import_id", "=", importId)
-    .where("position", "<", first.position + rowsAtOnce)
-    .execute();
-  return true;
 }

@@ -1,5 +1,7 @@
 /** How commands use blobs: what an operation gets from an upload, and how rows hold on to a blob. */
+
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import type { FinishedUpload } from "#engines/blobs/port.ts";
 
 /** A finished upload, as the operation that accepts it sees it. */
@@ -8,6 +10,11 @@ export interface UploadedBlob extends FinishedUpload {
   readonly fileName: string;
   /** Who sent it, as in `actorKey`. */
   readonly sentBy: string;
+}
+
+/** The file of a command that accepts one. */
+export function uploadOf({ blob }: { readonly blob: UploadedBlob | null }): UploadedBlob {
+  return present(blob, "the call includes the upload");
 }
 
 export interface HeldBlobs {

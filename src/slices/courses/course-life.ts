@@ -1,12 +1,12 @@
 /** How this slice's own parts of a course, such as outline and announcements, are copied and deleted. */
+
 import type { Kysely } from "kysely";
 import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/drop-rows.ts";
 import type { HeldBlobs } from "#kernel/held-blobs.ts";
 import type { Step } from "#kernel/step.ts";
 import { dropFiles, fileBytes, holderOfFile } from "./announcement-files.ts";
-import { dropRosterRows } from "./read-roster.ts";
-import { holderOfRoster } from "./rosters.ts";
+import { memberImporter } from "./imports/importer.ts";
 import type { CoursesTables } from "./tables.ts";
 
 const sectionRows = coursePartFor<CoursesTables>()({
@@ -194,7 +194,7 @@ export const coursesLife = courseLifeFor<CoursesTables>()({
     const { tx } = step;
     if (await purgeGroups(tx, courseId)) return true;
     if (await purgeAroundAnnouncements(step, courseId)) return true;
-    if (await purgeRosters(step, courseId)) return true;
+    if (await purgeMemberImports(step, courseId)) return true;
     const tables = [
       "announcements",
       "course_modules",
@@ -244,19 +244,9 @@ async function purgeAroundAnnouncements(
 /**
  * Deletes a course's imports of members with their rows and files, then what they said. Returns whether there is more.
  */
-async function purgeRosters({ tx, blobs }: Step<CoursesTables>, courseId: string): Promise<boolean> {
-  const roster = await tx
-    .selectFrom("roster_imports")
-    .select(["id", "state", "sha256"])
-    .where("course_id", "=", courseId)
-    .limit(1)
-    .executeTakeFirst();
-  if (roster !== undefined) {
-    if (await dropRosterRows(tx, roster.id)) return true;
-    if (roster.state === "reading") await blobs.release(roster.sha256, holderOfRoster(roster.id));
-    await tx.deleteFrom("roster_imports").where("id", "=", roster.id).execute();
-    return true;
-  }
+async function purgeMemberImports(step: Step<CoursesTables>, courseId: string): Promise<boolean> {
+  if (await memberImporter.purge(step, courseId)) return true;
+  const { tx } = step;
   const said = await tx
     .selectFrom("course_roster")
     .select("person_id")

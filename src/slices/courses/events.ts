@@ -20,7 +20,7 @@ export const courseLinkCreated = eventType<LinkFacts>("course_link.created");
 export const courseLinkRevoked = eventType<LinkFacts>("course_link.revoked");
 type ImportFacts = { importId: string; courseId: string };
 /** An import of members is complete. */
-export const rosterImported = eventType<ImportFacts>("roster.imported");
+export const membersImported = eventType<ImportFacts>("roster.imported");
 
 type EnrolmentFacts = { enrolmentId: string; courseId: string; personId: string };
 /** Someone joined a course, for the first time or again. */

@@ -1,7 +1,7 @@
 /** Deletes someone's enrollments with their account. What they created for others stays, without their name. */
 import { personLifeFor } from "#kernel/person-life.ts";
-import { eraseRosterRow } from "./erase-roster-row.ts";
 import { enrolmentsSection, groupsSection } from "./export-person.ts";
+import { eraseMemberImportRow } from "./imports/erase-line.ts";
 import { conflictsInCourses, mergeInCourses } from "./merge-person.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -49,7 +49,7 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
       theirs: ["person_id"],
       named: ["name", "email"],
       shown: "Lines of imported files",
-      erase: eraseRosterRow,
+      erase: eraseMemberImportRow,
     },
     course_roster: {
       key: ["course_id", "person_id"],

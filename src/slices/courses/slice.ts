@@ -1,11 +1,9 @@
 /** Everything that belongs to the courses slice. */
+
 import type { Slice } from "#kernel/slice.ts";
 import { addAnnouncementFile } from "./add-announcement-file.ts";
 import { addGroups } from "./add-groups.ts";
-import { applyRoster } from "./apply-roster.ts";
-import { applyRosterJob } from "./apply-roster-job.ts";
 import { archiveCourse } from "./archive-course.ts";
-import { cancelRoster } from "./cancel-roster.ts";
 import { copyCourse } from "./copy-course.ts";
 import { countUnreadAnnouncements } from "./count-unread-announcements.ts";
 import { coursesLife } from "./course-life.ts";
@@ -21,16 +19,21 @@ import { dropUnsentFiles } from "./drop-unsent-files.ts";
 import { emptyTrash } from "./empty-trash.ts";
 import { endEnrolment } from "./end-enrolment.ts";
 import { enrolPerson } from "./enrol-person.ts";
-import { forgetRosters } from "./forget-rosters.ts";
 import { getAnnouncement } from "./get-announcement.ts";
 import { getAnnouncementFile } from "./get-announcement-file.ts";
 import { getCourse } from "./get-course.ts";
 import { getCourseCopy } from "./get-course-copy.ts";
 import { getCourseStorage } from "./get-course-storage.ts";
 import { getOutline } from "./get-outline.ts";
-import { getRosterImport } from "./get-roster-import.ts";
-import { getRosterReport } from "./get-roster-report.ts";
-import { issueRosterInvitations } from "./issue-roster-invitations.ts";
+import { applyMemberImport } from "./imports/apply-member-import.ts";
+import { cancelMemberImport } from "./imports/cancel-member-import.ts";
+import { getMemberImport } from "./imports/get-member-import.ts";
+import { getMemberImportReport } from "./imports/get-member-import-report.ts";
+import { memberImporter } from "./imports/importer.ts";
+import { issueMemberImportInvitations } from "./imports/issue-member-import-invitations.ts";
+import { listMemberImportRows } from "./imports/list-member-import-rows.ts";
+import { listMemberImports } from "./imports/list-member-imports.ts";
+import { uploadMemberImport } from "./imports/upload-member-import.ts";
 import { joinByLink } from "./join-by-link.ts";
 import { joinCourse } from "./join-course.ts";
 import { leaveMyGroup } from "./leave-my-group.ts";
@@ -44,8 +47,6 @@ import { listGroupSetUses } from "./list-group-set-uses.ts";
 import { listGroupSets } from "./list-group-sets.ts";
 import { listGroups } from "./list-groups.ts";
 import { listPeopleWithoutGroup } from "./list-people-without-group.ts";
-import { listRosterImports } from "./list-roster-imports.ts";
-import { listRosterRows } from "./list-roster-rows.ts";
 import { listTerms } from "./list-terms.ts";
 import { listTrashedCourses } from "./list-trashed-courses.ts";
 import { makeCopy } from "./make-copy.ts";
@@ -68,7 +69,6 @@ import { postScheduled } from "./post-scheduled.ts";
 import { previewAsStudent } from "./preview-as-student.ts";
 import { previewCourseCopy } from "./preview-course-copy.ts";
 import { publishCourse } from "./publish-course.ts";
-import { readRoster } from "./read-roster.ts";
 import { removeAnnouncement } from "./remove-announcement.ts";
 import { removeGroup } from "./remove-group.ts";
 import { removeGroupSet } from "./remove-group-set.ts";
@@ -97,7 +97,6 @@ import { updateGroupSet } from "./update-group-set.ts";
 import { updateModule } from "./update-module.ts";
 import { updateSection } from "./update-section.ts";
 import { updateTerm } from "./update-term.ts";
-import { uploadRoster } from "./upload-roster.ts";
 import { viewAsStudent } from "./view-as-student.ts";
 
 export const coursesSlice = {
@@ -174,14 +173,14 @@ export const coursesSlice = {
     revokeCourseLink,
     openCourseLink,
     joinByLink,
-    uploadRoster,
-    getRosterImport,
-    listRosterImports,
-    listRosterRows,
-    applyRoster,
-    cancelRoster,
-    getRosterReport,
-    issueRosterInvitations,
+    uploadMemberImport,
+    getMemberImport,
+    listMemberImports,
+    listMemberImportRows,
+    applyMemberImport,
+    cancelMemberImport,
+    getMemberImportReport,
+    issueMemberImportInvitations,
     listGroupSetUses,
   ],
   migrations: [
@@ -197,8 +196,8 @@ export const coursesSlice = {
   ],
   tables: coursesTables,
   things: coursesThings,
-  jobs: [makeCopy, readRoster, applyRosterJob],
-  schedules: [emptyTrash, postScheduled, dropUnsentFiles, forgetRosters],
+  jobs: [makeCopy, ...memberImporter.jobs],
+  schedules: [emptyTrash, postScheduled, dropUnsentFiles, memberImporter.forget],
   course: coursesLife,
   timeZone: timeZoneFor,
   person: coursesPerson,

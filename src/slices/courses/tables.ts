@@ -1,8 +1,10 @@
 /** The tables of the courses slice. */
+
 import { jobFor } from "#kernel/job.ts";
 import { operationFor } from "#kernel/operation.ts";
 import type { TableFacts } from "#kernel/slice.ts";
-import { type RosterTables, rosterTables } from "./roster-tables.ts";
+import type { LinkRole } from "./course-link-schema.ts";
+import { type MemberImportTables, memberImportTables } from "./imports/tables.ts";
 import type { CopyState, CourseRole, EnrolmentOrigin } from "./schema.ts";
 
 export interface CoursesTable {
@@ -51,7 +53,23 @@ export interface EnrolmentsTable {
   ended_by: string | null;
 }
 
-export type { CourseLinksTable, RosterImportRowsTable, RosterImportsTable } from "./roster-tables.ts";
+/** A link that lets people join a course. */
+export interface CourseLinksTable {
+  id: string;
+  course_id: string;
+  label: string;
+  role: LinkRole;
+  /** The secret is derived from this and the master key. */
+  secret_id: string;
+  secret_hash: string;
+  uses: number;
+  uses_max: number | null;
+  expires_at: number;
+  made_by: string;
+  made_at: number;
+  revoked_at: number | null;
+  revoked_by: string | null;
+}
 
 export interface AnnouncementsTable {
   id: string;
@@ -206,7 +224,8 @@ export interface CourseDefaultsTable {
   storage_bytes_max: number;
 }
 
-export interface CoursesTables extends RosterTables {
+export interface CoursesTables extends MemberImportTables {
+  course_links: CourseLinksTable;
   courses: CoursesTable;
   enrolments: EnrolmentsTable;
   announcements: AnnouncementsTable;
@@ -239,7 +258,8 @@ export const coursesTables: Readonly<Record<keyof CoursesTables, TableFacts>> = 
   terms: { personal: ["updated_by"] },
   course_defaults: { personal: [] },
   course_copies: { personal: ["asked_by"] },
-  ...rosterTables,
+  course_links: { personal: ["made_by", "revoked_by"] },
+  ...memberImportTables,
 };
 
 /** Declares an operation with these tables. */

@@ -1,6 +1,5 @@
 /** Protects changes from overwriting each other: rows have a version, and record who changed them and when. */
 import type { Database } from "#engines/store/port.ts";
-import type { Actor } from "#kernel/actor.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 
@@ -27,7 +26,4 @@ export async function requireVersion(
   );
 }
 
-/** Who to record as the author of a change: a person's id, or `system` for Lyceum itself. */
-export function changedBy(actor: Actor): string {
-  return actor.kind === "person" ? actor.personId : "system";
-}
+export { changedBy } from "#kernel/actor.ts";

@@ -1,6 +1,7 @@
 /** Copies the grading scheme and columns with a course, never grades, and deletes everything with it. */
+
 import { dropRowsOfCourse } from "#kernel/drop-rows.ts";
-import { dropImportsOfCourse } from "./grade-imports.ts";
+import { gradeImporter } from "./imports/importer.ts";
 import { courseLife, coursePart } from "./tables.ts";
 
 const rowsPurgedAtOnce = 300;
@@ -65,10 +66,11 @@ const columns = coursePart({
 
 export const gradesLife = courseLife({
   parts: [schemes, categories, columns],
-  async purge({ tx, blobs }, courseId) {
+  async purge(step, courseId) {
+    const { tx } = step;
     const tables = ["grade_cell_changes", "grade_columns", "grade_categories"] as const;
     if (await dropRowsOfCourse(tx, tables, courseId)) return true;
-    if (await dropImportsOfCourse({ tx, blobs }, courseId)) return true;
+    if (await gradeImporter.purge(step, courseId)) return true;
     const cells = await tx
       .selectFrom("grade_cells")
       .select(["column_id", "student_id"])

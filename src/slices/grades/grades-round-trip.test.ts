@@ -1,12 +1,14 @@
 /** An exported gradebook can be imported without any change, in every format. */
+
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
+import { assert } from "#base/assert.ts";
 import { seededRandom } from "#base/random.ts";
 import { openCsvFile } from "#kernel/csv-file.ts";
 import { csvText } from "#kernel/csv-text.ts";
 import { type CellValue, lineOf, outcomeOf, readBase, readCell, titleLine } from "./grades-csv.ts";
-import { knownTitles, layoutOf } from "./read-grade-import.ts";
+import { knownTitles, layoutOf } from "./imports/layout.ts";
 import type { GradeColumn } from "./schema.ts";
 
 /** `npm run prove -- properties` tries 10,000 or more. */

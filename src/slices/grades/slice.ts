@@ -1,31 +1,30 @@
 /** Everything that belongs to the grades slice. */
+
 import type { Slice } from "#kernel/slice.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
-import { applyGradeImport } from "./apply-grade-import.ts";
-import { applyGradeImportJob } from "./apply-grade-import-job.ts";
-import { cancelGradeImport } from "./cancel-grade-import.ts";
 import { gradesLife } from "./course-life.ts";
 import { exportGradebook } from "./export-gradebook.ts";
-import { forgetGradeImports } from "./forget-grade-imports.ts";
-import { getGradeImport } from "./get-grade-import.ts";
-import { getGradeImportReport } from "./get-grade-import-report.ts";
 import { getGradebook } from "./get-gradebook.ts";
 import { getStudentGrades } from "./get-student-grades.ts";
+import { applyGradeImport } from "./imports/apply-grade-import.ts";
+import { cancelGradeImport } from "./imports/cancel-grade-import.ts";
+import { getGradeImport } from "./imports/get-grade-import.ts";
+import { getGradeImportReport } from "./imports/get-grade-import-report.ts";
+import { gradeImporter } from "./imports/importer.ts";
+import { listGradeImportCells } from "./imports/list-grade-import-cells.ts";
+import { listGradeImports } from "./imports/list-grade-imports.ts";
+import { resolveGradeConflicts } from "./imports/resolve-grade-conflicts.ts";
+import { uploadGradeImport } from "./imports/upload-grade-import.ts";
 import { listGradeChanges } from "./list-grade-changes.ts";
-import { listGradeImportCells } from "./list-grade-import-cells.ts";
-import { listGradeImports } from "./list-grade-imports.ts";
 import { listGradebookRows } from "./list-gradebook-rows.ts";
 import { grades } from "./migrations/0001-grades.ts";
 import { gradeImports } from "./migrations/0002-grade-imports.ts";
 import { gradesPerson } from "./person-life.ts";
-import { readGradeImport } from "./read-grade-import.ts";
 import { removeGradeColumn } from "./remove-grade-column.ts";
-import { resolveGradeConflicts } from "./resolve-grade-conflicts.ts";
 import { setGradeCells } from "./set-grade-cells.ts";
 import { gradesTables } from "./tables.ts";
 import { updateGradeColumn } from "./update-grade-column.ts";
 import { updateGradingScheme } from "./update-grading-scheme.ts";
-import { uploadGradeImport } from "./upload-grade-import.ts";
 
 export const gradesSlice = {
   name: "grades",
@@ -52,8 +51,8 @@ export const gradesSlice = {
     getGradeImportReport,
   ],
   migrations: [grades, gradeImports],
-  jobs: [readGradeImport, applyGradeImportJob],
-  schedules: [forgetGradeImports],
+  jobs: gradeImporter.jobs,
+  schedules: [gradeImporter.forget],
   tables: gradesTables,
   course: gradesLife,
   person: gradesPerson,

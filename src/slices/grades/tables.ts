@@ -1,16 +1,11 @@
 /** The tables of the grades slice. Points and percentages are whole hundredths, so that sums are exact. */
+
 import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
-import { jobFor } from "#kernel/job.ts";
+import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
 import { operationFor } from "#kernel/operation.ts";
 import type { TableFacts } from "#kernel/slice.ts";
-import { scheduleFor } from "#kernel/slice-schedule.ts";
-import type {
-  GradeImportOutcome,
-  GradeImportState,
-  ImportChoice,
-  MissingPolicy,
-  TotalMethod,
-} from "./schema.ts";
+import type { GradeImportOutcome, ImportChoice } from "./imports/schema.ts";
+import type { MissingPolicy, TotalMethod } from "./schema.ts";
 
 /** How a course calculates its totals. Without a row, the defaults apply. */
 export interface GradingSchemesTable {
@@ -78,15 +73,8 @@ export interface GradeCellChangesTable {
 }
 
 /** An uploaded file of grades, with its preview and progress. */
-export interface GradeImportsTable {
-  id: string;
+export interface GradeImportsTable extends ImportColumns {
   course_id: string;
-  file_name: string;
-  sha256: string;
-  state: GradeImportState;
-  problem: string | null;
-  /** JSON: titles of columns that aren't in this gradebook. */
-  ignored_columns: string;
   /** When the file was exported. Null if it wasn't exported from here. */
   exported_at: number | null;
   lines_read: number;
@@ -95,7 +83,6 @@ export interface GradeImportsTable {
   conflicts: number;
   newer: number;
   invalid: number;
-  skipped: number;
   /** Conflicts resolved one by one. */
   chosen: number;
   /** The choice for all other conflicts. */
@@ -103,16 +90,10 @@ export interface GradeImportsTable {
   /** Cells up to this position are applied. */
   applied_to: number;
   applied: number;
-  made_by: string;
-  made_at: number;
-  applied_by: string | null;
-  ended_at: number | null;
 }
 
 /** What an import does to one cell. Unchanged cells have no row. */
-export interface GradeImportCellsTable {
-  import_id: string;
-  position: number;
+export interface GradeImportCellsTable extends ImportLineColumns {
   course_id: string;
   line: number;
   /** Empty if we couldn't match the file's row or column. */
@@ -132,7 +113,6 @@ export interface GradeImportCellsTable {
   here_at: number | null;
   choice: ImportChoice | null;
   reason: string | null;
-  skipped: string | null;
 }
 
 export interface GradesTables {
@@ -179,10 +159,6 @@ export const gradesTables: Readonly<Record<keyof GradesTables, TableFacts>> = {
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<GradesTables>();
-/** Declares a job with these tables. */
-export const job = jobFor<GradesTables>();
-/** Declares a schedule with these tables. */
-export const schedule = scheduleFor<GradesTables>();
 /** Declares a part that is copied with a course. */
 export const coursePart = coursePartFor<GradesTables>();
 /** Declares how these tables are deleted with their course. */

@@ -15,12 +15,13 @@ import type { IdentityTables } from "./tables.ts";
 import { beginPreview, beginView } from "./views.ts";
 
 export { actorOfPerson, actorOfSession, createAuthenticator } from "./authenticator.ts";
-export { personColumns, roleColumn } from "./column-names.ts";
-export { erasedLineReason } from "./erase-import-row.ts";
 export { type FoundPerson, peopleByEmails, peoplePageOf } from "./found-people.ts";
-export { nameInCells } from "./import-file.ts";
-export { importBytesMax, importRetentionMs, importRowsMax, needsConfirmation } from "./import-limits.ts";
-export { ImportInvitations, invitationLinksCsv, invitationsPerCallMax } from "./invitation-list.ts";
+export { personColumns, roleColumn } from "./imports/column-names.ts";
+export { settle } from "./imports/decisions.ts";
+export { erasedLineReason } from "./imports/erase-line.ts";
+export { nameInCells } from "./imports/import-file.ts";
+export { ImportInvitations, invitationLinksCsv, invitationsPerCallMax } from "./imports/invitation-list.ts";
+export { importBytesMax, importRetentionMs, importRowsMax, needsConfirmation } from "./imports/limits.ts";
 export { mailsInvitation } from "./invitations-by-mail.ts";
 export { foldEmail, inOrderOfName } from "./names.ts";
 export { inviteAgain, inviteNewcomer } from "./newcomers.ts";

@@ -3,7 +3,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
 import type { Step } from "#kernel/step.ts";
 import { personAdded } from "./events.ts";
-import { type InvitedPerson, inviteEach } from "./invitation-list.ts";
+import { type InvitedPerson, inviteEach } from "./imports/invitation-list.ts";
 import { insertInvitation, mailInvitation } from "./invitations.ts";
 import { tryInsertPerson } from "./people.ts";
 import type { IdentityTables } from "./tables.ts";

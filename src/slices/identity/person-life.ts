@@ -1,6 +1,6 @@
 /** Deletes everything that identifies a person or lets them in with their account. */
 import { personLifeFor } from "#kernel/person-life.ts";
-import { eraseImportRow } from "./erase-import-row.ts";
+import { eraseImportRow } from "./imports/erase-line.ts";
 import { mergeInIdentity } from "./merge-person.ts";
 import type { IdentityTables } from "./tables.ts";
 

@@ -5,13 +5,10 @@ import { acceptInvitationWith } from "./accept-invitation.ts";
 import { addPasskey } from "./add-passkey.ts";
 import { addPerson } from "./add-person.ts";
 import { answerPasswordReset } from "./answer-password-reset.ts";
-import { applyImportJob } from "./apply-import-job.ts";
-import { applyPeopleImport } from "./apply-people-import.ts";
 import { beginPasskey } from "./begin-passkey.ts";
 import { beginPasskeySignIn } from "./begin-passkey-sign-in.ts";
 import { beginRequiredTotp } from "./begin-required-totp.ts";
 import { beginTotp } from "./begin-totp.ts";
-import { cancelPeopleImport } from "./cancel-people-import.ts";
 import { cancelUpload } from "./cancel-upload.ts";
 import { changePassword } from "./change-password.ts";
 import { completeSignInWith } from "./complete-sign-in.ts";
@@ -28,25 +25,28 @@ import { countErasureJob, eraseEverywhereJob } from "./erasure-jobs.ts";
 import { exportPerson } from "./export-person.ts";
 import { facultyLoginWith } from "./faculty-login.ts";
 import { forgetErasures } from "./forget-erasures.ts";
-import { forgetImports } from "./forget-imports.ts";
 import { forgetMails } from "./forget-mails.ts";
 import { getErasure } from "./get-erasure.ts";
 import { getInvitation } from "./get-invitation.ts";
 import { getPasswordReset } from "./get-password-reset.ts";
-import { getPeopleImport } from "./get-people-import.ts";
-import { getPeopleImportReport } from "./get-people-import-report.ts";
 import { getPerson } from "./get-person.ts";
 import { getPersonExport } from "./get-person-export.ts";
 import { getPersonMerge } from "./get-person-merge.ts";
 import { getSchool } from "./get-school.ts";
 import { getSignInMethodsWith } from "./get-sign-in-methods.ts";
-import { issueImportInvitations } from "./issue-import-invitations.ts";
+import { applyPeopleImport } from "./imports/apply-people-import.ts";
+import { cancelPeopleImport } from "./imports/cancel-people-import.ts";
+import { getPeopleImport } from "./imports/get-people-import.ts";
+import { getPeopleImportReport } from "./imports/get-people-import-report.ts";
+import { peopleImporter } from "./imports/importer.ts";
+import { issueImportInvitations } from "./imports/issue-import-invitations.ts";
+import { listPeopleImportRows } from "./imports/list-people-import-rows.ts";
+import { listPeopleImports } from "./imports/list-people-imports.ts";
+import { uploadPeopleImport } from "./imports/upload-people-import.ts";
 import { leaveNoTrace } from "./leave-no-trace.ts";
 import { listAccessTokens } from "./list-access-tokens.ts";
 import { listErasures } from "./list-erasures.ts";
 import { listPeople } from "./list-people.ts";
-import { listPeopleImportRows } from "./list-people-import-rows.ts";
-import { listPeopleImports } from "./list-people-imports.ts";
 import { listPersonMerges } from "./list-person-merges.ts";
 import { listPersonSessions } from "./list-person-sessions.ts";
 import { listSessions } from "./list-sessions.ts";
@@ -72,7 +72,6 @@ import { noteLastUse } from "./note-last-use.ts";
 import { identityPerson } from "./person-life.ts";
 import { previewErasure } from "./preview-erasure.ts";
 import { previewMerge } from "./preview-merge.ts";
-import { readPeopleImport } from "./read-people-import.ts";
 import { refoldPeople } from "./refold-people.ts";
 import { reissueInvitation } from "./reissue-invitation.ts";
 import { removePasskeyWith } from "./remove-passkey.ts";
@@ -95,7 +94,6 @@ import { identityTables } from "./tables.ts";
 import { identityThings } from "./things.ts";
 import { updatePerson } from "./update-person.ts";
 import { updateSchool } from "./update-school.ts";
-import { uploadPeopleImport } from "./upload-people-import.ts";
 import { viewAs } from "./view-as.ts";
 import { whoAmIWith } from "./who-am-i.ts";
 
@@ -195,13 +193,12 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
     jobs: [
       sendMail,
       answerPasswordReset,
-      readPeopleImport,
-      applyImportJob,
+      ...peopleImporter.jobs,
       countErasureJob,
       eraseEverywhereJob,
       mergePeopleJob,
     ],
-    schedules: [forgetMails, forgetImports, noteLastUse, forgetErasures, refoldPeople()],
+    schedules: [forgetMails, peopleImporter.forget, noteLastUse, forgetErasures, refoldPeople()],
     nodeSchedules: [leaveNoTrace],
     person: identityPerson,
   } as const satisfies Slice;

@@ -1,12 +1,13 @@
 /** The tables of the identity slice: people, their roles, and how they sign in. */
+
 import type { SchoolRole, SessionScope } from "#kernel/actor.ts";
+import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
 import { jobFor } from "#kernel/job.ts";
 import { operationFor } from "#kernel/operation.ts";
 import type { TableFacts } from "#kernel/slice.ts";
 import { scheduleFor } from "#kernel/slice-schedule.ts";
 import type { ErasureState } from "./erasures.ts";
-import type { ImportOutcome } from "./import-decisions.ts";
-import type { ImportState } from "./imports.ts";
+import type { ImportOutcome } from "./imports/decisions.ts";
 
 export interface SchoolTable {
   /** Always `school`, because each installation is one school. */
@@ -214,14 +215,7 @@ export interface EmailChangesTable {
   used_at: number | null;
 }
 
-export interface PeopleImportsTable {
-  id: string;
-  file_name: string;
-  sha256: string;
-  state: ImportState;
-  problem: string | null;
-  /** A JSON list of titles. */
-  ignored_columns: string;
+export interface PeopleImportsTable extends ImportColumns {
   deactivate_missing: number;
   by_mail: number;
   rows_read: number;
@@ -233,19 +227,12 @@ export interface PeopleImportsTable {
   kept: number;
   deactivations: number;
   invalid: number;
-  skipped: number;
   /** The number of active people at the time of the preview. */
   active_people: number;
-  made_by: string;
-  made_at: number;
-  applied_by: string | null;
-  ended_at: number | null;
 }
 
 /** What happens to one row, or to someone who isn't in the file. */
-export interface PeopleImportRowsTable {
-  import_id: string;
-  position: number;
+export interface PeopleImportRowsTable extends ImportLineColumns {
   line: number | null;
   outcome: ImportOutcome;
   person_id: string | null;
@@ -259,7 +246,6 @@ export interface PeopleImportRowsTable {
   said_name: string;
   said_roles: string;
   reason: string | null;
-  skipped: string | null;
 }
 
 /** What the last import with a person said about them, to compare it with the next one. */

@@ -1,0 +1,61 @@
+/**
+ * Applies an import in small steps. Each step saves how far it came in the same transaction, so an interrupted job
+ * continues where it stopped, on any node.
+ */
+
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { jobFor } from "../job.ts";
+import type { Step } from "../step.ts";
+import type { ImporterSpec, LineQuery } from "./spec.ts";
+import type { ImportColumns, ImportLineColumns } from "./tables.ts";
+import { importTables } from "./tables.ts";
+
+/** The job that applies an importer's previews. */
+export function applyJobOf<Tables, Row extends ImportColumns, Line extends ImportLineColumns>(
+  spec: ImporterSpec<Tables, Row, Line, keyof Row, unknown>,
+) {
+  const tables = importTables<Tables, Row, Line>(spec);
+  const { applier } = spec;
+
+  /** Applies the next lines. Returns whether there may be more. */
+  async function applyNext(step: Step<Tables>, importId: string): Promise<boolean> {
+    const { tx, now } = step;
+    const row = await tables.find(tx, importId);
+    if (row?.state !== "applying") return false;
+    const problem = (await applier.problem?.(tx, row)) ?? null;
+    if (problem !== null) {
+      await tables.update(tx, importId, { state: "failed", problem, ended_at: now });
+      return false;
+    }
+    const all = tables.selectLines(tx, importId) as unknown as LineQuery<Line>;
+    const lines: Line[] = await applier.pending(all, row).execute();
+    if (lines.length === 0) {
+      await tables.update(tx, importId, { state: "done", ended_at: now });
+      applier.finish?.(step, row);
+      return false;
+    }
+    const done: Line[] = [];
+    for (const changes of await applier.apply(step, row, lines)) {
+      const line = present(lines[done.length], "each result belongs to a line");
+      if (Object.keys(changes).length > 0) await tables.updateLine(tx, line, changes);
+      done.push({ ...line, ...changes });
+    }
+    const { position } = present(done.at(-1), "a step applies at least one line");
+    const skipped = row.skipped + done.filter((line) => line.skipped !== null).length;
+    await tables.update(tx, importId, { ...applier.advance(row, position, done), skipped });
+    return true;
+  }
+
+  return jobFor<Tables>()({
+    name: spec.names.apply,
+    summary: `Applies an import of ${spec.contents}.`,
+    inputSchema: z.strictObject({ importId: z.string() }),
+    leaseMs: 30 * 60_000,
+    attemptsMax: 20,
+    async run({ input, write, signal }) {
+      while (await write((step) => applyNext(step, input.importId))) signal.throwIfAborted();
+      return {};
+    },
+  });
+}

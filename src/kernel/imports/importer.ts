@@ -1,0 +1,212 @@
+/**
+ * Every import of a file works the same way: a job reads it into a preview, which changes nothing. Then someone applies
+ * it, in another job, or cancels it. A slice declares what differs (`spec.ts`), and gets the jobs and the handlers of
+ * its operations.
+ */
+
+import type { Kysely } from "kysely";
+import { present } from "#base/assert.ts";
+import type { Actor } from "../actor.ts";
+import { changedBy } from "../actor.ts";
+import { Refusal } from "../errors.ts";
+import { uploadOf } from "../held-blobs.ts";
+import type { CommandContext } from "../operation.ts";
+import { cutPage, decodeCursor, pageById } from "../paging.ts";
+import { denyNotFound, refusalOfDecision } from "../policy.ts";
+import { scheduleFor } from "../slice-schedule.ts";
+import type { Step } from "../step.ts";
+import { applyJobOf } from "./apply-job.ts";
+import { readJobOf } from "./read-job.ts";
+import type { ImporterSpec, OwnColumns } from "./spec.ts";
+import { zeroCounts } from "./spec.ts";
+import type { ImportColumns, ImportLineColumns } from "./tables.ts";
+import { importTables } from "./tables.ts";
+
+export const applyRefusals = {
+  not_ready: "failed_precondition",
+  another_import_runs: "failed_precondition",
+} as const;
+
+export const cancelRefusals = { already_applied: "failed_precondition" } as const;
+
+interface PageInput {
+  readonly limit: number;
+  readonly cursor?: string | undefined;
+}
+
+interface OfImport {
+  readonly importId: string;
+}
+
+/** Declares an importer. Add its `jobs` and its schedule `forget` to the slice. */
+export function importer<
+  Tables,
+  Row extends ImportColumns,
+  Line extends ImportLineColumns,
+  Count extends keyof Row,
+  Output,
+>(spec: ImporterSpec<Tables, Row, Line, Count, Output>) {
+  type Db = Kysely<Tables>;
+  type Read<Input> = { readonly db: Db; readonly actor: Actor; readonly input: Input };
+  type Command<Input> = Step<Tables> &
+    Pick<CommandContext<Tables, Input, unknown>, "actor" | "input" | "blob">;
+  const tables = importTables<Tables, Row, Line>(spec);
+  const readJob = readJobOf<Tables, Row, Line>(spec);
+  const applyJob = applyJobOf<Tables, Row, Line>(spec);
+
+  /** The row of an import. Refuses with `not_found`. */
+  async function find(db: Db, importId: string): Promise<Row> {
+    const row = await tables.find(db, importId);
+    if (row === undefined) throw refusalOfDecision(denyNotFound("import"));
+    return row;
+  }
+
+  /** An import for the API. */
+  async function show(db: Db, actor: Actor, importId: string): Promise<Output> {
+    const [shown] = await spec.show(db, [await find(db, importId)], actor);
+    return present(shown, "one row makes one import");
+  }
+
+  return {
+    jobs: [readJob, applyJob],
+    find,
+    show,
+
+    /** Takes the command's file and starts to read it. */
+    async upload(context: Command<unknown>, columns: Omit<OwnColumns<Row>, Count>): Promise<Output> {
+      const { tx, actor, now } = context;
+      const file = uploadOf(context);
+      const id = context.newId();
+      await tables.insert(context, file, {
+        ...columns,
+        ...zeroCounts(spec.counts),
+        id,
+        file_name: file.fileName,
+        sha256: file.sha256,
+        state: "reading",
+        problem: null,
+        ignored_columns: "[]",
+        skipped: 0,
+        made_by: changedBy(actor),
+        made_at: now,
+        applied_by: null,
+        ended_at: null,
+      });
+      await context.enqueue(readJob, { importId: id });
+      return show(tx, actor, id);
+    },
+
+    /** A page of a course's imports, or of the school's for null. Newest first. */
+    async list({ db, actor, input }: Read<PageInput>, courseId: string | null) {
+      const page = await pageById(tables.select(db, courseId), input, "newest first");
+      return { ...page, items: await spec.show(db, page.items, actor) };
+    },
+
+    /** A page of an import's lines, optionally only those with one outcome. */
+    async lines(db: Db, input: OfImport & PageInput & { readonly outcome?: string | undefined }) {
+      let select = tables.selectLines(db, (await find(db, input.importId)).id);
+      if (input.outcome !== undefined) select = select.where("outcome", "=", input.outcome);
+      if (input.cursor !== undefined)
+        select = select.where("position", ">", decodeCursor(input.cursor, ["integer"])[0]);
+      const lines: Line[] = await select.limit(input.limit + 1).execute();
+      return cutPage(
+        lines,
+        input.limit,
+        (line) => [line.position],
+        (line) => line,
+      );
+    },
+
+    /**
+     * Starts to apply a preview, one at a time in each course. `confirm` can refuse for the slice's own reasons, and
+     * returns the person's choices to save.
+     */
+    async apply(
+      { tx, actor, input: { importId }, enqueue }: Command<OfImport>,
+      confirm: (row: Row) => Promise<Partial<OwnColumns<Row>>>,
+    ): Promise<Output> {
+      const row = await find(tx, importId);
+      if (row.state !== "ready")
+        throw new Refusal(
+          "not_ready",
+          row.state === "reading"
+            ? "The file is still being read."
+            : "This import was already applied or canceled, or the file couldn't be read. Upload the file again.",
+        );
+      const [running] = await tables.select(tx, courseOf(row)).where("state", "=", "applying").execute();
+      if (running !== undefined)
+        throw new Refusal(
+          "another_import_runs",
+          `${running.file_name} is being applied. Wait until it's done.`,
+        );
+      await tables.update(tx, importId, {
+        ...(await confirm(row)),
+        state: "applying",
+        applied_by: changedBy(actor),
+      });
+      await enqueue(applyJob, { importId });
+      return show(tx, actor, importId);
+    },
+
+    /** Cancels an import. One that is being applied can't be canceled, so that nothing is half done. */
+    async cancel(context: Command<OfImport>): Promise<Output> {
+      const { tx, actor, input, now } = context;
+      const row = await find(tx, input.importId);
+      if (row.state === "applying" || row.state === "done")
+        throw new Refusal("already_applied", "This import was already applied, or is being applied now.");
+      if (row.state !== "cancelled") await tables.update(tx, row.id, { state: "cancelled", ended_at: now });
+      await tables.releaseFile(context, row);
+      return show(tx, actor, row.id);
+    },
+
+    /** Deletes a limited part of a course's imports. Returns whether there was any. */
+    async purge(step: Step<Tables>, courseId: string): Promise<boolean> {
+      const [row] = await tables.select(step.tx, courseId).limit(1).execute();
+      if (row !== undefined) await tables.dropNext(step, row);
+      return row !== undefined;
+    },
+
+    /** Deletes old imports. */
+    forget: scheduleFor<Tables>()({
+      name: spec.names.forget,
+      everyMs: 6 * 3_600_000,
+      async run({ now, read, write }) {
+        const oldest = (db: Db) =>
+          tables
+            .select(db, null)
+            .where("made_at", "<", now - spec.retentionMs)
+            .where("state", "!=", "applying")
+            .orderBy("made_at")
+            .limit(1)
+            .execute();
+        if ((await read(oldest)).length === 0) return false;
+        await write(async (step) => {
+          for (const row of await oldest(step.tx)) {
+            // No one may apply a preview that has lost some of its lines.
+            if (row.state === "ready")
+              await tables.update(step.tx, row.id, { state: "cancelled", ended_at: now });
+            await tables.dropNext(step, row);
+          }
+        });
+        return true;
+      },
+    }),
+  };
+}
+
+function courseOf(row: ImportColumns & { readonly course_id?: string }): string | null {
+  return row.course_id ?? null;
+}
+
+/** The fields that every import has in the API. */
+export function importFields(row: ImportColumns) {
+  return {
+    fileName: row.file_name,
+    state: row.state,
+    problem: row.problem,
+    ignoredColumns: JSON.parse(row.ignored_columns) as string[],
+    skipped: row.skipped,
+    madeAt: row.made_at,
+    endedAt: row.ended_at,
+  };
+}

@@ -1,0 +1,85 @@
+/** What a slice says about one kind of import. The file can have any format: only `preview` reads it. */
+
+import type { Readable } from "node:stream";
+import type { Kysely, SelectQueryBuilder } from "kysely";
+import type { Actor } from "../actor.ts";
+import type { TablesWith } from "../drop-rows.ts";
+import type { Step, Steps } from "../step.ts";
+import type { ImportColumns, ImportLineColumns } from "./tables.ts";
+
+/** A file that can't be imported. The message is for the person who uploaded it. */
+export class UnreadableImport extends Error {
+  override readonly name = "UnreadableImport";
+}
+
+/** The columns that a slice added to its table of imports. */
+export type OwnColumns<Row> = Omit<Row, keyof ImportColumns>;
+
+/** A line as `preview` describes it. */
+export type NewLine<Line extends ImportLineColumns> = Omit<Line, keyof ImportLineColumns> &
+  Pick<Line, "outcome">;
+
+/** What `preview` works with. */
+export interface PreviewContext<Tables, Row, Line extends ImportLineColumns>
+  extends Pick<Steps<Tables>, "read"> {
+  readonly row: Row;
+  readonly now: number;
+  /** Opens the file, as often as needed. */
+  open(): Promise<Readable>;
+  /** Counts the file's entries, refuses too many, and groups them so that few queries can compare them. */
+  inChunks<Entry>(entries: AsyncIterable<Entry>): AsyncIterable<Entry[]>;
+  /** Saves the next lines of the preview, and what else was found so far. */
+  save(lines: readonly NewLine<Line>[], found?: Partial<OwnColumns<Row>>): Promise<void>;
+}
+
+/** The lines of one import, in order. */
+export type LineQuery<Line> = SelectQueryBuilder<{ line: Line }, "line", Line>;
+
+/** How a preview is applied. These functions run in one transaction per step, so no line is applied twice. */
+export interface Applier<Tables, Row, Line> {
+  /** Why the import can't go on, or null. Asked before each step. */
+  problem?(db: Kysely<Tables>, row: Row): Promise<string | null>;
+  /** Chooses the lines for the next step. The import is done when there are none. */
+  pending(lines: LineQuery<Line>, row: Row): LineQuery<Line>;
+  /**
+   * Applies lines in order, and returns what to save with each: `{}`, or `{ skipped }` if things have changed since the
+   * preview. If the step gets too large, it can stop after any line.
+   */
+  apply(step: Step<Tables>, row: Row, lines: readonly Line[]): Promise<Partial<Line>[]>;
+  /** What to save with the import after these lines, so that `pending` continues after `position`. */
+  advance(row: Row, position: number, done: readonly Line[]): Partial<OwnColumns<Row>>;
+  /** Runs once, when all lines are applied. */
+  finish?(step: Step<Tables>, row: Row): void;
+}
+
+export interface ImporterSpec<
+  Tables,
+  Row extends ImportColumns,
+  Line extends ImportLineColumns,
+  Count extends keyof Row,
+  Output,
+> {
+  /** What the files contain: "people". */
+  readonly contents: string;
+  readonly table: TablesWith<Tables, Row>;
+  readonly lineTable: TablesWith<Tables, Line>;
+  /** The file is held as `<holder>:<id>`. It's stored, so never change it. */
+  readonly holder: string;
+  /** The names of the two jobs and the schedule. They are stored too. */
+  readonly names: { readonly read: string; readonly apply: string; readonly forget: string };
+  /** The columns that count the file's entries, and the lines of each outcome. */
+  readonly counts: Readonly<Record<"entries" | Line["outcome"], Count>>;
+  readonly entriesMax: number;
+  /** How long an import is kept, with its report. */
+  readonly retentionMs: number;
+  /** Reads the file and saves what would happen. Returns the parts that it didn't use, or throws `UnreadableImport`. */
+  preview(context: PreviewContext<Tables, Row, Line>): Promise<readonly string[]>;
+  readonly applier: Applier<Tables, Row, Line>;
+  /** The imports for the API, in the same order. */
+  show(db: Kysely<Tables>, rows: readonly Row[], actor: Actor): Promise<Output[]>;
+}
+
+/** The counts of an import before anything is read. */
+export function zeroCounts(counts: Readonly<Record<string, PropertyKey>>): Record<PropertyKey, number> {
+  return Object.fromEntries(Object.values(counts).map((column) => [column, 0]));
+}

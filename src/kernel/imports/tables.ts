@@ -1,0 +1,117 @@
+/** The columns that every importer's two tables have. The tables belong to its slice, which adds its own columns. */
+
+import type { Kysely } from "kysely";
+import type { FileReference } from "../held-blobs.ts";
+import type { Step } from "../step.ts";
+
+export const importStates = ["reading", "ready", "failed", "applying", "done", "cancelled"] as const;
+
+/** An uploaded file, and how far its import has come. With a `course_id`, it belongs to that course. */
+export interface ImportColumns {
+  id: string;
+  file_name: string;
+  sha256: string;
+  state: (typeof importStates)[number];
+  /** Why the file couldn't be read, or why applying stopped. */
+  problem: string | null;
+  /** A JSON list of the parts of the file that aren't used. */
+  ignored_columns: string;
+  skipped: number;
+  made_by: string;
+  made_at: number;
+  applied_by: string | null;
+  ended_at: number | null;
+}
+
+/** A line of the preview, and later of the report: one thing that the import does or leaves alone. */
+export interface ImportLineColumns {
+  import_id: string;
+  /** From 0, in the order in which lines are applied. */
+  position: number;
+  outcome: string;
+  /** Why the line wasn't applied as previewed. */
+  skipped: string | null;
+}
+
+const linesDroppedAtOnce = 300;
+
+/** The queries that an importer's operations and jobs share. */
+export function importTables<Tables, Row extends ImportColumns, Line extends ImportLineColumns>(names: {
+  readonly table: string;
+  readonly lineTable: string;
+  readonly holder: string;
+}) {
+  type Db = Kysely<Tables>;
+  const { table, lineTable } = names;
+  // Kysely can't check a table whose name is a parameter. `ImporterSpec` checks that it has these columns.
+  const imports = (db: Db) => db as unknown as Kysely<Record<string, ImportColumns & { course_id?: string }>>;
+  const lines = (db: Db) => db as unknown as Kysely<Record<string, ImportLineColumns>>;
+
+  /** The imports of a course, or all for null. */
+  function select(db: Db, courseId: string | null) {
+    const all = imports(db).selectFrom(table).selectAll();
+    return (courseId === null ? all : all.where("course_id", "=", courseId)).$castTo<Row>();
+  }
+
+  const selectLines = (db: Db, importId: string) =>
+    lines(db)
+      .selectFrom(lineTable)
+      .selectAll()
+      .where("import_id", "=", importId)
+      .orderBy("position")
+      .$castTo<Line>();
+
+  const holderOf = (importId: string) => `${names.holder}:${importId}`;
+
+  /** Deletes the next lines of an import. Returns whether there were any. */
+  async function dropLines(tx: Db, importId: string): Promise<boolean> {
+    const [first] = await selectLines(tx, importId).limit(1).execute();
+    if (first === undefined) return false;
+    await lines(tx)
+      .deleteFrom(lineTable)
+      .where("import_id", "=", importId)
+      .where("position", "<", first.position + linesDroppedAtOnce)
+      .execute();
+    return true;
+  }
+
+  /** The file is only needed while it's being read. */
+  async function releaseFile({ blobs }: Step<Tables>, row: Row): Promise<void> {
+    if (row.state === "reading") await blobs.release(row.sha256, holderOf(row.id));
+  }
+
+  return {
+    select,
+    selectLines,
+    dropLines,
+    releaseFile,
+    async find(db: Db, importId: string): Promise<Row | undefined> {
+      const [row] = await select(db, null).where("id", "=", importId).execute();
+      return row;
+    },
+    async insert({ tx, blobs }: Step<Tables>, file: FileReference, row: ImportColumns) {
+      await blobs.hold(file, holderOf(row.id));
+      await imports(tx).insertInto(table).values(row).execute();
+    },
+    async update(tx: Db, importId: string, changes: Partial<ImportColumns>) {
+      await imports(tx).updateTable(table).set(changes).where("id", "=", importId).execute();
+    },
+    async insertLines(tx: Db, added: readonly ImportLineColumns[]) {
+      if (added.length > 0) await lines(tx).insertInto(lineTable).values(added).execute();
+    },
+    async updateLine(tx: Db, line: ImportLineColumns, changes: Partial<ImportLineColumns>) {
+      await lines(tx)
+        .updateTable(lineTable)
+        .set(changes)
+        .where("import_id", "=", line.import_id)
+        .where("position", "=", line.position)
+        .execute();
+    },
+    /** Deletes the next lines of an import, or the import when it has none left. */
+    async dropNext(step: Step<Tables>, row: Row) {
+      if (await dropLines(step.tx, row.id)) return;
+      await releaseFile(step, row);
+      await imports(step.tx).deleteFrom(table).where("id", "=", row.id).execute();
+    },
+  };
+}

@@ -1,0 +1,220 @@
+/** Applies the lines of an import of members. A line that would now differ from the preview is skipped and reported. */
+
+import type { Kysely } from "kysely";
+import type { Applier } from "#kernel/imports/spec.ts";
+import type { Step } from "#kernel/step.ts";
+import { inviteNewcomer } from "#slices/identity/api.ts";
+import { endNow, enrol, findEnrolment, memberCount } from "../enrolments.ts";
+import { membersImported } from "../events.ts";
+import { membershipIn, placeInGroup } from "../group-members.ts";
+import { groupMembersMax, groupsMax } from "../group-schema.ts";
+import { insertGroups } from "../groups.ts";
+import { foldKey } from "../keys.ts";
+import { enrolmentsMax } from "../schema.ts";
+import type { CoursesTables } from "../tables.ts";
+import { decideMember } from "./decisions.ts";
+import { type KnownMember, membersByEmail } from "./known-members.ts";
+import type { MemberImportRowsTable, MemberImportsTable } from "./tables.ts";
+
+/**
+ * Maximum number of rows that one step changes in the store. One row of the file can take many: leaving 20 group sets
+ * changes 40.
+ */
+const weightPerStepMax = 400;
+const linesPerStepMax = 25;
+const weights: Readonly<Record<Line["outcome"], number>> = {
+  add: 16,
+  change: 60,
+  same: 2,
+  kept: 1,
+  remove: 60,
+  unknown: 20,
+  invalid: 1,
+};
+
+type Line = MemberImportRowsTable;
+type ImportStep = Step<CoursesTables>;
+
+export const memberApplier: Applier<CoursesTables, MemberImportsTable, Line> = {
+  problem: async (db, row) =>
+    (await isClosed(db, row.course_id))
+      ? "The course was archived or moved to the trash in the meantime. The lines up to that point were applied."
+      : null,
+  pending: (lines, row) => lines.where("position", ">=", row.rows_applied).limit(linesPerStepMax),
+  async apply(step, row, lines) {
+    const emails = lines.map(({ email }) => email);
+    const known = await membersByEmail(step.tx, row, emails);
+    const results: Applied[] = [];
+    let weight = 0;
+    for (const line of lines) {
+      weight += weights[line.outcome];
+      if (weight > weightPerStepMax) break;
+      results.push(await applyLine(step, row, line, known.get(line.email)));
+    }
+    return results;
+  },
+  advance: (row, position, done) => ({
+    rows_applied: position + 1,
+    invited:
+      row.invited + done.filter((line) => line.outcome === "unknown" && line.person_id !== null).length,
+  }),
+  finish: ({ emit }, row) => emit(membersImported, { importId: row.id, courseId: row.course_id }),
+};
+
+async function isClosed(db: Kysely<CoursesTables>, courseId: string): Promise<boolean> {
+  const course = await db
+    .selectFrom("courses")
+    .select(["archived_at", "trashed_at"])
+    .where("id", "=", courseId)
+    .executeTakeFirst();
+  return course === undefined || course.archived_at !== null || course.trashed_at !== null;
+}
+
+type Applied = Partial<Line>;
+
+const applied: Applied = {};
+const skip = (reason: string): Applied => ({ skipped: reason });
+const changedMeanwhile = skip("This changed after the preview. Import the file again to compare.");
+
+async function applyLine(
+  step: ImportStep,
+  row: MemberImportsTable,
+  line: Line,
+  member: KnownMember | undefined,
+): Promise<Applied> {
+  switch (line.outcome) {
+    case "kept":
+    case "invalid":
+      return applied;
+    case "unknown":
+      return invite(step, row, line, member);
+    case "remove":
+      return remove(step, row, line);
+    case "add":
+    case "change":
+    case "same":
+      break;
+  }
+  const wanted = { email: line.email, name: null, role: line.said_role, group: line.said_group };
+  const decision = member && decideMember(wanted, member.present, member.base);
+  const isAsShown =
+    decision?.outcome === line.outcome &&
+    decision.role === line.role &&
+    foldKey(decision.group ?? "") === foldKey(line.group_name ?? "");
+  if (member === undefined || !isAsShown) return changedMeanwhile;
+  if (line.outcome === "same") return remember(step, row, line, member.personId);
+  return bringIn(step, row, line, member.personId);
+}
+
+/** Enrolls someone or changes their role, with their group. */
+async function bringIn(
+  step: ImportStep,
+  row: MemberImportsTable,
+  line: Line,
+  personId: string,
+): Promise<Applied> {
+  const courseId = row.course_id;
+  if (line.outcome !== "change" && (await memberCount(step.tx, courseId)) >= enrolmentsMax)
+    return skip(`A course can have at most ${enrolmentsMax} people.`);
+  const role = line.role ?? "student";
+  const by = row.applied_by ?? row.made_by;
+  await enrol(step, { courseId, personId, role, origin: "import", originId: row.id, by });
+  const problem = line.group_name === null ? null : await place(step, row, line.group_name, personId);
+  await remember(step, row, line, personId);
+  return problem === null ? applied : skip(problem);
+}
+
+/** Adds a student to the group with this name, and creates it if needed. Returns a sentence if that isn't possible. */
+async function place(
+  step: ImportStep,
+  row: MemberImportsTable,
+  name: string,
+  personId: string,
+): Promise<string | null> {
+  const { tx } = step;
+  const set = await tx
+    .selectFrom("group_sets")
+    .select("id")
+    .where("id", "=", row.group_set_id ?? "")
+    .where("removed_at", "is", null)
+    .executeTakeFirst();
+  if (set === undefined)
+    return "Enrolled, but not added to a group: the group set was removed in the meantime.";
+  const groups = await tx
+    .selectFrom("course_groups")
+    .select(["id", "name", "name_key"])
+    .where("group_set_id", "=", set.id)
+    .where("removed_at", "is", null)
+    .execute();
+  const known = groups.find(({ name_key }) => name_key === foldKey(name));
+  if (known === undefined && groups.length >= groupsMax)
+    return `Enrolled, but not added to a group: a set can have at most ${groupsMax}.`;
+  const [group] = known === undefined ? await insertGroups(step, set.id, [name]) : [known];
+  if (group === undefined) return null;
+  const { count } = await tx
+    .selectFrom("group_members")
+    .select((each) => each.fn.countAll<number>().as("count"))
+    .where("group_id", "=", group.id)
+    .executeTakeFirstOrThrow();
+  const isThere = (await membershipIn(tx, set.id, personId))?.group_id === group.id;
+  if (!isThere && Number(count) >= groupMembersMax)
+    return `Enrolled, but not added to ${group.name}: a group can have at most ${groupMembersMax} people.`;
+  const where = { courseId: row.course_id, groupSetId: set.id, groupId: group.id, personId };
+  await placeInGroup(step, where, row.applied_by ?? row.made_by);
+  return null;
+}
+
+/** Adds someone new to the school and invites them, if an admin asked for that. */
+async function invite(
+  step: ImportStep,
+  row: MemberImportsTable,
+  line: Line,
+  member: KnownMember | undefined,
+): Promise<Applied> {
+  if (member !== undefined)
+    return skip(
+      "This person was added to the school after the preview. Import the file again to enroll them.",
+    );
+  if (row.invite_unknown === 0 || line.name === "") return applied;
+  if ((await memberCount(step.tx, row.course_id)) >= enrolmentsMax)
+    return skip(`A course can have at most ${enrolmentsMax} people.`);
+  const { name, email } = line;
+  const personId = await inviteNewcomer(step, { name, email, byMail: row.by_mail === 1 });
+  if (personId === null) return changedMeanwhile;
+  return { ...(await bringIn(step, row, line, personId)), person_id: personId };
+}
+
+async function remove(step: ImportStep, row: MemberImportsTable, line: Line): Promise<Applied> {
+  const enrolment = await findEnrolment(step.tx, row.course_id, line.person_id ?? "");
+  if (enrolment === null || enrolment.ended_at !== null || enrolment.role !== "student")
+    return changedMeanwhile;
+  await endNow(step, enrolment, row.applied_by ?? row.made_by);
+  await step.tx
+    .updateTable("course_roster")
+    .set({ removed: 1 })
+    .where("course_id", "=", row.course_id)
+    .where("person_id", "=", enrolment.person_id)
+    .execute();
+  return applied;
+}
+
+/** Saves what this file says about the person, to compare it with the next one. */
+async function remember(
+  { tx }: ImportStep,
+  row: MemberImportsTable,
+  line: Line,
+  personId: string,
+): Promise<Applied> {
+  const said = {
+    import_id: row.id,
+    role: line.said_role ?? line.role ?? "student",
+    group_name: line.said_group,
+    removed: 0,
+  } as const;
+  await tx
+    .insertInto("course_roster")
+    .values({ course_id: row.course_id, person_id: personId, ...said })
+    .onConflict((conflict) => conflict.columns(["course_id", "person_id"]).doUpdateSet(said))
+    .execute();
+  return applied;
+}

@@ -1,0 +1,215 @@
+/**
+ * Decides what an import does with each person, by comparing three states: the file, the course, and the last import.
+ * Changes made by hand since then are kept, unless the file has changed too.
+ */
+import { cleanLine } from "#base/folding.ts";
+import { foldTitle } from "#kernel/csv-file.ts";
+import type { TableRow } from "#kernel/csv-table.ts";
+import {
+  emailField,
+  foldEmail,
+  nameField,
+  nameInCells,
+  personColumns,
+  roleColumn,
+  settle,
+} from "#slices/identity/api.ts";
+import { groupNameLengthMax } from "../group-schema.ts";
+import { foldKey } from "../keys.ts";
+import type { CourseRole } from "../schema.ts";
+import type { MemberImportOutcome } from "./schema.ts";
+
+/** Column titles. A section of a class becomes a group. */
+export const memberColumns = {
+  ...personColumns,
+  role: ["courserole", "enrollmentrole", "enrolmentrole", ...roleColumn],
+  group: [
+    ...["group", "groupname", "groups", "section", "sections", "class", "gruppe", "gruppen", "klasse"],
+    ...["abschnitt", "groupe", "groupes", "classe", "grupo", "grupos", "seccion", "clase", "secao", "turma"],
+  ],
+} as const;
+export type MemberColumn = keyof typeof memberColumns;
+
+/** A valid row. */
+export interface Wanted {
+  readonly email: string;
+  /** Null if the file has none. Only people new to the school need one. */
+  readonly name: string | null;
+  /** Null if the file doesn't say. */
+  readonly role: CourseRole | null;
+  readonly group: string | null;
+}
+
+/** What the course knows about the person. */
+export interface Present {
+  /** Whether their account is active. */
+  readonly hasAccount: boolean;
+  /** Null if they were never in the course. */
+  readonly enrolment: { readonly role: CourseRole; readonly ended: boolean } | null;
+  /** Their group in the set that the import is for. */
+  readonly group: string | null;
+}
+
+/** What the last import with this person said. */
+export interface Base {
+  readonly role: CourseRole;
+  readonly group: string | null;
+  /** Whether an import removed them because they weren't in its file. */
+  readonly removed: boolean;
+}
+
+export interface Decision {
+  readonly outcome: MemberImportOutcome;
+  readonly role: CourseRole | null;
+  readonly group: string | null;
+  /** What changes, or why nothing does, as a sentence. */
+  readonly reason: string | null;
+}
+
+const roleNames: Readonly<Record<string, CourseRole>> = {
+  student: "student",
+  learner: "student",
+  pupil: "student",
+  participant: "student",
+  instructor: "instructor",
+  teacher: "instructor",
+  lecturer: "instructor",
+  editingteacher: "instructor",
+  teachingassistant: "teaching_assistant",
+  assistant: "teaching_assistant",
+  ta: "teaching_assistant",
+  tutor: "teaching_assistant",
+  observer: "observer",
+  guest: "observer",
+  auditor: "observer",
+  // The names that Moodle and Canvas use in German, French, Spanish and Portuguese.
+  ...named("student", "teilnehmerin teilnehmer studentin studierende schuler schulerin etudiant etudiante"),
+  ...named("student", "eleve estudiante alumno alumna estudante aluno aluna"),
+  ...named("instructor", "trainerin trainer lehrende lehrkraft lehrer lehrerin dozent dozentin enseignant"),
+  ...named("instructor", "enseignante professeur profesor profesora docente professor professora"),
+  ...named("teaching_assistant", "noneditingteacher trainerinohnebearbeitungsrecht enseignantnonediteur"),
+  ...named("teaching_assistant", "profesorsinpermisodeedicion professorsempermissaodeedicao"),
+  ...named("teaching_assistant", "lehrassistent lehrassistentin assistantdenseignement asistente monitor"),
+  ...named("observer", "beobachter beobachterin gast observateur observatrice invite observador observadora"),
+  ...named("observer", "invitado convidado visitante"),
+};
+
+function named(role: CourseRole, words: string): Readonly<Record<string, CourseRole>> {
+  return Object.fromEntries(words.split(" ").map((word) => [word, role]));
+}
+
+/** The meaning of a row, or what is wrong with it. People in invalid rows don't count as missing from the file. */
+export function readMemberRow({
+  cells,
+  problem,
+}: TableRow<MemberColumn>):
+  | { readonly wanted: Wanted }
+  | { readonly problem: string; readonly email: string | null } {
+  const email = emailField.safeParse(cells.email);
+  const wrong = (words: string) => ({
+    problem: words,
+    email: email.success ? foldEmail(email.data) : null,
+  });
+  if (problem !== null) return wrong(problem);
+  if (!email.success)
+    return wrong(
+      cells.email === ""
+        ? "The email address is missing."
+        : `"${cells.email.slice(0, 100)}" is not an email address.`,
+    );
+  const written = nameInCells(cells);
+  const name = written === "" ? null : nameField.safeParse(written);
+  if (name !== null && !name.success) return wrong("The name is too long, or contains control characters.");
+  const role = cells.role === "" ? null : roleNames[foldTitle(cells.role)];
+  if (role === undefined)
+    return wrong(
+      `"${cells.role.slice(0, 50)}" is not a role. Use student, teaching assistant, instructor or observer.`,
+    );
+  const group = cleanLine(cells.group);
+  if (group.length > groupNameLengthMax)
+    return wrong(`The name of a group can have at most ${groupNameLengthMax} characters.`);
+  return {
+    wanted: {
+      email: foldEmail(email.data),
+      name: name === null ? null : cleanLine(name.data),
+      role,
+      group: group === "" ? null : group,
+    },
+  };
+}
+
+/** `present` is null for people who are new to the school. */
+export function decideMember(wanted: Wanted, present: Present | null, base: Base | null): Decision {
+  const { role, group } = wanted;
+  if (present === null)
+    return {
+      outcome: "unknown",
+      role: role ?? "student",
+      group: groupOf(role ?? "student", group),
+      reason:
+        wanted.name === null
+          ? "No one at the school has this email address. To invite them, add a name to the file."
+          : "No one at the school has this email address.",
+    };
+  const { enrolment } = present;
+  const as = (outcome: MemberImportOutcome, reason: string): Decision => ({
+    outcome,
+    role: enrolment?.role ?? null,
+    group: present.group,
+    reason,
+  });
+  if (!present.hasAccount) return as("invalid", "This person's account is deactivated. Ask an admin.");
+  if (enrolment === null || enrolment.ended) {
+    if (enrolment !== null && base !== null && !base.removed)
+      return as(
+        "kept",
+        "An instructor removed this person from the course. An import doesn't add them again.",
+      );
+    const added = role ?? enrolment?.role ?? "student";
+    const reason = enrolment === null ? null : "Was in the course before.";
+    return { outcome: "add", role: added, group: groupOf(added, group), reason };
+  }
+  return decideEnrolled(wanted, { role: enrolment.role, group: present.group }, base);
+}
+
+function decideEnrolled(
+  wanted: Wanted,
+  here: { readonly role: CourseRole; readonly group: string | null },
+  base: Base | null,
+): Decision {
+  const role = settle(wanted.role ?? here.role, here.role, base?.role ?? null);
+  const demotes = role.takes && here.role === "instructor";
+  const finalRole = role.takes && !demotes ? (wanted.role ?? here.role) : here.role;
+  const wantedGroup = groupOf(finalRole, wanted.group);
+  const group =
+    wantedGroup === null
+      ? { takes: false, isKept: false }
+      : settle(foldKey(wantedGroup), keyOf(here.group), base === null ? null : keyOf(base.group));
+  const changes = [
+    ...(finalRole === here.role ? [] : [`role: ${words(here.role)} → ${words(finalRole)}`]),
+    ...(group.takes ? [`group: ${here.group ?? "none"} → ${wantedGroup}`] : []),
+  ];
+  const settled = { role: finalRole, group: group.takes ? wantedGroup : here.group };
+  if (changes.length > 0) return { outcome: "change", ...settled, reason: changes.join("; ") };
+  if (demotes) return { outcome: "kept", ...settled, reason: "An import can't remove the instructor role." };
+  if (role.isKept || group.isKept)
+    return {
+      outcome: "kept",
+      ...settled,
+      reason: "Changed in Lyceum since the last import. The file hasn't changed, so Lyceum's version stays.",
+    };
+  return { outcome: "same", ...settled, reason: null };
+}
+
+/** Only students are in groups. */
+function groupOf(role: CourseRole, group: string | null): string | null {
+  return role === "student" ? group : null;
+}
+
+function keyOf(group: string | null): string {
+  return group === null ? "" : foldKey(group);
+}
+
+function words(role: CourseRole): string {
+  return role.replaceAll("_", " ");
+}

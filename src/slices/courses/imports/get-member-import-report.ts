@@ -1,0 +1,33 @@
+import { z } from "zod";
+import { reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
+import { managesCourseOfImport } from "../policy.ts";
+import { operation } from "../tables.ts";
+import { memberImporter } from "./importer.ts";
+import { memberImportIdField, memberImportOutcomeField } from "./schema.ts";
+
+/** Returns the report of an import as pieces of one CSV file: all rows, or only people without an account. */
+export const getMemberImportReport = operation({
+  name: "courses.getRosterReport",
+  summary: "Returns the report of an import of course members as CSV, 2,000 lines at a time.",
+  kind: "read",
+  input: z.strictObject({
+    importId: memberImportIdField,
+    outcome: memberImportOutcomeField.optional(),
+    cursor: z.string().max(200).optional(),
+  }),
+  output: z.object({ csv: z.string(), nextCursor: z.string().nullable() }).meta({ id: "RosterReport" }),
+  policy: managesCourseOfImport,
+  async handle({ input, db }) {
+    const page = await memberImporter.lines(db, { ...input, limit: reportLinesMax });
+    return reportPiece(page, input.cursor, {
+      line: (row) => row.line,
+      outcome: (row) => row.outcome,
+      name: (row) => row.name,
+      email: (row) => row.email,
+      role: (row) => row.role,
+      group: (row) => row.group_name,
+      reason: (row) => row.reason,
+      "not applied because": (row) => row.skipped,
+    });
+  },
+});

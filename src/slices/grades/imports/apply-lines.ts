@@ -1,0 +1,89 @@
+/**
+ * Applies the cells of an import of grades. A cell that has changed since the preview is skipped and reported, so
+ * graders never overwrite each other.
+ */
+import type { Applier, LineQuery } from "#kernel/imports/spec.ts";
+import type { Step } from "#kernel/step.ts";
+import { studentIdsOf } from "#slices/courses/api.ts";
+import { type Line, loadBook, loadLines } from "../gradebook.ts";
+import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
+import { writeCell } from "../write-cell.ts";
+
+/** Each cell takes three rows and an event. */
+const cellsPerStepMax = 60;
+
+type Cell = GradeImportCellsTable;
+
+export const gradeApplier: Applier<GradesTables, GradeImportsTable, Cell> = {
+  pending: nextCells,
+  apply: setCells,
+  advance: (row, position, done) => ({
+    applied_to: position,
+    applied: row.applied + done.filter((cell) => cell.skipped === null).length,
+  }),
+};
+
+async function setCells(step: Step<GradesTables>, row: GradeImportsTable, cells: readonly Cell[]) {
+  const { tx, now } = step;
+  const book = await loadBook(tx, row.course_id);
+  const studentIds = [...new Set(cells.map((cell) => cell.student_id))];
+  const lines = await loadLines(tx, book, { studentIds, reader: "staff", now });
+  const set = await tx
+    .selectFrom("grade_cells")
+    .select(["column_id", "student_id", "hundredths", "excused", "version"])
+    .where("course_id", "=", row.course_id)
+    .where("student_id", "in", studentIds)
+    .execute();
+  const present = await studentIdsOf(tx, row.course_id);
+  const results: Partial<Cell>[] = [];
+  for (const cell of cells) {
+    const problem = present.has(cell.student_id)
+      ? changedSince(cell, lines.get(cell.student_id))
+      : "This student is no longer in the course.";
+    results.push(problem === null ? {} : { skipped: problem });
+    if (problem !== null) continue;
+    await writeCell(step, {
+      courseId: row.course_id,
+      columnId: cell.column_id,
+      studentId: cell.student_id,
+      before: set.find((each) => each.column_id === cell.column_id && each.student_id === cell.student_id),
+      after: { hundredths: cell.hundredths, excused: cell.excused },
+      reason: `CSV: ${row.file_name}`.slice(0, 500),
+      by: row.applied_by ?? row.made_by,
+      importId: row.id,
+    });
+  }
+  return results;
+}
+
+/** The cells to set: changes, and conflicts resolved in favor of the file. */
+function nextCells(cells: LineQuery<Cell>, row: GradeImportsTable): LineQuery<Cell> {
+  return cells
+    .where("position", ">", row.applied_to)
+    .where((each) =>
+      each.or([
+        each("outcome", "=", "change"),
+        each.and([
+          each("outcome", "=", "conflict"),
+          row.default_choice === "file"
+            ? each.or([each("choice", "=", "file"), each("choice", "is", null)])
+            : each("choice", "=", "file"),
+        ]),
+      ]),
+    )
+    .limit(cellsPerStepMax);
+}
+
+/** Why a cell is skipped, or null if it hasn't changed since the preview. */
+function changedSince(cell: GradeImportCellsTable, line: Line | undefined): string | null {
+  const here = line?.cells.find(({ columnId }) => columnId === cell.column_id);
+  if (here === undefined) return "This column no longer exists.";
+  const hundredths = here.points === null ? null : Math.round(here.points * 100);
+  const isSame =
+    here.version === cell.here_version &&
+    hundredths === cell.here_hundredths &&
+    here.isExcused === (cell.here_excused === 1);
+  if (isSame) return null;
+  const now = here.isExcused ? "excused" : here.points === null ? "no grade" : `${here.points} points`;
+  return `Someone changed this to ${now} after the preview, so it wasn't overwritten. Import the file again to compare.`;
+}

@@ -1,0 +1,45 @@
+import { z } from "zod";
+import type { ReportColumns } from "#kernel/imports/csv.ts";
+import { reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
+import { TextFile } from "#kernel/text-file.ts";
+import { idField } from "#slices/courses/api.ts";
+import { keepsGradebookOfImport } from "../policy.ts";
+import { operation } from "../tables.ts";
+import { gradeImporter, importCellsOf } from "./importer.ts";
+import type { GradeImportCell } from "./schema.ts";
+
+/** Leaves out unchanged cells. */
+export const getGradeImportReport = operation({
+  name: "grades.getGradeImportReport",
+  summary: "Returns the report of an import of grades as CSV: every cell that differed from the gradebook.",
+  kind: "read",
+  cost: "heavy",
+  returns: "text",
+  input: z.strictObject({ importId: idField("the import") }),
+  output: TextFile,
+  policy: keepsGradebookOfImport,
+  async handle({ input, db }) {
+    const { file_name, default_choice } = await gradeImporter.find(db, input.importId);
+    const columns: ReportColumns<GradeImportCell> = {
+      line: (cell) => cell.line,
+      student: (cell) => cell.student.name,
+      column: (cell) => cell.columnTitle,
+      outcome: (cell) => cell.outcome,
+      "in the file": (cell) => cell.fileText,
+      "here before": (cell) => (cell.hereExcused ? "EX" : cell.herePoints),
+      by: (cell) => cell.hereBy,
+      chosen: (cell) => (cell.outcome === "conflict" ? (cell.choice ?? default_choice) : null),
+      reason: (cell) => cell.reason,
+      "not set because": (cell) => cell.skipped,
+    };
+    const pieces = ["\uFEFF"];
+    let cursor: string | undefined;
+    do {
+      const page = await gradeImporter.lines(db, { ...input, cursor, limit: reportLinesMax });
+      pieces.push(reportPiece({ ...page, items: await importCellsOf(db, page.items) }, cursor, columns).csv);
+      cursor = page.nextCursor ?? undefined;
+    } while (cursor !== undefined);
+    const name = file_name.replace(/\.[^.]*$/, "").slice(0, 100);
+    return { fileName: `${name} report.csv`, mediaType: "text/csv; charset=utf-8", text: pieces.join("") };
+  },
+});

@@ -1,0 +1,258 @@
+/** Reads a file of grades and prepares the preview: what would happen to each cell. Nothing else changes. */
+
+import type { Kysely } from "kysely";
+import { type CsvRow, openCsvFile } from "#kernel/csv-file.ts";
+import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
+import { UnreadableImport } from "#kernel/imports/spec.ts";
+import { markKey, marksOfStudents } from "#slices/assignments/api.ts";
+import { studentIdsOf } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { loadBook, loadLines } from "../gradebook.ts";
+import { type Base, isAboutColumns, outcomeOf, readBase, readCell } from "../grades-csv.ts";
+import type { GradeColumn } from "../schema.ts";
+import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
+import type { Layout } from "./layout.ts";
+import { knownTitles, layoutOf } from "./layout.ts";
+import { gradeImportCellsMax } from "./schema.ts";
+
+type Db = Kysely<GradesTables>;
+type NewCell = Omit<NewLine<GradeImportCellsTable>, "course_id">;
+
+/** A line has a field for each column of the gradebook. */
+const recordBytesMax = 100_000;
+
+/** Compares the file with the gradebook. Only cells that differ get a line. */
+export async function previewGrades(
+  context: PreviewContext<GradesTables, GradeImportsTable, GradeImportCellsTable>,
+) {
+  const { row, now, open, inChunks, read, save } = context;
+  const file = await openCsvFile(open, { recordBytesMax, knownTitles });
+  const { layout, students } = await read(async (db) => ({
+    layout: layoutOf(file.titles, await loadBook(db, row.course_id)),
+    students: await whoStudies(db, row.course_id),
+  }));
+  const lineOfStudent = new Map<string, number>();
+  const found: Found = { same: 0, cells: 0, exportedAt: null };
+  for await (const lines of inChunks(withoutEmpty(file.rows))) {
+    const cells = await read((db) =>
+      compare(db, { row, layout, students, lines, lineOfStudent, found, now }),
+    );
+    found.cells += cells.length;
+    if (found.cells > gradeImportCellsMax)
+      throw new UnreadableImport(
+        `More than ${gradeImportCellsMax} cells differ from the gradebook. Split the file.`,
+      );
+    await save(
+      cells.map((cell) => ({ ...cell, course_id: row.course_id })),
+      { cells_same: found.same, exported_at: found.exportedAt },
+    );
+  }
+  return layout.ignored;
+}
+
+interface Found {
+  same: number;
+  cells: number;
+  exportedAt: number | null;
+}
+
+async function* withoutEmpty(rows: AsyncIterable<CsvRow>): AsyncGenerator<CsvRow> {
+  for await (const row of rows) if (row.fields.some((field) => field.trim() !== "")) yield row;
+}
+
+interface Students {
+  readonly ids: ReadonlySet<string>;
+  readonly idByEmail: ReadonlyMap<string, string>;
+}
+
+async function whoStudies(db: Db, courseId: string): Promise<Students> {
+  const ids = await studentIdsOf(db, courseId);
+  const people = await peopleByIds(db, ids);
+  return { ids, idByEmail: new Map([...people.values()].map(({ id, email }) => [email.toLowerCase(), id])) };
+}
+
+interface Comparison {
+  readonly row: GradeImportsTable;
+  readonly layout: Layout;
+  readonly students: Students;
+  readonly lines: readonly CsvRow[];
+  readonly lineOfStudent: Map<string, number>;
+  readonly found: Found;
+  readonly now: number;
+}
+
+/** The cells of these rows that have changed. */
+async function compare(db: Db, comparison: Comparison): Promise<NewCell[]> {
+  const { row, layout, lines, found, now } = comparison;
+  const known = lines
+    .filter((line) => !isAboutColumns(field(line, layout.name)))
+    .map((line) => ({ line, student: studentOf(line, comparison) }));
+  const studentIds = known.flatMap(({ student }) => ("studentId" in student ? [student.studentId] : []));
+  const here = await whatIsHere(db, { courseId: row.course_id, studentIds, now });
+  const cells: NewCell[] = [];
+  for (const { line, student } of known) {
+    const label = labelOf(line, layout);
+    if ("problem" in student) {
+      cells.push({ ...blank(line, label), reason: student.problem });
+      continue;
+    }
+    const base = readBase(field(line, layout.base));
+    if (base !== null) found.exportedAt = Math.min(found.exportedAt ?? base.exportedAt, base.exportedAt);
+    for (const { at, column } of layout.columns) {
+      const cell = cellOf(field(line, at), { line, label, column, base, ...student }, here);
+      if (cell === null) found.same++;
+      else cells.push(cell);
+    }
+  }
+  return cells;
+}
+
+const field = (line: CsvRow, at: number) => (at < 0 ? "" : (line.fields[at] ?? "").trim());
+
+function labelOf(line: CsvRow, layout: Layout): string {
+  return (field(line, layout.name) || field(line, layout.email) || field(line, layout.id)).slice(0, 200);
+}
+
+function studentOf(
+  line: CsvRow,
+  { layout, students, lineOfStudent }: Comparison,
+): { readonly studentId: string } | { readonly problem: string } {
+  if (line.problem !== null) return { problem: line.problem };
+  const [id, email] = [field(line, layout.id), field(line, layout.email).toLowerCase()];
+  const studentId = students.ids.has(id) ? id : id === "" ? students.idByEmail.get(email) : undefined;
+  if (studentId === undefined)
+    return { problem: "No student in this course has this id or email address. The line was skipped." };
+  const earlier = lineOfStudent.get(studentId);
+  if (earlier !== undefined) return { problem: `This student is already in line ${earlier}.` };
+  lineOfStudent.set(studentId, line.line);
+  return { studentId };
+}
+
+function blank(line: CsvRow, label: string): NewCell {
+  return {
+    line: line.line,
+    column_id: "",
+    student_id: "",
+    student_label: label,
+    column_label: "",
+    outcome: "invalid",
+    file_text: "",
+    hundredths: null,
+    excused: 0,
+    here_hundredths: null,
+    here_excused: 0,
+    here_version: 1,
+    here_by: null,
+    here_at: null,
+    choice: null,
+    reason: null,
+  };
+}
+
+interface Here {
+  readonly hundredths: number | null;
+  readonly excused: boolean;
+  readonly version: number;
+  /** What was set in the gradebook, over the assignment's own grade. */
+  readonly ownHundredths: number | null;
+  readonly by: string | null;
+  readonly at: number | null;
+}
+
+interface Place {
+  readonly line: CsvRow;
+  readonly label: string;
+  readonly column: GradeColumn;
+  readonly base: Base | null;
+  readonly studentId: string;
+}
+
+/** What happens to one cell, or null if it hasn't changed. */
+function cellOf(
+  text: string,
+  { line, label, column, base, studentId }: Place,
+  hereOf: ReadonlyMap<string, Here>,
+): NewCell | null {
+  const here = hereOf.get(markKey(column.columnId, studentId)) ?? nothingHere;
+  const place: NewCell = {
+    ...blank(line, label),
+    column_id: column.columnId,
+    student_id: studentId,
+    column_label: column.title,
+    file_text: text.slice(0, 100),
+    here_hundredths: here.hundredths,
+    here_excused: here.excused ? 1 : 0,
+    here_version: here.version,
+    here_by: here.by,
+    here_at: here.at,
+  };
+  const cell = readCell(text, column);
+  if (cell.kind === "problem") return { ...place, reason: cell.message };
+  const outcome = outcomeOf(cell, base?.valueOf(column.columnId) ?? null, here);
+  if (outcome === "same") return null;
+  if (outcome === "newer") return { ...place, outcome };
+  if (cell.kind === "empty" && column.assignmentId !== null && here.ownHundredths === null && !here.excused)
+    return {
+      ...place,
+      reason: "You can't clear an assignment's grade here. Change it in the assignment, or enter EX.",
+    };
+  const hundredths =
+    cell.kind === "points" ? cell.hundredths : cell.kind === "excused" ? here.ownHundredths : null;
+  return { ...place, outcome, hundredths, excused: cell.kind === "excused" ? 1 : 0 };
+}
+
+const nothingHere: Here = {
+  hundredths: null,
+  excused: false,
+  version: 1,
+  ownHundredths: null,
+  by: null,
+  at: null,
+};
+
+/** The grades of these students, with who set each and when, by `markKey`. */
+async function whatIsHere(
+  db: Db,
+  {
+    courseId,
+    studentIds,
+    now,
+  }: { readonly courseId: string; readonly studentIds: readonly string[]; readonly now: number },
+): Promise<ReadonlyMap<string, Here>> {
+  if (studentIds.length === 0) return new Map();
+  const book = await loadBook(db, courseId);
+  const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
+  const marks = await marksOfStudents(db, { courseId, studentIds });
+  const set = await db
+    .selectFrom("grade_cells")
+    .select(["column_id", "student_id", "hundredths"])
+    .where("course_id", "=", courseId)
+    .where("student_id", "in", studentIds)
+    .execute();
+  const ownOf = new Map(set.map((each) => [markKey(each.column_id, each.student_id), each.hundredths]));
+  // Ids grow, so the last row of a cell is its latest change.
+  const changes = await db
+    .selectFrom("grade_cell_changes")
+    .select(["column_id", "student_id", "changed_by", "changed_at"])
+    .where("course_id", "=", courseId)
+    .where("student_id", "in", studentIds)
+    .orderBy("id")
+    .execute();
+  const changeOf = new Map(changes.map((each) => [markKey(each.column_id, each.student_id), each]));
+  const here = new Map<string, Here>();
+  for (const [studentId, line] of lines)
+    for (const cell of line.cells) {
+      const key = markKey(cell.columnId, studentId);
+      const [change, mark, own] = [changeOf.get(key), marks.get(key), ownOf.get(key) ?? null];
+      const isByAssignment = own === null && !cell.isExcused && mark?.hundredths != null;
+      here.set(key, {
+        hundredths: cell.points === null ? null : Math.round(cell.points * 100),
+        excused: cell.isExcused,
+        version: cell.version,
+        ownHundredths: own,
+        by: isByAssignment ? mark.gradedBy : (change?.changed_by ?? null),
+        at: isByAssignment ? mark.gradedAt : (change?.changed_at ?? null),
+      });
+    }
+  return here;
+}

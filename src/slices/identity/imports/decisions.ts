@@ -1,0 +1,133 @@
+/**
+ * Decides what an import does with each person, by comparing three states: the file, the school, and the last import.
+ * Changes made by hand since then are kept, unless the file has changed too.
+ */
+import { cleanLine } from "#base/folding.ts";
+import type { SchoolRole } from "#kernel/actor.ts";
+import { schoolRoles } from "#kernel/actor.ts";
+import { foldEmail } from "../names.ts";
+import { emailField, nameField } from "../schema.ts";
+import type { FileRow } from "./import-file.ts";
+
+export const importOutcomes = ["add", "change", "same", "kept", "deactivate", "invalid"] as const;
+export type ImportOutcome = (typeof importOutcomes)[number];
+
+/** A valid row. */
+export interface Wanted {
+  readonly name: string;
+  readonly email: string;
+  /** Sorted like `schoolRoles`. Null if the file doesn't say. */
+  readonly roles: readonly SchoolRole[] | null;
+}
+
+/** The person in the school with this email address. */
+export interface Present {
+  readonly name: string;
+  readonly roles: readonly SchoolRole[];
+  readonly active: boolean;
+}
+
+/** What the last import with this person said. */
+export interface Base {
+  readonly name: string;
+  readonly roles: readonly SchoolRole[];
+  /** Whether an import deactivated the account because the person wasn't in its file. */
+  readonly deactivated: boolean;
+}
+
+export interface Decision {
+  readonly outcome: ImportOutcome;
+  readonly name: string;
+  readonly roles: readonly SchoolRole[];
+  /** What changes, or why nothing does, as a sentence. */
+  readonly reason: string | null;
+}
+
+const roleNames: Readonly<Record<string, SchoolRole>> = {
+  student: "student",
+  learner: "student",
+  pupil: "student",
+  instructor: "instructor",
+  teacher: "instructor",
+  faculty: "instructor",
+  admin: "admin",
+  administrator: "admin",
+};
+
+/** The meaning of a row, or what is wrong with it. */
+export function readRow(row: FileRow): { readonly wanted: Wanted } | { readonly problem: string } {
+  if (row.problem !== null) return { problem: row.problem };
+  const email = emailField.safeParse(row.email);
+  if (!email.success)
+    return {
+      problem:
+        row.email === ""
+          ? "The email address is missing."
+          : `"${row.email.slice(0, 100)}" is not an email address.`,
+    };
+  if (row.name === "") return { problem: "The name is missing." };
+  const name = nameField.safeParse(row.name);
+  if (!name.success) return { problem: "The name is too long, or contains control characters." };
+  const wishes = row.roles
+    .toLowerCase()
+    .split(/[\s,;|/+]+/)
+    .filter(Boolean);
+  const unknown = wishes.find((wish) => roleNames[wish] === undefined);
+  if (unknown !== undefined)
+    return { problem: `"${unknown.slice(0, 50)}" is not a role. Use student, instructor or admin.` };
+  const roles = wishes.length === 0 ? null : sorted(wishes.map((wish) => roleNames[wish] ?? "student"));
+  return { wanted: { name: cleanLine(name.data), email: foldEmail(email.data), roles } };
+}
+
+export function decide(wanted: Wanted, present: Present | null, base: Base | null): Decision {
+  if (present === null)
+    return { outcome: "add", name: wanted.name, roles: wanted.roles ?? ["student"], reason: null };
+  const kept = (reason: string): Decision => ({
+    outcome: "kept",
+    name: present.name,
+    roles: present.roles,
+    reason,
+  });
+  if (!present.active && base?.deactivated !== true)
+    return kept("This account was deactivated by an admin. An import doesn't reactivate it.");
+
+  const name = settle(wanted.name, present.name, base?.name ?? null);
+  const wishedRoles = wanted.roles ?? present.roles;
+  const key = (roles: readonly SchoolRole[]) => roles.join(" ");
+  const roles = settle(
+    key(wishedRoles),
+    key(sorted(present.roles)),
+    base === null ? null : key(sorted(base.roles)),
+  );
+  const takesAdmin = present.roles.includes("admin") && !wishedRoles.includes("admin") && roles.takes;
+  const finalRoles = takesAdmin || !roles.takes ? present.roles : wishedRoles;
+
+  const changes = [
+    ...(present.active ? [] : ["reactivated"]),
+    ...(name.takes ? [`name: ${present.name} → ${wanted.name}`] : []),
+    ...(roles.takes && !takesAdmin ? [`roles: ${key(present.roles)} → ${key(wishedRoles)}`] : []),
+  ];
+  if (changes.length > 0)
+    return {
+      outcome: "change",
+      name: name.takes ? wanted.name : present.name,
+      roles: finalRoles,
+      reason: changes.join("; "),
+    };
+  if (takesAdmin) return kept("An import can't remove the admin role.");
+  if (name.isKept || roles.isKept)
+    return kept(
+      "Changed in Lyceum since the last import. The file hasn't changed, so Lyceum's version stays.",
+    );
+  return { outcome: "same", name: present.name, roles: present.roles, reason: null };
+}
+
+/** Whether to use the file's value, and whether a change made here is kept instead. */
+export function settle(file: string, here: string, base: string | null): { takes: boolean; isKept: boolean } {
+  if (file === here) return { takes: false, isKept: false };
+  return file === base ? { takes: false, isKept: true } : { takes: true, isKept: false };
+}
+
+function sorted(roles: readonly SchoolRole[]): SchoolRole[] {
+  return schoolRoles.filter((role) => roles.includes(role));
+}

@@ -1,0 +1,22 @@
+/** Clears the row of an import when its person is erased. The row stays, so that the report adds up. */
+import { rowErasureFor } from "#kernel/person-life.ts";
+import type { IdentityTables } from "../tables.ts";
+
+/** The reason in a cleared row. It may have been about someone with the same name. */
+export const erasedLineReason =
+  "Someone with this name or email address was erased. If this is a different person, import the file again.";
+
+/** Removes all personal data from a row, and stops it from being applied. */
+export const eraseImportRow = rowErasureFor<IdentityTables>()(
+  async ({ tx, count }, [importId = "", position = "0"]) => {
+    const reason = erasedLineReason;
+    const result = await tx
+      .updateTable("people_import_rows")
+      .set({ person_id: null, name: "", email: "", said_name: "", reason, outcome: "invalid" })
+      .where("import_id", "=", importId)
+      .where("position", "=", Number(position))
+      .executeTakeFirst();
+    count({ rows: Number(result.numUpdatedRows) });
+    return false;
+  },
+);

@@ -1,0 +1,37 @@
+import { z } from "zod";
+import { fileRefusals } from "#kernel/file-kinds.ts";
+import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
+import { requireTableFile } from "#kernel/imports/csv.ts";
+import { hasRole } from "#kernel/policy.ts";
+import { operation } from "../tables.ts";
+import { peopleImporter } from "./importer.ts";
+import { importBytesMax } from "./limits.ts";
+import { PeopleImport } from "./schema.ts";
+
+/**
+ * Takes an uploaded file and returns immediately, while a job reads it. No account changes before `applyPeopleImport`.
+ */
+export const uploadPeopleImport = operation({
+  name: "identity.uploadPeopleImport",
+  summary: "Uploads a CSV file of people (name, email, roles) and prepares a preview of the changes.",
+  kind: "command",
+  accepts: "blob",
+  input: z.strictObject({
+    uploadId: uploadIdField,
+    deactivateMissing: z.boolean().optional().meta({
+      description:
+        "Whether to deactivate people whom an earlier import added and who aren't in this file. Default: no.",
+    }),
+  }),
+  output: PeopleImport,
+  policy: hasRole("admin"),
+  refusals: fileRefusals,
+  prepare: async (context) => requireTableFile(uploadOf(context), { of: "people", bytesMax: importBytesMax }),
+  handle: (context) =>
+    peopleImporter.upload(context, {
+      deactivate_missing: context.input.deactivateMissing === true ? 1 : 0,
+      by_mail: 0,
+      rows_applied: 0,
+      active_people: 0,
+    }),
+});
