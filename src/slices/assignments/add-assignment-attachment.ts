@@ -1,15 +1,15 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
+import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { Refusal } from "#kernel/errors.ts";
-import { uploadIdField } from "#kernel/held-blobs.ts";
+import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { changedBy, requireCourseRoom } from "#slices/courses/api.ts";
 import { assignmentRow } from "./assignments.ts";
 import {
-  attachmentHolder,
+  attachmentOf,
   attachmentRefusals,
+  attachmentRule,
   attachmentsOf,
-  putAttachmentVersion,
-  requireAttachable,
+  attachmentVersions,
 } from "./attachments.ts";
 import { assignmentUpdated } from "./events.ts";
 import { teachesAssignment } from "./policy.ts";
@@ -27,16 +27,14 @@ export const addAssignmentAttachment = operation({
   policy: teachesAssignment,
   refusals: { ...attachmentRefusals, too_many_attachments: "failed_precondition" },
   async prepare({ input, blob, read, services }) {
-    const file = present(blob, "the call includes the upload");
-    await requireAttachable(file, services);
+    await requireAttachable({ blob, services }, attachmentRule);
     const { slices } = services;
     await read(async (db) => {
       const { course_id: courseId } = await assignmentRow(db, input.assignmentId);
-      await requireCourseRoom(db, { slices, courseId, more: file.bytes });
+      await requireCourseRoom(db, { slices, courseId, more: uploadOf({ blob }).bytes });
     });
   },
   async handle({ input, actor, tx, now, newId, emit, blob, blobs }) {
-    const file = present(blob, "the call includes the upload");
     const { id: assignmentId, course_id: courseId } = await assignmentRow(tx, input.assignmentId);
     if ((await attachmentsOf(tx, assignmentId)).length >= attachmentsMax)
       throw new Refusal(
@@ -44,13 +42,12 @@ export const addAssignmentAttachment = operation({
         `A description can have at most ${attachmentsMax} files. Remove one, or combine several into a ZIP file.`,
       );
     const id = newId();
-    await blobs.hold(file, attachmentHolder(id));
     await tx
       .insertInto("assignment_attachments")
       .values({ id, course_id: courseId, assignment_id: assignmentId, version: 1, removed_at: null })
       .execute();
     emit(assignmentUpdated, { assignmentId, courseId });
     const added = { attachment_id: id, version: 1, added_by: changedBy(actor), added_at: now };
-    return putAttachmentVersion(tx, file, added);
+    return attachmentOf(await attachmentVersions.add({ tx, blob, blobs }, added));
   },
 });

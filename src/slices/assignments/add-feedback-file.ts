@@ -1,9 +1,8 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/errors.ts";
-import { uploadIdField } from "#kernel/held-blobs.ts";
+import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
-import { feedbackFileHolder, feedbackFileOf } from "./feedback-files.ts";
+import { feedbackFileOf, feedbackFiles } from "./feedback-files.ts";
 import { requireGradable } from "./grade-writer.ts";
 import { FeedbackFile, feedbackFilesMax } from "./grading-schema.ts";
 import { gradesSubmission } from "./policy.ts";
@@ -30,7 +29,7 @@ export const addFeedbackFile = operation({
     file_empty: "invalid_input",
   },
   async handle({ input, actor, tx, now, newId, blob, blobs }) {
-    const file = present(blob, "the call includes the upload");
+    const file = uploadOf({ blob });
     if (file.bytes === 0)
       throw new Refusal("file_empty", `${file.fileName} is empty. Save it again, then upload it.`, {
         kind: "invalid_input",
@@ -43,30 +42,23 @@ export const addFeedbackFile = operation({
       .executeTakeFirstOrThrow();
     const names = await nameView(tx, work.assignment_id, [work.student_id]);
     requireGradable(work, { studentId: input.studentId, names });
-    const { count } = await tx
-      .selectFrom("feedback_files")
-      .select(({ fn }) => fn.countAll<number>().as("count"))
-      .where("submission_id", "=", work.id)
-      .executeTakeFirstOrThrow();
-    if (Number(count) >= feedbackFilesMax)
-      throw new Refusal(
-        "feedback_files_full",
-        `You can return at most ${feedbackFilesMax} files with a submission.`,
-      );
-    const row = {
-      id: newId(),
-      submission_id: work.id,
-      assignment_id: work.assignment_id,
-      course_id: work.course_id,
-      file_name: file.fileName,
-      media_type: file.mediaType,
-      bytes: file.bytes,
-      sha256: file.sha256,
-      added_by: changedBy(actor),
-      added_at: now,
-    };
-    await blobs.hold(file, feedbackFileHolder(row.id));
-    await tx.insertInto("feedback_files").values(row).execute();
+    const row = await feedbackFiles.add(
+      { tx, blob, blobs },
+      {
+        id: newId(),
+        submission_id: work.id,
+        assignment_id: work.assignment_id,
+        course_id: work.course_id,
+        added_by: changedBy(actor),
+        added_at: now,
+      },
+      {
+        per: ["submission_id"],
+        max: feedbackFilesMax,
+        code: "feedback_files_full",
+        message: `You can return at most ${feedbackFilesMax} files with a submission.`,
+      },
+    );
     return feedbackFileOf(row);
   },
 });

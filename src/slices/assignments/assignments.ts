@@ -1,6 +1,5 @@
 /** Reads the rows of assignments and submissions for the operations of this slice. */
 import type { Kysely } from "kysely";
-import type { FileReference } from "#kernel/held-blobs.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate } from "./dates.ts";
 import { feedbackFilesOf } from "./feedback-files.ts";
@@ -11,7 +10,7 @@ import { type NameView, openNames, withoutLateness } from "./pseudonyms.ts";
 import { levelReader } from "./rubrics.ts";
 import type { Assignment, Grade } from "./schema.ts";
 import { settingsOf } from "./settings.ts";
-import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionAttemptsTable } from "./tables.ts";
+import type { AssignmentsTable, AssignmentsTables, GradesTable } from "./tables.ts";
 
 /** The row of an assignment. For operations whose policy has already found it. */
 export function assignmentRow(
@@ -93,10 +92,4 @@ export function gradeOf(
 /** The name under which an attempt holds its blob. */
 export function holderOfAttempt(submissionId: string, attempt: number): string {
   return `submissions:${submissionId}:${attempt}`;
-}
-
-export function fileOf(
-  row: Pick<SubmissionAttemptsTable, "file_name" | "media_type" | "bytes" | "sha256">,
-): FileReference {
-  return { fileName: row.file_name, mediaType: row.media_type, bytes: row.bytes, sha256: row.sha256 };
 }

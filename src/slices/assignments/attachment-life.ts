@@ -1,8 +1,9 @@
 /** Copies the files of descriptions with a course, and deletes them with it. */
+
 import type { Kysely } from "kysely";
 import { coursePartFor } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";
-import { attachmentHolder } from "./attachments.ts";
+import { attachmentVersions } from "./attachments.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 /** The newest version of each file that wasn't removed. The copy starts with version 1. */
@@ -27,7 +28,6 @@ export const attachmentRows = coursePartFor<AssignmentsTables>()({
   async write({ tx, now, courseId, by, newIdOf, blobs }, rows) {
     for (const { assignment_id, ...row } of rows) {
       const id = newIdOf(row.attachment_id);
-      await blobs.hold(row, attachmentHolder(id));
       await tx
         .insertInto("assignment_attachments")
         .values({
@@ -38,15 +38,12 @@ export const attachmentRows = coursePartFor<AssignmentsTables>()({
           removed_at: null,
         })
         .execute();
-      await tx
-        .insertInto("assignment_attachment_versions")
-        .values({ ...row, attachment_id: id, version: 1, added_by: by, added_at: now })
-        .execute();
+      const first = { ...row, attachment_id: id, version: 1, added_by: by, added_at: now };
+      await attachmentVersions.insert({ tx, blobs }, first);
     }
   },
 });
 
-const versionsPurgedAtOnce = 80;
 const rowsPurgedAtOnce = 300;
 
 /** Deletes a limited number of files. Returns whether there are more. Must run before the assignments are deleted. */
@@ -54,34 +51,13 @@ export async function purgeAttachments(
   { tx, blobs }: Step<AssignmentsTables>,
   courseId: string,
 ): Promise<boolean> {
-  const versions = await tx
-    .selectFrom("assignments")
-    .innerJoin("assignment_attachments", "assignment_attachments.assignment_id", "assignments.id")
-    .innerJoin(
-      "assignment_attachment_versions",
-      "assignment_attachment_versions.attachment_id",
-      "assignment_attachments.id",
-    )
-    .select(["attachment_id as id", "assignment_attachment_versions.version as version", "sha256"])
-    .where("assignments.course_id", "=", courseId)
-    .limit(versionsPurgedAtOnce)
-    .execute();
-  for (const { id, version, sha256 } of versions) {
-    await blobs.release(sha256, attachmentHolder(id));
-    await tx
-      .deleteFrom("assignment_attachment_versions")
-      .where("attachment_id", "=", id)
-      .where("version", "=", version)
-      .execute();
-  }
-  if (versions.length > 0) return true;
-  const attachments = await tx
+  const ofCourse = tx
     .selectFrom("assignments")
     .innerJoin("assignment_attachments", "assignment_attachments.assignment_id", "assignments.id")
     .select("assignment_attachments.id as id")
-    .where("assignments.course_id", "=", courseId)
-    .limit(rowsPurgedAtOnce)
-    .execute();
+    .where("assignments.course_id", "=", courseId);
+  if ((await attachmentVersions.drop({ tx, blobs }, { attachment_id: ofCourse })) > 0) return true;
+  const attachments = await ofCourse.limit(rowsPurgedAtOnce).execute();
   const ids = attachments.map(({ id }) => id);
   if (ids.length > 0) await tx.deleteFrom("assignment_attachments").where("id", "in", ids).execute();
   return ids.length > 0;

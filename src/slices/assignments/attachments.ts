@@ -2,12 +2,13 @@
  * The files of an assignment's description. They are replaced by new versions, so nothing that students relied on is
  * lost.
  */
+
 import type { Kysely } from "kysely";
+import type { FileRule } from "#kernel/attachments/attachments.ts";
+import { attachments } from "#kernel/attachments/attachments.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
-import { fileRefusals, pagesOf, requireFile } from "#kernel/file-kinds.ts";
-import type { UploadedBlob } from "#kernel/held-blobs.ts";
-import type { Services } from "#kernel/services.ts";
-import { fileOf } from "./assignments.ts";
+import { fileRefusals } from "#kernel/file-kinds.ts";
 import { type Attachment, attachmentBytesMax } from "./schema.ts";
 import type {
   AssignmentAttachmentsTable,
@@ -20,25 +21,16 @@ type Db = Kysely<AssignmentsTables>;
 /** What operations that accept such a file declare. */
 export const attachmentRefusals = { ...fileRefusals, course_storage_full: "too_large" } as const;
 
-/** The name under which the versions of an attachment are held. */
-export function attachmentHolder(attachmentId: string): string {
-  return `assignment_attachments:${attachmentId}`;
-}
+export const attachmentVersions = attachments<AssignmentsTables, AssignmentAttachmentVersionsTable>({
+  table: "assignment_attachment_versions",
+  key: ["attachment_id", "version"],
+  holder: (row) => `assignment_attachments:${row.attachment_id}`,
+});
 
-/** Refuses a file that can't be part of a description. */
-export async function requireAttachable(
-  file: UploadedBlob,
-  services: Pick<Services, "blobs" | "inspector">,
-): Promise<void> {
-  requireFile(file);
-  if (file.bytes > attachmentBytesMax)
-    throw new Refusal(
-      "too_large",
-      `A description's files can have at most ${attachmentBytesMax / 1024 ** 2} MiB. Add larger ones to the course materials and mention them in the instructions.`,
-    );
-  // Opened only to refuse a file now that students couldn't open later.
-  await pagesOf(file, services);
-}
+export const attachmentRule: FileRule = {
+  bytesMax: attachmentBytesMax,
+  tooLarge: `A description's files can have at most ${attachmentBytesMax / 1024 ** 2} MiB. Add larger ones to the course materials and mention them in the instructions.`,
+};
 
 /** The current files of an assignment's description, in the order in which they were added. */
 export async function attachmentsOf(db: Db, assignmentId: string): Promise<Attachment[]> {
@@ -76,18 +68,6 @@ export function attachmentRow(db: Db, attachmentId: string): Promise<AssignmentA
     .executeTakeFirstOrThrow();
 }
 
-export function attachmentVersion(
-  db: Db,
-  { id, version }: Pick<AssignmentAttachmentsTable, "id" | "version">,
-): Promise<AssignmentAttachmentVersionsTable | undefined> {
-  return db
-    .selectFrom("assignment_attachment_versions")
-    .selectAll()
-    .where("attachment_id", "=", id)
-    .where("version", "=", version)
-    .executeTakeFirst();
-}
-
 /** Refuses the change if someone else has replaced or removed the attachment. */
 export function requireAttachmentVersion(row: AssignmentAttachmentsTable, seen: number): void {
   if (row.removed_at !== null)
@@ -100,21 +80,4 @@ export function requireAttachmentVersion(row: AssignmentAttachmentsTable, seen: 
       `Someone replaced this file in the meantime (version ${row.version}). Check the new version, then try again.`,
       { kind: "conflict" },
     );
-}
-
-/** Writes a version of an attachment. */
-export async function putAttachmentVersion(
-  tx: Db,
-  file: UploadedBlob,
-  version: Omit<AssignmentAttachmentVersionsTable, "file_name" | "media_type" | "bytes" | "sha256">,
-): Promise<Attachment> {
-  const row = {
-    ...version,
-    file_name: file.fileName,
-    media_type: file.mediaType,
-    bytes: file.bytes,
-    sha256: file.sha256,
-  };
-  await tx.insertInto("assignment_attachment_versions").values(row).execute();
-  return attachmentOf(row);
 }

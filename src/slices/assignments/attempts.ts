@@ -1,8 +1,10 @@
 /** Reads attempts with all their files in a fixed number of queries. */
+
 import type { Kysely } from "kysely";
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { FileReference } from "#kernel/held-blobs.ts";
-import { fileOf } from "./assignments.ts";
-import type { AssignmentsTables, FileColumns, SubmissionAttemptsTable } from "./tables.ts";
+import type { AssignmentsTables, SubmissionAttemptsTable } from "./tables.ts";
 
 /** The files of an attempt in order, from its row and those of its further files. */
 export function filesOf(

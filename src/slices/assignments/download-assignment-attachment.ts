@@ -1,10 +1,10 @@
 import { z } from "zod";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
 import { loadStanding, teaches } from "#slices/courses/api.ts";
-import { fileOf } from "./assignments.ts";
 import { attachmentIdField, seesAttachment } from "./attachment-policy.ts";
-import { attachmentRow, attachmentVersion } from "./attachments.ts";
+import { attachmentRow, attachmentVersions } from "./attachments.ts";
 import { operation } from "./tables.ts";
 
 /**
@@ -28,7 +28,7 @@ export const downloadAssignmentAttachment = operation({
     const { id, version: newest, course_id } = await attachmentRow(db, input.attachmentId);
     const version = input.version ?? newest;
     const mayOpen = version === newest || teaches(await loadStanding(db, actor, course_id));
-    const row = mayOpen ? await attachmentVersion(db, { id, version }) : undefined;
+    const [row] = mayOpen ? await attachmentVersions.list(db, { attachment_id: id, version }) : [];
     if (row === undefined)
       throw new Refusal(
         "not_found",

@@ -1,9 +1,9 @@
 import { z } from "zod";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
 import { personOf } from "#kernel/policy.ts";
-import { fileOf } from "./assignments.ts";
-import { draftFiles } from "./drafts.ts";
+import { filesInDraft } from "./drafts.ts";
 import { standingOf } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, draftFileIdField } from "./schema.ts";
@@ -20,7 +20,7 @@ export const downloadDraftFile = operation({
   policy: handsInAssignment,
   async handle({ input, actor, db }) {
     const standing = await standingOf(db, input.assignmentId, personOf(actor).personId);
-    const file = (await draftFiles(db, standing)).find(({ id }) => id === input.fileId);
+    const file = (await filesInDraft(db, standing)).find(({ id }) => id === input.fileId);
     if (file === undefined) throw new Refusal("not_found", "Your draft doesn't have this file.");
     return fileOf(file);
   },

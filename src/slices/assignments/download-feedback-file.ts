@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
-import { feedbackFileOf } from "./feedback-files.ts";
+import { feedbackFiles } from "./feedback-files.ts";
 import { feedbackFileIdField, seesFeedbackFile } from "./grading-policy.ts";
 import { operation } from "./tables.ts";
 
@@ -13,12 +14,5 @@ export const downloadFeedbackFile = operation({
   input: z.strictObject({ feedbackFileId: feedbackFileIdField }),
   output: FileReference,
   policy: seesFeedbackFile,
-  async handle({ input, db }) {
-    const row = await db
-      .selectFrom("feedback_files")
-      .selectAll()
-      .where("id", "=", input.feedbackFileId)
-      .executeTakeFirstOrThrow();
-    return feedbackFileOf(row).file;
-  },
+  handle: async ({ input, db }) => fileOf(await feedbackFiles.get(db, { id: input.feedbackFileId })),
 });

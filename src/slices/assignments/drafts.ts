@@ -2,18 +2,21 @@
  * What a student or group is about to submit: a text and files, kept on the server. The version only ever grows, so a
  * page that was open elsewhere can't overwrite what it hasn't seen.
  */
+
 import type { Kysely } from "kysely";
+import { attachments } from "#kernel/attachments/attachments.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { CommandContext } from "#kernel/operation.ts";
-import { fileOf } from "./assignments.ts";
 import type { Standing } from "./handing-in.ts";
 import type { Draft } from "./schema.ts";
 import type { AssignmentsTables, SubmissionDraftFilesTable, SubmissionDraftsTable } from "./tables.ts";
 
-/** The name under which a draft's file is held. */
-export function draftHolder(fileId: string): string {
-  return `submission_drafts:${fileId}`;
-}
+export const draftFiles = attachments<AssignmentsTables, SubmissionDraftFilesTable>({
+  table: "submission_draft_files",
+  key: ["id"],
+  holder: ({ id }) => `submission_drafts:${id}`,
+});
 
 type Place = {
   readonly assignment: { readonly id: string };
@@ -32,23 +35,17 @@ export function draftRow(
     .executeTakeFirst();
 }
 
-export function draftFiles(
+export function filesInDraft(
   db: Kysely<AssignmentsTables>,
   { assignment, owner }: Place,
 ): Promise<SubmissionDraftFilesTable[]> {
-  return db
-    .selectFrom("submission_draft_files")
-    .selectAll()
-    .where("assignment_id", "=", assignment.id)
-    .where("owner_key", "=", owner.key)
-    .orderBy("id")
-    .execute();
+  return draftFiles.list(db, { assignment_id: assignment.id, owner_key: owner.key });
 }
 
 /** The draft for the API. Before there is one, an empty draft of version 0. */
 export async function draftOf(db: Kysely<AssignmentsTables>, place: Place): Promise<Draft> {
   const row = await draftRow(db, place);
-  const files = row === undefined ? [] : await draftFiles(db, place);
+  const files = row === undefined ? [] : await filesInDraft(db, place);
   return {
     text: row?.text ?? "",
     files: files.map((file) => ({ fileId: file.id, file: fileOf(file) })),

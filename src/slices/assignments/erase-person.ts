@@ -2,10 +2,11 @@
  * Deletes the work of someone who is being erased: their own submissions, with all grades and comments. Group work
  * stays as long as someone else had a part in it, and then belongs to them.
  */
+
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/person-life.ts";
 import { holderOfAttempt } from "./assignments.ts";
-import { draftHolder } from "./drafts.ts";
-import { feedbackFileHolder } from "./feedback-files.ts";
+import { draftFiles } from "./drafts.ts";
+import { feedbackFiles } from "./feedback-files.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 /** A file takes three rows: its own, its hold, and what we know of its bytes. */
@@ -63,33 +64,16 @@ export const eraseAttempt = rowErasure(async ({ tx, count }, [id = "", attempt =
   return false;
 });
 
-export const eraseDraftFile = rowErasure(async ({ tx, blobs, count }, [id = ""], personId) => {
-  const file = await tx
-    .selectFrom("submission_draft_files")
-    .select("sha256")
-    .where("id", "=", id)
-    .where("owner_key", "=", personId)
-    .executeTakeFirst();
-  if (file === undefined) return false;
-  await blobs.release(file.sha256, draftHolder(id));
-  await tx.deleteFrom("submission_draft_files").where("id", "=", id).execute();
-  count({ rows: 1, files: 1 });
+export const eraseDraftFile = rowErasure(async (step, [id = ""], personId) => {
+  const files = await draftFiles.drop(step, { id, owner_key: personId });
+  step.count({ rows: files, files });
   return false;
 });
 
-async function dropFeedbackFiles({ tx, blobs, count }: Step, id: string): Promise<boolean> {
-  const files = await tx
-    .selectFrom("feedback_files")
-    .select(["id", "sha256"])
-    .where("submission_id", "=", id)
-    .limit(filesAtOnce)
-    .execute();
-  for (const file of files) {
-    await blobs.release(file.sha256, feedbackFileHolder(file.id));
-    await tx.deleteFrom("feedback_files").where("id", "=", file.id).execute();
-  }
-  count({ rows: files.length, files: files.length });
-  return files.length > 0;
+async function dropFeedbackFiles(step: Step, id: string): Promise<boolean> {
+  const files = await feedbackFiles.drop(step, { submission_id: id });
+  step.count({ rows: files, files });
+  return files > 0;
 }
 
 async function dropFurtherFiles({ tx, blobs, count }: Step, id: string): Promise<boolean> {

@@ -1,8 +1,17 @@
 /** Feedback files from graders. */
+
 import type { Kysely } from "kysely";
+import { attachments } from "#kernel/attachments/attachments.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { FeedbackFile } from "./grading-schema.ts";
 import type { FeedbackFilesTable } from "./grading-tables.ts";
 import type { AssignmentsTables } from "./tables.ts";
+
+export const feedbackFiles = attachments<AssignmentsTables, FeedbackFilesTable>({
+  table: "feedback_files",
+  key: ["id"],
+  holder: ({ id }) => `feedback:${id}`,
+});
 
 /** The feedback files of each submission, in the order in which they were added. */
 export async function feedbackFilesOf(
@@ -10,30 +19,11 @@ export async function feedbackFilesOf(
   submissionIds: readonly string[],
 ): Promise<ReadonlyMap<string, readonly FeedbackFile[]>> {
   if (submissionIds.length === 0) return new Map();
-  const rows = await db
-    .selectFrom("feedback_files")
-    .selectAll()
-    .where("submission_id", "in", [...new Set(submissionIds)])
-    .orderBy("id")
-    .execute();
-  const bySubmission = new Map<string, FeedbackFile[]>();
-  for (const row of rows)
-    bySubmission.set(row.submission_id, [
-      ...(bySubmission.get(row.submission_id) ?? []),
-      feedbackFileOf(row),
-    ]);
-  return bySubmission;
+  const rows = await feedbackFiles.list(db, { submission_id: [...new Set(submissionIds)] });
+  const bySubmission = Map.groupBy(rows, (row) => row.submission_id);
+  return new Map([...bySubmission].map(([id, files]) => [id, files.map(feedbackFileOf)]));
 }
 
 export function feedbackFileOf(row: FeedbackFilesTable): FeedbackFile {
-  return {
-    feedbackFileId: row.id,
-    file: { fileName: row.file_name, mediaType: row.media_type, bytes: row.bytes, sha256: row.sha256 },
-    addedAt: row.added_at,
-  };
-}
-
-/** The name under which a feedback file is held. */
-export function feedbackFileHolder(feedbackFileId: string): string {
-  return `feedback:${feedbackFileId}`;
+  return { feedbackFileId: row.id, file: fileOf(row), addedAt: row.added_at };
 }

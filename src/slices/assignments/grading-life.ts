@@ -1,7 +1,8 @@
 /** Copies rubrics and grading settings with a course, never grades, and deletes everything with it. */
+
 import { coursePartFor } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";
-import { feedbackFileHolder } from "./feedback-files.ts";
+import { feedbackFiles } from "./feedback-files.ts";
 import { newPseudonymKey } from "./pseudonyms.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
@@ -81,7 +82,6 @@ export const gradingRows = coursePartFor<AssignmentsTables>()({
   },
 });
 
-const filesPurgedAtOnce = 100;
 const rowsPurgedAtOnce = 300;
 
 /** Deletes a limited number of rows. Returns whether there are more. */
@@ -89,17 +89,7 @@ export async function purgeGrading(
   { tx, blobs }: Step<AssignmentsTables>,
   courseId: string,
 ): Promise<boolean> {
-  const files = await tx
-    .selectFrom("feedback_files")
-    .select(["id", "sha256"])
-    .where("course_id", "=", courseId)
-    .limit(filesPurgedAtOnce)
-    .execute();
-  for (const { id, sha256 } of files) {
-    await blobs.release(sha256, feedbackFileHolder(id));
-    await tx.deleteFrom("feedback_files").where("id", "=", id).execute();
-  }
-  if (files.length > 0) return true;
+  if ((await feedbackFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
   for (const table of ["appeals", "grade_changes", "grade_releases"] as const) {
     const rows = await tx
       .selectFrom(table)

@@ -1,4 +1,5 @@
 /** The rows of grading: rubrics, grades, releases, appeals and saved comments. Points are whole hundredths. */
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import type { TableFacts } from "#kernel/slice.ts";
 
 /** Each change of a rubric is a new row, so that old grades stay readable. */
@@ -123,15 +124,11 @@ export interface AppealsTable {
 }
 
 /** A feedback file from a grader. */
-export interface FeedbackFilesTable {
+export interface FeedbackFilesTable extends FileColumns {
   id: string;
   submission_id: string;
   assignment_id: string;
   course_id: string;
-  file_name: string;
-  media_type: string;
-  bytes: number;
-  sha256: string;
   added_by: string;
   added_at: number;
 }

@@ -1,7 +1,8 @@
 /** Deletes drafts, further files and extensions with their course. */
+
 import type { Step } from "#kernel/step.ts";
 import { holderOfAttempt } from "./assignments.ts";
-import { draftHolder } from "./drafts.ts";
+import { draftFiles } from "./drafts.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 const rowsPurgedAtOnce = 80;
@@ -57,19 +58,9 @@ async function purgeMembers({ tx }: Step<AssignmentsTables>, courseId: string): 
   return members.length > 0;
 }
 
-async function purgeDraftFiles({ tx, blobs }: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
-  const files = await tx
-    .selectFrom("submission_draft_files")
-    .innerJoin("assignments", "assignments.id", "submission_draft_files.assignment_id")
-    .select(["submission_draft_files.id as id", "sha256"])
-    .where("assignments.course_id", "=", courseId)
-    .limit(rowsPurgedAtOnce)
-    .execute();
-  for (const { id, sha256 } of files) {
-    await blobs.release(sha256, draftHolder(id));
-    await tx.deleteFrom("submission_draft_files").where("id", "=", id).execute();
-  }
-  return files.length > 0;
+async function purgeDraftFiles(step: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
+  const ofCourse = step.tx.selectFrom("assignments").select("id").where("course_id", "=", courseId);
+  return (await draftFiles.drop(step, { assignment_id: ofCourse })) > 0;
 }
 
 async function purgeByCourse({ tx }: Step<AssignmentsTables>, courseId: string): Promise<boolean> {

@@ -1,10 +1,13 @@
 /** Accepts work as the next attempt of a student or group, with a receipt. Every way to submit ends up here. */
+
 import { createHash } from "node:crypto";
 import { uuidv4 } from "#base/ids.ts";
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { HeldBlobs } from "#kernel/held-blobs.ts";
 import type { CommandContext } from "#kernel/operation.ts";
-import { assignmentRow, fileOf, holderOfAttempt } from "./assignments.ts";
+import { assignmentRow, holderOfAttempt } from "./assignments.ts";
 import { type AssignmentDates, isLate, windowAt } from "./dates.ts";
 import { submissionReceived } from "./events.ts";
 import { datesOf, extensionOf } from "./extensions.ts";
@@ -17,7 +20,6 @@ import type {
   AssignmentExtensionsTable,
   AssignmentsTable,
   AssignmentsTables,
-  FileColumns,
   SubmissionsTable,
 } from "./tables.ts";
 

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { attachmentIdField, teachesAttachment } from "./attachment-policy.ts";
@@ -7,7 +6,7 @@ import {
   attachmentOf,
   attachmentRow,
   attachmentsOf,
-  attachmentVersion,
+  attachmentVersions,
   requireAttachmentVersion,
 } from "./attachments.ts";
 import { assignmentUpdated } from "./events.ts";
@@ -48,6 +47,6 @@ export const removeAssignmentAttachment = operation({
       .where("id", "=", row.id)
       .execute();
     emit(assignmentUpdated, { assignmentId, courseId });
-    return attachmentOf(present(await attachmentVersion(tx, row), "an attachment has its version"));
+    return attachmentOf(await attachmentVersions.get(tx, { attachment_id: row.id, version: row.version }));
   },
 });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
-import { draftFiles, draftHolder, draftOf, draftRow, touchDraft } from "./drafts.ts";
+import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "./drafts.ts";
 import { standingOf } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, Draft, draftFileIdField } from "./schema.ts";
@@ -18,10 +18,9 @@ export const removeDraftFile = operation({
   async handle({ input, actor, tx, now, blobs }) {
     const { personId } = personOf(actor);
     const standing = await standingOf(tx, input.assignmentId, personId);
-    const file = (await draftFiles(tx, standing)).find(({ id }) => id === input.fileId);
+    const file = (await filesInDraft(tx, standing)).find(({ id }) => id === input.fileId);
     if (file === undefined) throw new Refusal("not_found", "Your draft doesn't have this file.");
-    await tx.deleteFrom("submission_draft_files").where("id", "=", file.id).execute();
-    await blobs.release(file.sha256, draftHolder(file.id));
+    await draftFiles.remove({ tx, blobs }, [file]);
     const row = await draftRow(tx, standing);
     await touchDraft({ tx, now }, standing, personId, row, row?.text ?? "");
     return draftOf(tx, standing);

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { feedbackFileHolder, feedbackFileOf } from "./feedback-files.ts";
+import { feedbackFileOf, feedbackFiles } from "./feedback-files.ts";
 import { feedbackFileIdField, gradesFeedbackFile } from "./grading-policy.ts";
 import { FeedbackFile } from "./grading-schema.ts";
 import { operation } from "./tables.ts";
@@ -13,13 +13,8 @@ export const removeFeedbackFile = operation({
   output: FeedbackFile,
   policy: gradesFeedbackFile,
   async handle({ input, tx, blobs }) {
-    const row = await tx
-      .selectFrom("feedback_files")
-      .selectAll()
-      .where("id", "=", input.feedbackFileId)
-      .executeTakeFirstOrThrow();
-    await tx.deleteFrom("feedback_files").where("id", "=", row.id).execute();
-    await blobs.release(row.sha256, feedbackFileHolder(row.id));
+    const row = await feedbackFiles.get(tx, { id: input.feedbackFileId });
+    await feedbackFiles.remove({ tx, blobs }, [row]);
     return feedbackFileOf(row);
   },
 });

@@ -1,14 +1,14 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
-import { uploadIdField } from "#kernel/held-blobs.ts";
+import { requireAttachable } from "#kernel/attachments/attachments.ts";
+import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { changedBy, requireCourseRoom, versionField } from "#slices/courses/api.ts";
 import { attachmentIdField, teachesAttachment } from "./attachment-policy.ts";
 import {
-  attachmentHolder,
+  attachmentOf,
   attachmentRefusals,
   attachmentRow,
-  putAttachmentVersion,
-  requireAttachable,
+  attachmentRule,
+  attachmentVersions,
   requireAttachmentVersion,
 } from "./attachments.ts";
 import { assignmentUpdated } from "./events.ts";
@@ -34,24 +34,21 @@ export const replaceAssignmentAttachment = operation({
     attachment_removed: "failed_precondition",
   },
   async prepare({ input, blob, read, services }) {
-    const file = present(blob, "the call includes the upload");
-    await requireAttachable(file, services);
+    await requireAttachable({ blob, services }, attachmentRule);
     const { slices } = services;
     await read(async (db) => {
       const { course_id: courseId } = await attachmentRow(db, input.attachmentId);
-      await requireCourseRoom(db, { slices, courseId, more: file.bytes });
+      await requireCourseRoom(db, { slices, courseId, more: uploadOf({ blob }).bytes });
     });
   },
   async handle({ input, actor, tx, now, emit, blob, blobs }) {
-    const file = present(blob, "the call includes the upload");
     const row = await attachmentRow(tx, input.attachmentId);
     requireAttachmentVersion(row, input.version);
     const { assignment_id: assignmentId, course_id: courseId } = row;
     const version = row.version + 1;
-    await blobs.hold(file, attachmentHolder(row.id));
     await tx.updateTable("assignment_attachments").set({ version }).where("id", "=", row.id).execute();
     emit(assignmentUpdated, { assignmentId, courseId });
     const added = { attachment_id: row.id, version, added_by: changedBy(actor), added_at: now };
-    return putAttachmentVersion(tx, file, added);
+    return attachmentOf(await attachmentVersions.add({ tx, blob, blobs }, added));
   },
 });

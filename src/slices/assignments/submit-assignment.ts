@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
+import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { fileRefusals, pagesOf } from "#kernel/file-kinds.ts";
-import { uploadIdField } from "#kernel/held-blobs.ts";
+import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { personOf } from "#kernel/policy.ts";
 import { requireAccepted } from "./accepted-files.ts";
 import { assignmentRow } from "./assignments.ts";
@@ -26,21 +26,20 @@ export const submitAssignment = operation({
   policy: handsInAssignment,
   refusals: { ...fileRefusals, ...handInRefusals, no_files: "failed_precondition" },
   async prepare({ input, blob, read, services }) {
-    const file = present(blob, "the call includes the upload");
+    const file = uploadOf({ blob });
     requireAccepted(file, await read((db) => assignmentRow(db, input.assignmentId)));
     // Opened only to refuse a file now that graders couldn't open later.
     await pagesOf(file, services);
     return { sign: signerOf(services) };
   },
   async handle({ input, actor, tx, now, newId, random, emit, blob, blobs, facts }) {
-    const file = present(blob, "the call includes the upload");
+    const file = uploadOf({ blob });
     const { personId } = personOf(actor);
     const standing = await standingOf(tx, input.assignmentId, personId);
     if (standing.assignment.files_max === 0)
       throw new Refusal("no_files", "This assignment accepts only text, no files.");
     requireAccepted(file, standing.assignment);
-    const { fileName: file_name, mediaType: media_type, bytes, sha256 } = file;
-    const work = { files: [{ file_name, media_type, bytes, sha256 }], text: null };
+    const work = { files: [columnsOfFile(file)], text: null };
     return takeAttempt({ tx, now, newId, random, emit, blobs }, standing, personId, work, facts.sign);
   },
 });

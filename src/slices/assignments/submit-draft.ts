@@ -1,21 +1,15 @@
-import type { Kysely } from "kysely";
 import { z } from "zod";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
-import type { HeldBlobs } from "#kernel/held-blobs.ts";
 import { personOf } from "#kernel/policy.ts";
 import { requireAccepted } from "./accepted-files.ts";
-import { draftFiles, draftHolder, draftRow, requireDraftVersion, touchDraft } from "./drafts.ts";
+import { draftFiles, draftRow, filesInDraft, requireDraftVersion, touchDraft } from "./drafts.ts";
 import { handInRefusals, requireOpen, standingOf, takeAttempt } from "./handing-in.ts";
 import { latePercentAt, requireSeen } from "./late-now.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, draftVersionField, SubmissionReceipt, seenLatePercentField } from "./schema.ts";
 import { signerOf } from "./signing.ts";
-import {
-  type AssignmentsTable,
-  type AssignmentsTables,
-  operation,
-  type SubmissionDraftFilesTable,
-} from "./tables.ts";
+import { type AssignmentsTable, operation, type SubmissionDraftFilesTable } from "./tables.ts";
 
 /**
  * Submits the draft as the next attempt and empties it. The version is the one on the screen, so a double click or
@@ -49,14 +43,14 @@ export const submitDraft = operation({
     requireOpen(standing, now);
     const row = await draftRow(tx, standing);
     requireDraftVersion(row, input.version);
-    const files = await draftFiles(tx, standing);
+    const files = await filesInDraft(tx, standing);
     const text = row === undefined || row.text.trim() === "" ? null : row.text;
     requireWork(standing.assignment, files, text);
     if (input.seenLatePercent !== undefined)
       requireSeen(await latePercentAt(tx, standing, now), input.seenLatePercent);
     const context = { tx, now, newId, random, emit, blobs };
     const receipt = await takeAttempt(context, standing, personId, { files, text }, facts.sign);
-    await forgetFiles(tx, blobs, files);
+    await draftFiles.remove({ tx, blobs }, files);
     await touchDraft({ tx, now }, standing, personId, row, "");
     return receipt;
   },
@@ -77,17 +71,5 @@ function requireWork(
     );
   if (text !== null && assignment.accepts_text === 0)
     throw new Refusal("no_text", "This assignment now accepts only files. Delete the text, then submit.");
-  for (const file of files)
-    requireAccepted({ fileName: file.file_name, mediaType: file.media_type, bytes: file.bytes }, assignment);
-}
-
-async function forgetFiles(
-  tx: Kysely<AssignmentsTables>,
-  blobs: HeldBlobs,
-  files: readonly SubmissionDraftFilesTable[],
-): Promise<void> {
-  if (files.length === 0) return;
-  const ids = files.map(({ id }) => id);
-  await tx.deleteFrom("submission_draft_files").where("id", "in", ids).execute();
-  for (const { id, sha256 } of files) await blobs.release(sha256, draftHolder(id));
+  for (const file of files) requireAccepted(fileOf(file), assignment);
 }

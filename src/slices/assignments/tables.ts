@@ -1,4 +1,5 @@
 /** The tables of the assignments slice. Points are whole hundredths, so that sums and comparisons are exact. */
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { operationFor } from "#kernel/operation.ts";
 import type { TableFacts } from "#kernel/slice.ts";
 import { type GradingTables, gradingTables } from "./grading-tables.ts";
@@ -41,14 +42,6 @@ export interface AssignmentsTable {
   created_at: number;
   updated_by: string;
   updated_at: number;
-}
-
-/** The columns for a file of a submission or an assignment. */
-export interface FileColumns {
-  file_name: string;
-  media_type: string;
-  bytes: number;
-  sha256: string;
 }
 
 /** A file in an assignment's description. New versions replace it, and older ones are kept. */

@@ -1,9 +1,10 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
 import { markKey, workThatCounts } from "./belonging.ts";
-import { draftFiles, draftHolder, draftOf, draftRow, touchDraft } from "./drafts.ts";
+import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "./drafts.ts";
 import { submissionWithdrawn } from "./events.ts";
 import { allowanceOf, standingOf, stateOf } from "./handing-in.ts";
 import { submissionOf } from "./owners.ts";
@@ -68,7 +69,7 @@ export const withdrawSubmission = operation({
     emit(submissionWithdrawn, { ...facts, studentId: personId, studentIds, attempt: row.attempt });
 
     const draft = await draftRow(tx, standing);
-    const isEmpty = (draft?.text ?? "") === "" && (await draftFiles(tx, standing)).length === 0;
+    const isEmpty = (draft?.text ?? "") === "" && (await filesInDraft(tx, standing)).length === 0;
     if (isEmpty) {
       const further = await tx
         .selectFrom("submission_files")
@@ -77,19 +78,14 @@ export const withdrawSubmission = operation({
         .where("attempt", "=", ofAttempt.attempt)
         .orderBy("place")
         .execute();
-      const files = [...firstOf(attempt), ...further].map((file) => ({
-        id: newId(),
+      const inDraft = {
         assignment_id: assignment.id,
         owner_key: owner.key,
-        file_name: file.file_name,
-        media_type: file.media_type,
-        bytes: file.bytes,
-        sha256: file.sha256,
         added_by: personId,
         added_at: now,
-      }));
-      for (const file of files) await blobs.hold(file, draftHolder(file.id));
-      if (files.length > 0) await tx.insertInto("submission_draft_files").values(files).execute();
+      };
+      for (const file of [...firstOf(attempt), ...further].map(fileOf))
+        await draftFiles.insert({ tx, blobs }, { id: newId(), ...inDraft, ...columnsOfFile(file) });
       await touchDraft({ tx, now }, standing, personId, draft, attempt.text_answer ?? "");
     }
     return draftOf(tx, standing);

@@ -18,8 +18,6 @@ export const unreadCountMax = 100;
 /** Files per announcement. */
 export const announcementFilesMax = 5;
 export const announcementFileBytesMax = 25 * 1024 ** 2;
-/** Files per person and course that aren't in an announcement yet. */
-export const unsentFilesMax = 20;
 
 export const announcementIdField = idField("the announcement");
 export const announcementTitleField = lineField(titleLengthMax, "The title, in one line.");

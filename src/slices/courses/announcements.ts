@@ -1,9 +1,10 @@
 /** Reads announcements as people see them. */
+
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/actor.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { filesOfAnnouncements } from "./announcement-files.ts";
+import { announcementFileOf, announcementFiles } from "./announcement-files.ts";
 import type { Announcement, AnnouncementState, ReadCount } from "./announcement-schema.ts";
 import { loadStanding, teaches } from "./policy.ts";
 import type { AnnouncementsTable, CoursesTables } from "./tables.ts";
@@ -36,7 +37,7 @@ export async function announcementsOf(
     db,
     rows.map((row) => row.posted_by),
   );
-  const files = await filesOfAnnouncements(db, ids);
+  const files = await announcementFiles.list(db, { announcement_id: ids });
   const personId = actor.kind === "person" ? actor.personId : "";
   const read = await readBy(db, personId, ids);
   const counts = teaches(await loadStanding(db, actor, first.course_id))
@@ -54,7 +55,7 @@ export async function announcementsOf(
     isPinned: row.pinned === 1,
     isUnread: personId !== "" && row.posted === 1 && row.posted_by !== personId && !read.has(row.id),
     editedAt: row.edited_at,
-    files: files.get(row.id) ?? [],
+    files: files.filter((file) => file.announcement_id === row.id).map(announcementFileOf),
     readers: counts === null ? null : (counts.get(row.id) ?? null),
     version: row.version,
   }));

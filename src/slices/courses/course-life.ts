@@ -5,7 +5,7 @@ import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/drop-rows.ts";
 import type { HeldBlobs } from "#kernel/held-blobs.ts";
 import type { Step } from "#kernel/step.ts";
-import { dropFiles, fileBytes, holderOfFile } from "./announcement-files.ts";
+import { announcementFiles } from "./announcement-files.ts";
 import { memberImporter } from "./imports/importer.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -162,32 +162,26 @@ const announcementFileRows = coursePartFor<CoursesTables>()({
       .orderBy("announcement_files.id")
       .execute(),
   idOf: (row) => row.id,
-  async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, blobs }, rows) {
-    for (const row of rows) {
-      const id = newIdOf(row.id);
-      await blobs.hold(row, holderOfFile(id));
-      await tx
-        .insertInto("announcement_files")
-        .values({
-          ...row,
-          id,
-          course_id: courseId,
-          announcement_id: newIdIfCopied(row.announcement_id),
-          added_by: by,
-          added_at: now,
-        })
-        .execute();
-    }
+  async write(step, rows) {
+    const { courseId, by, now, newIdOf, newIdIfCopied } = step;
+    for (const row of rows)
+      await announcementFiles.insert(step, {
+        ...row,
+        id: newIdOf(row.id),
+        course_id: courseId,
+        announcement_id: newIdIfCopied(row.announcement_id),
+        added_by: by,
+        added_at: now,
+      });
   },
 });
 
 const purgedAtOnce = 300;
-const filesAtOnce = 100;
 
 export const coursesLife = courseLifeFor<CoursesTables>()({
   parts: [sectionRows, moduleRows, groupSetRows, groupRows, announcementRows, announcementFileRows],
   async bytes(db, courseIds) {
-    const bytes = await fileBytes(db, courseIds);
+    const bytes = await announcementFiles.bytes(db, courseIds);
     return new Map([...bytes].map(([id, taught]) => [id, { taught, handedIn: 0 }]));
   },
   async purge(step, courseId) {
@@ -211,14 +205,7 @@ async function purgeAroundAnnouncements(
   { tx, blobs }: { readonly tx: Kysely<CoursesTables>; readonly blobs: HeldBlobs },
   courseId: string,
 ): Promise<boolean> {
-  const files = await tx
-    .selectFrom("announcement_files")
-    .select(["id", "sha256"])
-    .where("course_id", "=", courseId)
-    .limit(filesAtOnce)
-    .execute();
-  await dropFiles({ tx, blobs }, files);
-  if (files.length > 0) return true;
+  if ((await announcementFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
   const read = await tx
     .selectFrom("announcement_reads")
     .select(["announcement_id", "person_id"])

@@ -3,6 +3,7 @@
 import type { Slice } from "#kernel/slice.ts";
 import { addAnnouncementFile } from "./add-announcement-file.ts";
 import { addGroups } from "./add-groups.ts";
+import { dropUnsentFiles } from "./announcement-files.ts";
 import { archiveCourse } from "./archive-course.ts";
 import { copyCourse } from "./copy-course.ts";
 import { countUnreadAnnouncements } from "./count-unread-announcements.ts";
@@ -15,7 +16,6 @@ import { createModule } from "./create-module.ts";
 import { createSection } from "./create-section.ts";
 import { createTerm } from "./create-term.ts";
 import { distributeGroupMembers } from "./distribute-group-members.ts";
-import { dropUnsentFiles } from "./drop-unsent-files.ts";
 import { emptyTrash } from "./empty-trash.ts";
 import { endEnrolment } from "./end-enrolment.ts";
 import { enrolPerson } from "./enrol-person.ts";

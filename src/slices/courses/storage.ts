@@ -1,10 +1,11 @@
 /** The storage that a course's files use, and its limit. Submissions are counted but never refused. */
+
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { CourseBytes } from "#kernel/course-life.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { Slice } from "#kernel/slice.ts";
-import { fileBytes } from "./announcement-files.ts";
+import { announcementFiles } from "./announcement-files.ts";
 import { type CourseStorage, courseBytesDefault } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -65,7 +66,9 @@ interface Wanted {
 
 /** The same for other slices, which pass what they have `used`. Adds the files of announcements. */
 export async function requireRoom(database: Database, wanted: Wanted): Promise<void> {
-  const own = (await fileBytes(tablesOf<CoursesTables>(database), [wanted.courseId])).get(wanted.courseId);
+  const own = (await announcementFiles.bytes(tablesOf<CoursesTables>(database), [wanted.courseId])).get(
+    wanted.courseId,
+  );
   await requireFits(database, { ...wanted, used: wanted.used + (own ?? 0) });
 }
 

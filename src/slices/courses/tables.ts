@@ -1,5 +1,6 @@
 /** The tables of the courses slice. */
 
+import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { jobFor } from "#kernel/job.ts";
 import { operationFor } from "#kernel/operation.ts";
 import type { TableFacts } from "#kernel/slice.ts";
@@ -98,17 +99,9 @@ export interface AnnouncementReadsTable {
   read_at: number;
 }
 
-export interface AnnouncementFilesTable {
-  id: string;
-  course_id: string;
+export interface AnnouncementFilesTable extends TextAttachmentColumns {
   /** Null until its announcement is posted. */
   announcement_id: string | null;
-  added_by: string;
-  added_at: number;
-  file_name: string;
-  media_type: string;
-  bytes: number;
-  sha256: string;
 }
 
 /** A section in a course's outline. */

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
-import { Refusal } from "#kernel/errors.ts";
-import { fileRefusals, requireKind } from "#kernel/file-kinds.ts";
-import { uploadIdField } from "#kernel/held-blobs.ts";
+import { requireAttachable } from "#kernel/attachments/attachments.ts";
+import { fileRefusals } from "#kernel/file-kinds.ts";
+import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { holderOf, materialRow, requireThere } from "./materials.ts";
+import { materialRow, requireThere } from "./materials.ts";
+import { pageImageOf, pageImages } from "./page-images.ts";
 import { requirePage } from "./pages.ts";
 import { changesMaterial } from "./policy.ts";
 import { materialIdField, PageImage, pageImageBytesMax, pageImagesMax } from "./schema.ts";
@@ -27,38 +27,25 @@ export const addPageImage = operation({
     not_a_page: "failed_precondition",
     too_many_images: "failed_precondition",
   },
-  async prepare({ blob }) {
-    const file = present(blob, "the call includes the upload");
-    requireKind(file, ["png", "jpeg", "gif", "webp"]);
-    if (file.bytes > pageImageBytesMax)
-      throw new Refusal("too_large", `An image in a page can have at most ${pageImageBytesMax} bytes.`);
-  },
-  async handle({ input, actor, tx, now, newId, blob, blobs }) {
-    const file = present(blob, "the call includes the upload");
+  prepare: (context) =>
+    requireAttachable(context, {
+      kinds: ["png", "jpeg", "gif", "webp"],
+      bytesMax: pageImageBytesMax,
+      tooLarge: `An image in a page can have at most ${pageImageBytesMax} bytes.`,
+    }),
+  async handle(context) {
+    const { input, actor, tx, now, newId } = context;
     const row = await materialRow(tx, input.materialId);
     requireThere(row);
     requirePage(row);
-    const { count } = await tx
-      .selectFrom("material_page_images")
-      .select((each) => each.fn.countAll<number>().as("count"))
-      .where("material_id", "=", row.id)
-      .executeTakeFirstOrThrow();
-    if (Number(count) >= pageImagesMax)
-      throw new Refusal("too_many_images", `A page can have at most ${pageImagesMax} images.`);
-    await requireStorage(tx, row.course_id, file.bytes);
-    const { fileName, mediaType, bytes, sha256 } = file;
-    const imageId = newId();
-    await blobs.hold(file, holderOf(row.id));
-    await tx
-      .insertInto("material_page_images")
-      .values({
-        id: imageId,
-        material_id: row.id,
-        ...{ file_name: fileName, media_type: mediaType, bytes, sha256 },
-        created_by: changedBy(actor),
-        created_at: now,
-      })
-      .execute();
-    return { imageId, file: { fileName, mediaType, bytes, sha256 } };
+    await requireStorage(tx, row.course_id, uploadOf(context).bytes);
+    const columns = { id: newId(), material_id: row.id, created_by: changedBy(actor), created_at: now };
+    const image = await pageImages.add(context, columns, {
+      per: ["material_id"],
+      max: pageImagesMax,
+      code: "too_many_images",
+      message: `A page can have at most ${pageImagesMax} images.`,
+    });
+    return pageImageOf(image);
   },
 });

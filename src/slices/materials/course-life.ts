@@ -2,10 +2,12 @@
  * Copies materials with a course as they are now, and releases their files when the course is deleted. Reading activity
  * and earlier revisions aren't copied.
  */
+
 import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { holderOf } from "./materials.ts";
+import { pageImages } from "./page-images.ts";
 import { releaseDueAt } from "./release.ts";
 import { blobsOf } from "./revise-material.ts";
 import { bytesByCourse } from "./storage.ts";
@@ -99,24 +101,18 @@ const ofThere = (db: Tx, courseId: string) =>
 
 const images = part({
   choice: "materials",
-  read: ({ db, courseId }) =>
-    db
-      .selectFrom("material_page_images")
-      .selectAll()
-      .where("material_id", "in", ofThere(db, courseId))
-      .orderBy("id")
-      .execute(),
+  read: ({ db, courseId }) => pageImages.list(db, { material_id: ofThere(db, courseId) }),
   idOf: (row) => row.id,
-  async write({ tx, now, by, newIdOf, blobs }, rows) {
-    for (const row of rows) {
-      const material_id = newIdOf(row.material_id);
-      await blobs.hold(row, holderOf(material_id));
-      const fresh = { id: newIdOf(row.id), material_id, created_by: by, created_at: now };
-      await tx
-        .insertInto("material_page_images")
-        .values({ ...row, ...fresh })
-        .execute();
-    }
+  async write(step, rows) {
+    const { now, by, newIdOf } = step;
+    for (const row of rows)
+      await pageImages.insert(step, {
+        ...row,
+        id: newIdOf(row.id),
+        material_id: newIdOf(row.material_id),
+        created_by: by,
+        created_at: now,
+      });
   },
 });
 

@@ -1,8 +1,7 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { fileRefusals, pagesOf, requireFile } from "#kernel/file-kinds.ts";
-import { type UploadedBlob, uploadIdField } from "#kernel/held-blobs.ts";
+import { type UploadedBlob, uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import type { Services } from "#kernel/services.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { wantDocument } from "./documents.ts";
@@ -38,11 +37,11 @@ export const courseMaterialUpload = operation({
   policy: teachesCourse,
   refusals: { ...fileRefusals, ...addingRefusals, ...storageRefusals },
   async prepare({ blob, services }) {
-    return checkedFile(present(blob, "the call includes the upload"), services);
+    return checkedFile(uploadOf({ blob }), services);
   },
   async handle(context) {
     const { input, tx, now, facts, blob, blobs } = context;
-    const file = present(blob, "the call includes the upload");
+    const file = uploadOf({ blob });
     const { fileName, mediaType, bytes, sha256 } = file;
     const content = {
       ...emptyRevision,

@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { loadStanding } from "#slices/courses/api.ts";
 import { materialRow, rowAtRevision } from "./materials.ts";
+import { pageImageOf, pageImages } from "./page-images.ts";
 import { pageText, requirePage } from "./pages.ts";
 import { opensMaterial } from "./policy.ts";
-import { materialIdField, PageText, pageImagesMax, revisionField } from "./schema.ts";
+import { materialIdField, PageText, revisionField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { viewerOf } from "./viewing.ts";
 
@@ -23,24 +24,13 @@ export const getPage = operation({
     const viewer = viewerOf(actor, await loadStanding(db, actor, row.course_id));
     const { revision } = await rowAtRevision(db, row, input.revision, viewer);
     const text = await pageText(db, row.id, revision);
-    const images = await db
-      .selectFrom("material_page_images")
-      .selectAll()
-      .where("material_id", "=", row.id)
-      .orderBy("id")
-      .limit(pageImagesMax)
-      .execute();
+    const images = await pageImages.list(db, { material_id: row.id });
     return {
       materialId: row.id,
       revision,
       text,
       // Other images may belong to a draft.
-      images: images
-        .filter(({ id }) => viewer.seesAll || text.includes(`(image:${id})`))
-        .map(({ id, file_name, media_type, bytes, sha256 }) => ({
-          imageId: id,
-          file: { fileName: file_name, mediaType: media_type, bytes, sha256 },
-        })),
+      images: images.filter(({ id }) => viewer.seesAll || text.includes(`(image:${id})`)).map(pageImageOf),
     };
   },
 });

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { asPastRevision, fileOf, materialRow } from "./materials.ts";
+import { asPastRevision, fileOfRevision, materialRow } from "./materials.ts";
 import { changesMaterial } from "./policy.ts";
 import { accessOf } from "./release.ts";
 import { MaterialRevision, materialIdField, revisionsMax } from "./schema.ts";
@@ -32,7 +32,7 @@ export const listMaterialRevisions = operation({
       items: rows.map((row) => ({
         revision: row.revision,
         isCurrent: row.revision === current.revision,
-        file: fileOf(row),
+        file: fileOfRevision(row),
         url: row.url === "" ? null : row.url,
         pages: row.pages,
         note: row.note,

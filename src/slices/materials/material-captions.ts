@@ -1,8 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
-import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/errors.ts";
-import { FileReference, uploadIdField } from "#kernel/held-blobs.ts";
+import { FileReference, uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { lineField } from "#kernel/line-field.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
 import { captionOf } from "./captions.ts";
@@ -43,7 +42,7 @@ export const addCaptions = operation({
     upload_expired: "failed_precondition",
   },
   async prepare({ blob, services }) {
-    const file = present(blob, "the call includes the upload");
+    const file = uploadOf({ blob });
     if (file.bytes > captionBytesMax)
       throw new Refusal("too_large", `Captions can have at most ${captionBytesMax} bytes.`);
     const bytes = await readFile(await services.blobs.localPath(file.sha256));
@@ -53,7 +52,7 @@ export const addCaptions = operation({
     throw new Refusal("not_webvtt", message, { problems: [{ field: "uploadId", message }] });
   },
   async handle({ input, actor, tx, now, newId, blob, blobs, emit }) {
-    const file = present(blob, "the call includes the upload");
+    const file = uploadOf({ blob });
     const row = await materialRow(tx, input.materialId);
     requireThere(row);
     if (!/^(audio|video)\//.test(row.media_type))

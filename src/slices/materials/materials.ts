@@ -1,10 +1,13 @@
 /** Reads the rows of materials for the operations of this slice. */
+
 import type { Kysely } from "kysely";
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { FileReference } from "#kernel/held-blobs.ts";
 import { accessOf, stateAt } from "./release.ts";
 import type { Material } from "./schema.ts";
-import type { MaterialRevisionsTable, MaterialsTable, MaterialsTables, RevisionColumns } from "./tables.ts";
+import type { MaterialRevisionsTable, MaterialsTable, MaterialsTables } from "./tables.ts";
 
 type Db = Kysely<MaterialsTables>;
 
@@ -27,7 +30,7 @@ export function materialOf(
     description: row.description,
     state: stateAt(datesOf(row), now),
     order: row.place,
-    file: fileOf(row),
+    file: fileOfRevision(row),
     url: row.url === "" ? null : row.url,
     pages: row.pages,
     revision: row.revision,
@@ -52,11 +55,8 @@ export function datesOf(
 }
 
 /** The file of a revision, or null. */
-export function fileOf(
-  row: Pick<RevisionColumns, "file_name" | "media_type" | "bytes" | "sha256">,
-): FileReference | null {
-  if (row.sha256 === "") return null;
-  return { fileName: row.file_name, mediaType: row.media_type, bytes: row.bytes, sha256: row.sha256 };
+export function fileOfRevision(row: FileColumns): FileReference | null {
+  return row.sha256 === "" ? null : fileOf(row);
 }
 
 /** The name under which a material holds the blobs of all its revisions, images and captions. */
@@ -107,7 +107,7 @@ export function asPastRevision(row: MaterialsTable): MaterialRevisionsTable {
 
 /** The file of a material. Its policy has checked that there is one. */
 export function requireFile(row: MaterialsTable): FileReference {
-  const file = fileOf(row);
+  const file = fileOfRevision(row);
   if (file === null)
     throw new Refusal("no_file", `This material is a ${row.kind}, so it has no file.`, {
       kind: "failed_precondition",

@@ -1,8 +1,7 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { fileRefusals } from "#kernel/file-kinds.ts";
-import { uploadIdField } from "#kernel/held-blobs.ts";
+import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { requireVersion, versionField } from "#slices/courses/api.ts";
 import { checkedFile } from "./course-material-upload.ts";
 import { materialRow, requireThere } from "./materials.ts";
@@ -34,10 +33,10 @@ export const replaceMaterialFile = operation({
     material_removed: "failed_precondition",
     not_a_file: "failed_precondition",
   },
-  prepare: ({ blob, services }) => checkedFile(present(blob, "the call includes the upload"), services),
+  prepare: ({ blob, services }) => checkedFile(uploadOf({ blob }), services),
   async handle(context) {
     const { input, tx, now, blob, facts } = context;
-    const file = present(blob, "the call includes the upload");
+    const file = uploadOf({ blob });
     const row = await materialRow(tx, input.materialId);
     requireThere(row);
     if (row.kind !== "file")

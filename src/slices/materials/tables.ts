@@ -1,5 +1,7 @@
 /** The tables of the materials slice. */
+
 import type { DocumentFormat } from "#engines/inspector/port.ts";
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { jobFor } from "#kernel/job.ts";
 import { operationFor } from "#kernel/operation.ts";
 import type { TableFacts } from "#kernel/slice.ts";
@@ -9,12 +11,8 @@ export type MaterialKindName = "file" | "link" | "page";
 export type PrerequisiteKindName = "material" | "assignment";
 
 /** The content of a revision. Columns that its kind doesn't use are empty or 0. */
-export interface RevisionColumns {
+export interface RevisionColumns extends FileColumns {
   url: string;
-  file_name: string;
-  media_type: string;
-  bytes: number;
-  sha256: string;
   pages: number | null;
 }
 
@@ -65,13 +63,9 @@ export interface MaterialRevisionsTable extends RevisionColumns {
   withdrawn: 0 | 1;
 }
 
-export interface PageImagesTable {
+export interface PageImagesTable extends FileColumns {
   id: string;
   material_id: string;
-  file_name: string;
-  media_type: string;
-  bytes: number;
-  sha256: string;
   created_by: string;
   created_at: number;
 }

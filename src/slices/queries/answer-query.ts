@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { changedBy, loadStanding, teaches } from "#slices/courses/api.ts";
-import { sendAttachments } from "./attachments.ts";
+import { queryFiles } from "./attachments.ts";
 import { queryAnswered } from "./events.ts";
 import { answersQuery } from "./policy.ts";
 import { askersOf, lifeOf, moveQuery, queryRow } from "./queries.ts";
@@ -70,7 +70,11 @@ export const answerQuery = operation({
       })
       .execute();
     const { course_id: courseId } = row;
-    await sendAttachments(tx, input.attachmentIds, { courseId, personId, queryId: row.id, answerId });
+    await queryFiles.send(tx, input.attachmentIds, {
+      courseId,
+      personId,
+      to: { query_id: row.id, answer_id: answerId },
+    });
     await tx
       .deleteFrom("query_answering")
       .where("query_id", "=", row.id)

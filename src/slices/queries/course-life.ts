@@ -1,22 +1,15 @@
 /** Deletes questions and their files with a course. They are never copied, because they belong to people. */
+
 import { courseLifeFor } from "#kernel/course-life.ts";
-import { dropAttachments } from "./attachments.ts";
+import { queryFiles } from "./attachments.ts";
 import type { QueriesTables } from "./tables.ts";
 
-const filesAtOnce = 100;
 const rowsAtOnce = 300;
 const queriesAtOnce = 100;
 
 export const queriesLife = courseLifeFor<QueriesTables>()({
   async purge({ tx, blobs }, courseId) {
-    const files = await tx
-      .selectFrom("query_attachments")
-      .select(["id", "sha256"])
-      .where("course_id", "=", courseId)
-      .limit(filesAtOnce)
-      .execute();
-    await dropAttachments({ tx, blobs }, files);
-    if (files.length > 0) return true;
+    if ((await queryFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
     const revisions = await tx
       .selectFrom("query_revisions")
       .innerJoin("queries", "queries.id", "query_revisions.query_id")
@@ -50,12 +43,7 @@ export const queriesLife = courseLifeFor<QueriesTables>()({
     return true;
   },
   async bytes(db, courseIds) {
-    const rows = await db
-      .selectFrom("query_attachments")
-      .select((each) => ["course_id", each.fn.sum<number>("bytes").as("bytes")])
-      .where("course_id", "in", courseIds)
-      .groupBy("course_id")
-      .execute();
-    return new Map(rows.map(({ course_id, bytes }) => [course_id, { taught: 0, handedIn: Number(bytes) }]));
+    const bytes = await queryFiles.bytes(db, courseIds);
+    return new Map([...bytes].map(([id, handedIn]) => [id, { taught: 0, handedIn }]));
   },
 });

@@ -7,7 +7,7 @@ import { personOf } from "#kernel/policy.ts";
 import { assignmentIdField, assignmentsSeenBy } from "#slices/assignments/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { materialIdField, openMaterials } from "#slices/materials/api.ts";
-import { sendAttachments } from "./attachments.ts";
+import { queryFiles } from "./attachments.ts";
 import { queryCreated } from "./events.ts";
 import { asksInCourse } from "./policy.ts";
 import { queryOf } from "./queries.ts";
@@ -81,11 +81,10 @@ export const createQuery = operation({
     } as const;
     await tx.insertInto("queries").values(row).execute();
     emit(queryCreated, { queryId: row.id, courseId, askerId });
-    await sendAttachments(tx, input.attachmentIds, {
+    await queryFiles.send(tx, input.attachmentIds, {
       courseId,
       personId: askerId,
-      queryId: row.id,
-      answerId: null,
+      to: { query_id: row.id, answer_id: null },
     });
     return queryOf(tx, row, actor);
   },

@@ -2,14 +2,14 @@
  * Deletes the questions of someone who is being erased. If others have answered, an empty question stays above the
  * answers. Comments by students are deleted. Answers by instructors stay, without a name.
  */
+
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/person-life.ts";
-import { dropAttachments } from "./attachments.ts";
+import { queryFiles } from "./attachments.ts";
 import { queryChanged } from "./events.ts";
 import type { AnswersTable, QueriesTables } from "./tables.ts";
 
 /** The title of a question whose author was erased. */
 const erasedTitle = "Erased";
-const filesAtOnce = 100;
 const rowsAtOnce = 300;
 
 type Step = EraseStep<QueriesTables>;
@@ -76,7 +76,7 @@ export const eraseAttachment = rowErasure(async (step, [id = ""], personId) => {
   const row = await tx
     .selectFrom("query_attachments")
     .leftJoin("answers", "answers.id", "query_attachments.answer_id")
-    .select(["query_attachments.id as id", "sha256", "author_role"])
+    .select("author_role")
     .where("query_attachments.id", "=", id)
     .where("added_by", "=", personId)
     .executeTakeFirst();
@@ -89,7 +89,7 @@ export const eraseAttachment = rowErasure(async (step, [id = ""], personId) => {
       .where("id", "=", id)
       .execute();
   else {
-    await dropAttachments(step, [row]);
+    await queryFiles.drop(step, { id });
     count({ files: 1 });
   }
   return false;
@@ -152,17 +152,9 @@ async function dropFiles(
   answerId: string | null,
   personId: string,
 ): Promise<boolean> {
-  const files = await step.tx
-    .selectFrom("query_attachments")
-    .select(["id", "sha256"])
-    .where("query_id", "=", queryId)
-    .where("answer_id", answerId === null ? "is" : "=", answerId)
-    .where("added_by", "=", personId)
-    .limit(filesAtOnce)
-    .execute();
-  await dropAttachments(step, files);
-  step.count({ rows: files.length, files: files.length });
-  return files.length === filesAtOnce;
+  const files = await queryFiles.drop(step, { query_id: queryId, answer_id: answerId, added_by: personId });
+  step.count({ rows: files, files });
+  return files > 0;
 }
 
 async function dropRevisions(

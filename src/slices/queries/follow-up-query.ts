@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
-import { sendAttachments } from "./attachments.ts";
+import { queryFiles } from "./attachments.ts";
 import { queryFollowedUp } from "./events.ts";
 import { asksOn } from "./policy.ts";
 import { lifeOf, moveQuery, queryRow } from "./queries.ts";
@@ -48,7 +48,11 @@ export const followUpQuery = operation({
       })
       .execute();
     const { course_id: courseId } = row;
-    await sendAttachments(tx, input.attachmentIds, { courseId, personId, queryId: row.id, answerId });
+    await queryFiles.send(tx, input.attachmentIds, {
+      courseId,
+      personId,
+      to: { query_id: row.id, answer_id: answerId },
+    });
     const parted =
       row.merged_into === null
         ? {}

@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { noteFact } from "#kernel/explain-policy.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
 import { denyNotFound, denyUnauthenticated, type Policy } from "#kernel/policy.ts";
 import { belongs, idField, loadStanding } from "#slices/courses/api.ts";
-import { fileOf } from "./attachments.ts";
+import { queryFiles } from "./attachments.ts";
 import { seesQuery } from "./policy.ts";
 import { operation, type QueriesTables } from "./tables.ts";
 
@@ -54,12 +55,5 @@ export const getAttachment = operation({
   input: z.strictObject({ attachmentId: idField("the file") }),
   output: FileReference,
   policy: seesAttachment,
-  handle: async ({ input, db }) =>
-    fileOf(
-      await db
-        .selectFrom("query_attachments")
-        .selectAll()
-        .where("id", "=", input.attachmentId)
-        .executeTakeFirstOrThrow(),
-    ),
+  handle: async ({ input, db }) => fileOf(await queryFiles.get(db, { id: input.attachmentId })),
 });

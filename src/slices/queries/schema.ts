@@ -17,8 +17,6 @@ export const samesMax = 150;
 /** Files per question or answer. */
 export const attachmentsMax = 5;
 export const attachmentBytesMax = 25 * 1024 ** 2;
-/** Unsent files per person. */
-export const unsentAttachmentsMax = 20;
 /** How long someone is shown as writing an answer after the last sign of it. */
 export const answeringMsMax = 3 * 60_000;
 /** Open questions per person and course. */

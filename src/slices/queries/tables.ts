@@ -1,4 +1,5 @@
 /** The tables of the queries slice. */
+import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { operationFor } from "#kernel/operation.ts";
 import type { TableFacts } from "#kernel/slice.ts";
 import type { AuthorRole, PostKind, QueryState, Visibility } from "./schema.ts";
@@ -80,17 +81,9 @@ export interface QueryAnsweringTable {
 }
 
 /** A file of a question or answer. Belongs to neither until it is sent. */
-export interface QueryAttachmentsTable {
-  id: string;
-  course_id: string;
+export interface QueryAttachmentsTable extends TextAttachmentColumns {
   query_id: string | null;
   answer_id: string | null;
-  added_by: string;
-  added_at: number;
-  file_name: string;
-  media_type: string;
-  bytes: number;
-  sha256: string;
 }
 
 export interface QueriesTables {

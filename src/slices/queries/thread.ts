@@ -1,7 +1,8 @@
 /** A question with everything below it that the viewer may read. */
+
 import type { Actor } from "#kernel/actor.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { attachmentsOf } from "./attachments.ts";
+import { attachmentOf, queryFiles } from "./attachments.ts";
 import { type Db, isAskerKnown, queriesOf, type Viewer, viewerIn } from "./queries.ts";
 import { type Answer, answeringMsMax, type QueryThread } from "./schema.ts";
 import type { AnswersTable, QueriesTable } from "./tables.ts";
@@ -24,12 +25,14 @@ export async function threadOf(db: Db, row: QueriesTable, actor: Actor, now: num
     ...answering,
   ]);
   const nameOf = (personId: string) => ({ personId, name: people.get(personId)?.name ?? "" });
-  const files = await attachmentsOf(db, [row.id, ...new Set(answers.map(({ answer }) => answer.query_id))]);
+  const files = await queryFiles.list(db, {
+    query_id: [row.id, ...new Set(answers.map(({ answer }) => answer.query_id))],
+  });
   return {
     query,
     attachments: files
-      .filter((file) => file.queryId === row.id && file.answerId === null)
-      .map(({ shown }) => shown),
+      .filter((file) => file.query_id === row.id && file.answer_id === null)
+      .map(attachmentOf),
     answers: answers.map(({ answer, isShared }): Answer => {
       const isAnonymous = answer.author_role === "asker" && !isAskerKnown(row, viewer);
       return {
@@ -43,7 +46,7 @@ export async function threadOf(db: Db, row: QueriesTable, actor: Actor, now: num
         endorsedBy: answer.endorsed_by === null ? null : nameOf(answer.endorsed_by),
         version: answer.version,
         editedAt: answer.edited_at,
-        attachments: files.filter((file) => file.answerId === answer.id).map(({ shown }) => shown),
+        attachments: files.filter((file) => file.answer_id === answer.id).map(attachmentOf),
         createdAt: answer.created_at,
       };
     }),

@@ -1,0 +1,150 @@
+/**
+ * Files that are attached to something. Each kind has a table in its own slice. Rows are added and deleted here, together
+ * with the holds on their blobs, so that no file is lost or kept forever. Policies decide who sees them, as always.
+ */
+
+import { type Expression, type ExpressionBuilder, isExpression, type Kysely } from "kysely";
+import { present } from "#base/assert.ts";
+import type { TablesWith } from "../drop-rows.ts";
+import { Refusal } from "../errors.ts";
+import type { FileKindName } from "../file-kinds.ts";
+import { pagesOf, requireFile, requireKind } from "../file-kinds.ts";
+import type { UploadedBlob } from "../held-blobs.ts";
+import { uploadOf } from "../held-blobs.ts";
+import type { PrepareContext } from "../operation.ts";
+import type { Step } from "../step.ts";
+import type { FileColumns } from "./file-columns.ts";
+import { columnsOfFile } from "./file-columns.ts";
+
+type Column<Row> = keyof Row & string;
+
+export interface AttachmentSpec<Tables, Row> {
+  readonly table: TablesWith<Tables, Row>;
+  /** The primary key. Files are listed in this order. */
+  readonly key: readonly Column<Row>[];
+  /** The name under which a row holds its blob. It's stored, so never change it. Rows that share one must go together. */
+  holder(row: Row): string;
+}
+
+/** Chooses rows: each column has this value, or one from this list or subquery. */
+export type Match<Row> = {
+  readonly [Name in keyof Row]?: Row[Name] | readonly Row[Name][] | Expression<{ id: string }>;
+};
+
+/** How many files can have the same values in the columns `per`, and the refusal for one more. */
+export interface CountLimit<Row> {
+  readonly per: readonly Column<Row>[];
+  readonly max: number;
+  readonly code: string;
+  readonly message: string;
+}
+
+/** Which files can be attached. */
+export interface FileRule {
+  /** Default: any kind. */
+  readonly kinds?: readonly FileKindName[];
+  readonly bytesMax: number;
+  /** The message for a larger file. */
+  readonly tooLarge: string;
+}
+
+/** For `prepare`: refuses an upload that breaks the rule, or that readers couldn't open later. */
+export async function requireAttachable(
+  context: Pick<PrepareContext<unknown, unknown>, "blob" | "services">,
+  { kinds, bytesMax, tooLarge }: FileRule,
+): Promise<void> {
+  const file = uploadOf(context);
+  if (kinds === undefined) requireFile(file);
+  else requireKind(file, kinds);
+  if (file.bytes > bytesMax) throw new Refusal("too_large", tooLarge);
+  await pagesOf(file, context.services);
+}
+
+/** Deleting a file changes three rows. */
+const droppedAtOnce = 100;
+
+/** Kysely can't check a table whose name is a parameter. `AttachmentSpec` and `Match` check it instead. */
+export type AnyTables = Record<string, Record<string, unknown>>;
+
+/** The condition for a `Match`. */
+export function matching(match: object) {
+  return (each: ExpressionBuilder<AnyTables, string>) =>
+    each.and(
+      Object.entries(match).map(([column, value]: [string, unknown]) => {
+        if (Array.isArray(value)) return value.length === 0 ? each.or([]) : each(column, "in", value);
+        if (isExpression(value)) return each(column, "in", value);
+        return each(column, value === null ? "is" : "=", value);
+      }),
+    );
+}
+
+/** Declares a kind of attachment. For files that people add while they write, use `textAttachments`. */
+export function attachments<Tables, Row extends FileColumns>(spec: AttachmentSpec<Tables, Row>) {
+  type Db = Kysely<Tables>;
+  type Writer = Pick<Step<Tables>, "tx" | "blobs">;
+  const table: string = spec.table;
+  const key: readonly string[] = spec.key;
+  const untyped = (db: Db) => db as unknown as Kysely<AnyTables>;
+  const select = (db: Db, match: object) =>
+    untyped(db).selectFrom(table).selectAll().where(matching(match)).$castTo<Row>();
+  const pick = (row: Row, columns: readonly Column<Row>[]) =>
+    Object.fromEntries(columns.map((column) => [column, row[column]]));
+
+  /** Adds a row for a file that is already stored, as in a copy of a course. */
+  async function insert({ tx, blobs }: Writer, row: Row): Promise<void> {
+    await blobs.hold(row, spec.holder(row));
+    await untyped(tx)
+      .insertInto(table)
+      .values(row as AnyTables[string])
+      .execute();
+  }
+
+  /** Deletes these files permanently. */
+  async function remove({ tx, blobs }: Writer, rows: readonly Row[]): Promise<void> {
+    for (const row of rows) {
+      await blobs.release(row.sha256, spec.holder(row));
+      await untyped(tx)
+        .deleteFrom(table)
+        .where(matching(pick(row, spec.key)))
+        .execute();
+    }
+  }
+
+  return {
+    insert,
+    remove,
+
+    /** Attaches the command's upload, and returns its row. */
+    async add(
+      context: Writer & { readonly blob: UploadedBlob | null },
+      columns: Omit<Row, keyof FileColumns>,
+      limit?: CountLimit<Row>,
+    ): Promise<Row> {
+      const row = { ...columns, ...columnsOfFile(uploadOf(context)) } as Row;
+      if (limit !== undefined) {
+        const others = await select(context.tx, pick(row, limit.per)).limit(limit.max).execute();
+        if (others.length >= limit.max) throw new Refusal(limit.code, limit.message);
+      }
+      await insert(context, row);
+      return row;
+    },
+
+    /** The matching files, in the order in which they were added. */
+    list(db: Db, match: Match<Row>): Promise<Row[]> {
+      return key.reduce((rows, column) => rows.orderBy(column), select(db, match)).execute();
+    },
+
+    /** One file, for operations whose policy has already found it. */
+    async get(db: Db, match: Match<Row>): Promise<Row> {
+      const [row] = await select(db, match).execute();
+      return present(row, "the policy has found the file");
+    },
+
+    /** Deletes as many matching files as fit into a step. Returns how many. */
+    async drop(step: Writer, match: Match<Row>): Promise<number> {
+      const rows = await select(step.tx, match).limit(droppedAtOnce).execute();
+      await remove(step, rows);
+      return rows.length;
+    },
+  };
+}

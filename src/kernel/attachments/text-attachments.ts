@@ -1,0 +1,113 @@
+/** Files that people add while they write a text in a course, and send with it. Unsent files are deleted after a day. */
+
+import type { Kysely } from "kysely";
+import { changedBy } from "../actor.ts";
+import type { TablesWith } from "../drop-rows.ts";
+import type { Problem } from "../errors.ts";
+import { invalidField } from "../errors.ts";
+import type { CommandContext } from "../operation.ts";
+import type { ScheduleRun } from "../slice-schedule.ts";
+import type { AnyTables } from "./attachments.ts";
+import { attachments, matching } from "./attachments.ts";
+import type { FileColumns } from "./file-columns.ts";
+
+/** Unsent files of one kind that a person can have in a course. */
+export const unsentFilesMax = 20;
+const unsentMsMax = 24 * 3_600_000;
+const droppedAtOnce = 50;
+
+/** The columns of such a table, besides those that name the text. */
+export interface TextAttachmentColumns extends FileColumns {
+  id: string;
+  course_id: string;
+  added_by: string;
+  added_at: number;
+}
+
+type TextColumns<Row> = Omit<Row, keyof TextAttachmentColumns>;
+
+export interface TextAttachmentSpec<Tables, Row> {
+  readonly table: TablesWith<Tables, Row>;
+  /** The columns that name the text, as they are until it's sent. */
+  readonly unsent: Record<keyof TextColumns<Row>, null>;
+  /** The refusal for more than `unsentFilesMax`. */
+  readonly tooMany: { readonly code: string; readonly message: string };
+  /** What to say if a file isn't the author's, is in another course, or was already sent. */
+  readonly unusable: Problem;
+}
+
+/** Declares the attachments of a kind of text. Call `dropUnsent` from an hourly schedule. */
+export function textAttachments<Tables, Row extends TextAttachmentColumns>(
+  spec: TextAttachmentSpec<Tables, Row>,
+) {
+  type Db = Kysely<Tables>;
+  const table: string = spec.table;
+  const untyped = (db: Db) => db as unknown as Kysely<AnyTables>;
+  const files = attachments<Tables, Row>({
+    table: spec.table,
+    key: ["id"],
+    holder: ({ id }) => `${table}:${id}`,
+  });
+
+  return {
+    ...files,
+
+    /** Keeps the command's upload for a text that the person is writing. */
+    add(context: CommandContext<Tables, { readonly courseId: string }, unknown>): Promise<Row> {
+      const { input, actor, now, newId } = context;
+      const theirs = { ...spec.unsent, course_id: input.courseId, added_by: changedBy(actor) };
+      const per = Object.keys(theirs) as (keyof Row & string)[];
+      const columns: object = { ...theirs, id: newId(), added_at: now };
+      return files.add(context, columns as Row, { ...spec.tooMany, per, max: unsentFilesMax });
+    },
+
+    /** Attaches the author's unsent files to a text. */
+    async send(
+      tx: Db,
+      fileIds: readonly string[],
+      {
+        courseId,
+        personId,
+        to,
+      }: { readonly courseId: string; readonly personId: string; readonly to: TextColumns<Row> },
+    ): Promise<void> {
+      if (fileIds.length === 0) return;
+      const { numUpdatedRows } = await untyped(tx)
+        .updateTable(table)
+        .set(to as AnyTables[string])
+        .where(matching({ ...spec.unsent, id: fileIds, course_id: courseId, added_by: personId }))
+        .executeTakeFirstOrThrow();
+      if (Number(numUpdatedRows) !== new Set(fileIds).size)
+        throw invalidField(spec.unusable.field, spec.unusable.message);
+    },
+
+    /** Deletes some files that were never sent. Returns whether there may be more. */
+    async dropUnsent({ read, write, now }: ScheduleRun<Tables>): Promise<boolean> {
+      const oldest = (db: Db) =>
+        untyped(db)
+          .selectFrom(table)
+          .selectAll()
+          .where("added_at", "<", now - unsentMsMax)
+          .where(matching(spec.unsent))
+          .orderBy("added_at")
+          .limit(droppedAtOnce)
+          .$castTo<Row>()
+          .execute();
+      const { length } = await read(oldest);
+      // Looks again, because one of them may have been sent in the meantime.
+      if (length > 0) await write(async (step) => files.remove(step, await oldest(step.tx)));
+      return length === droppedAtOnce;
+    },
+
+    /** The bytes in each course. Courses without files are missing. */
+    async bytes(db: Db, courseIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
+      const rows = await untyped(db)
+        .selectFrom(table)
+        .select((each) => ["course_id", each.fn.sum<number>("bytes").as("bytes")])
+        .where(matching({ course_id: courseIds }))
+        .groupBy("course_id")
+        .execute();
+      return new Map(rows.map((row) => [String(row.course_id), Number(row.bytes)]));
+    },
+  };
+}
