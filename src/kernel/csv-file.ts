@@ -3,7 +3,6 @@
  * With commas, semicolons or tabs, and lines above the titles, such as `sep=`. Reads the file as a stream, so its size
  * doesn't matter. The caller knows the columns: the first line it recognizes has the titles.
  */
-
 import { pipeline, type Readable, Transform } from "node:stream";
 import { parse } from "csv-parse";
 import { parse as parseAtOnce } from "csv-parse/sync";

@@ -1,5 +1,4 @@
 /** Reads CSV tables by the meaning of their columns, in any order and with different titles. */
-
 import type { Readable } from "node:stream";
 import { type CsvRow, foldTitle, openCsvFile } from "./csv-file.ts";
 import { UnreadableImport } from "./imports/spec.ts";

@@ -1,5 +1,4 @@
 /** How commands use blobs: what an operation gets from an upload, and how rows hold on to a blob. */
-
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import type { FinishedUpload } from "#engines/blobs/port.ts";

@@ -2,7 +2,6 @@
  * Files that are attached to something. Each kind has a table in its own slice. Rows are added and deleted here, together
  * with the holds on their blobs, so that no file is lost or kept forever. Policies decide who sees them, as always.
  */
-
 import { type Expression, type ExpressionBuilder, isExpression, type Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { TablesWith } from "../drop-rows.ts";

@@ -1,5 +1,4 @@
 /** Files that people add while they write a text in a course, and send with it. Unsent files are deleted after a day. */
-
 import type { Kysely } from "kysely";
 import { changedBy } from "../actor.ts";
 import type { TablesWith } from "../drop-rows.ts";

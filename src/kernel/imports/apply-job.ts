@@ -2,18 +2,17 @@
  * Applies an import in small steps. Each step saves how far it came in the same transaction, so an interrupted job
  * continues where it stopped, on any node.
  */
-
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { jobFor } from "../job.ts";
 import type { Step } from "../step.ts";
-import type { ImporterSpec, LineQuery } from "./spec.ts";
+import type { CountColumns, ImporterSpec, LineQuery } from "./spec.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
 import { importTables } from "./tables.ts";
 
 /** The job that applies an importer's previews. */
 export function applyJobOf<Tables, Row extends ImportColumns, Line extends ImportLineColumns>(
-  spec: ImporterSpec<Tables, Row, Line, keyof Row, unknown>,
+  spec: ImporterSpec<Tables, Row, Line, CountColumns<Row, Line>, unknown>,
 ) {
   const tables = importTables<Tables, Row, Line>(spec);
   const { applier } = spec;

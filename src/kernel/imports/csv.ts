@@ -1,5 +1,4 @@
 /** For importers that read CSV files or write CSV reports. */
-
 import { csvText } from "../csv-text.ts";
 import { Refusal } from "../errors.ts";
 import { requireKind } from "../file-kinds.ts";

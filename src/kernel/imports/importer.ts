@@ -3,7 +3,6 @@
  * it, in another job, or cancels it. A slice declares what differs (`spec.ts`), and gets the jobs and the handlers of
  * its operations.
  */
-
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { Actor } from "../actor.ts";
@@ -17,7 +16,7 @@ import { scheduleFor } from "../slice-schedule.ts";
 import type { Step } from "../step.ts";
 import { applyJobOf } from "./apply-job.ts";
 import { readJobOf } from "./read-job.ts";
-import type { ImporterSpec, OwnColumns } from "./spec.ts";
+import type { CountColumns, ImporterSpec, OwnColumns } from "./spec.ts";
 import { zeroCounts } from "./spec.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
 import { importTables } from "./tables.ts";
@@ -43,9 +42,9 @@ export function importer<
   Tables,
   Row extends ImportColumns,
   Line extends ImportLineColumns,
-  Count extends keyof Row,
+  const Counts extends CountColumns<Row, Line>,
   Output,
->(spec: ImporterSpec<Tables, Row, Line, Count, Output>) {
+>(spec: ImporterSpec<Tables, Row, Line, Counts, Output>) {
   type Db = Kysely<Tables>;
   type Read<Input> = { readonly db: Db; readonly actor: Actor; readonly input: Input };
   type Command<Input> = Step<Tables> &
@@ -73,7 +72,10 @@ export function importer<
     show,
 
     /** Takes the command's file and starts to read it. */
-    async upload(context: Command<unknown>, columns: Omit<OwnColumns<Row>, Count>): Promise<Output> {
+    async upload(
+      context: Command<unknown>,
+      columns: Omit<OwnColumns<Row>, Counts["entries" | Line["outcome"]]>,
+    ): Promise<Output> {
       const { tx, actor, now } = context;
       const file = uploadOf(context);
       const id = context.newId();

@@ -1,9 +1,8 @@
 /** Reads the file of an import into its preview. Starts over if interrupted, because no one has seen the result yet. */
-
 import { z } from "zod";
 import type { JobRun } from "../job.ts";
 import { jobFor } from "../job.ts";
-import type { ImporterSpec, NewLine } from "./spec.ts";
+import type { CountColumns, ImporterSpec, NewLine } from "./spec.ts";
 import { UnreadableImport, zeroCounts } from "./spec.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
 import { importTables } from "./tables.ts";
@@ -17,7 +16,7 @@ class NoLongerWanted extends Error {}
 
 /** The job that reads an importer's files. */
 export function readJobOf<Tables, Row extends ImportColumns, Line extends ImportLineColumns>(
-  spec: ImporterSpec<Tables, Row, Line, keyof Row, unknown>,
+  spec: ImporterSpec<Tables, Row, Line, CountColumns<Row, Line>, unknown>,
 ) {
   const tables = importTables<Tables, Row, Line>(spec);
 

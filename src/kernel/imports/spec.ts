@@ -1,5 +1,4 @@
 /** What a slice says about one kind of import. The file can have any format: only `preview` reads it. */
-
 import type { Readable } from "node:stream";
 import type { Kysely, SelectQueryBuilder } from "kysely";
 import type { Actor } from "../actor.ts";
@@ -52,11 +51,16 @@ export interface Applier<Tables, Row, Line> {
   finish?(step: Step<Tables>, row: Row): void;
 }
 
+/** The columns that count the file's entries, and the lines of each outcome. */
+export type CountColumns<Row, Line extends ImportLineColumns> = Readonly<
+  Record<"entries" | Line["outcome"], keyof Row>
+>;
+
 export interface ImporterSpec<
   Tables,
   Row extends ImportColumns,
   Line extends ImportLineColumns,
-  Count extends keyof Row,
+  Counts extends CountColumns<Row, Line>,
   Output,
 > {
   /** What the files contain: "people". */
@@ -67,8 +71,7 @@ export interface ImporterSpec<
   readonly holder: string;
   /** The names of the two jobs and the schedule. They are stored too. */
   readonly names: { readonly read: string; readonly apply: string; readonly forget: string };
-  /** The columns that count the file's entries, and the lines of each outcome. */
-  readonly counts: Readonly<Record<"entries" | Line["outcome"], Count>>;
+  readonly counts: Counts;
   readonly entriesMax: number;
   /** How long an import is kept, with its report. */
   readonly retentionMs: number;

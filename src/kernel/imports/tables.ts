@@ -1,5 +1,4 @@
 /** The columns that every importer's two tables have. The tables belong to its slice, which adds its own columns. */
-
 import type { Kysely } from "kysely";
 import type { FileReference } from "../held-blobs.ts";
 import type { Step } from "../step.ts";

@@ -1,5 +1,4 @@
 /** Copies the files of descriptions with a course, and deletes them with it. */
-
 import type { Kysely } from "kysely";
 import { coursePartFor } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";

@@ -2,7 +2,6 @@
  * The files of an assignment's description. They are replaced by new versions, so nothing that students relied on is
  * lost.
  */
-
 import type { Kysely } from "kysely";
 import type { FileRule } from "#kernel/attachments/attachments.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";

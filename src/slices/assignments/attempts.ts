@@ -1,5 +1,4 @@
 /** Reads attempts with all their files in a fixed number of queries. */
-
 import type { Kysely } from "kysely";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";

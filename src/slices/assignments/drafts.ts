@@ -2,7 +2,6 @@
  * What a student or group is about to submit: a text and files, kept on the server. The version only ever grows, so a
  * page that was open elsewhere can't overwrite what it hasn't seen.
  */
-
 import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";

@@ -2,7 +2,6 @@
  * Deletes the work of someone who is being erased: their own submissions, with all grades and comments. Group work
  * stays as long as someone else had a part in it, and then belongs to them.
  */
-
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/person-life.ts";
 import { holderOfAttempt } from "./assignments.ts";
 import { draftFiles } from "./drafts.ts";

@@ -1,5 +1,4 @@
 /** Feedback files from graders. */
-
 import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";

@@ -1,5 +1,4 @@
 /** Copies rubrics and grading settings with a course, never grades, and deletes everything with it. */
-
 import { coursePartFor } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";
 import { feedbackFiles } from "./feedback-files.ts";

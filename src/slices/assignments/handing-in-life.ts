@@ -1,5 +1,4 @@
 /** Deletes drafts, further files and extensions with their course. */
-
 import type { Step } from "#kernel/step.ts";
 import { holderOfAttempt } from "./assignments.ts";
 import { draftFiles } from "./drafts.ts";

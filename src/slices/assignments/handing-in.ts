@@ -1,5 +1,4 @@
 /** Accepts work as the next attempt of a student or group, with a receipt. Every way to submit ends up here. */
-
 import { createHash } from "node:crypto";
 import { uuidv4 } from "#base/ids.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";

@@ -1,5 +1,4 @@
 /** Files of announcements: added first, then posted with the text. */
-
 import type { Kysely } from "kysely";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";

@@ -1,5 +1,4 @@
 /** Reads announcements as people see them. */
-
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/actor.ts";

@@ -1,5 +1,4 @@
 /** How this slice's own parts of a course, such as outline and announcements, are copied and deleted. */
-
 import type { Kysely } from "kysely";
 import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/drop-rows.ts";

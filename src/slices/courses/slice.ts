@@ -1,5 +1,4 @@
 /** Everything that belongs to the courses slice. */
-
 import type { Slice } from "#kernel/slice.ts";
 import { addAnnouncementFile } from "./add-announcement-file.ts";
 import { addGroups } from "./add-groups.ts";

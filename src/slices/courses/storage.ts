@@ -1,5 +1,4 @@
 /** The storage that a course's files use, and its limit. Submissions are counted but never refused. */
-
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { CourseBytes } from "#kernel/course-life.ts";

@@ -1,5 +1,4 @@
 /** The tables of the courses slice. */
-
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { jobFor } from "#kernel/job.ts";
 import { operationFor } from "#kernel/operation.ts";

@@ -1,9 +1,7 @@
 /** An exported gradebook can be imported without any change, in every format. */
-
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { assert } from "#base/assert.ts";
 import { seededRandom } from "#base/random.ts";
 import { openCsvFile } from "#kernel/csv-file.ts";
 import { csvText } from "#kernel/csv-text.ts";

@@ -1,5 +1,4 @@
 /** Everything that belongs to the grades slice. */
-
 import type { Slice } from "#kernel/slice.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
 import { gradesLife } from "./course-life.ts";

@@ -1,5 +1,4 @@
 /** The tables of the grades slice. Points and percentages are whole hundredths, so that sums are exact. */
-
 import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
 import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
 import { operationFor } from "#kernel/operation.ts";

@@ -1,8 +1,6 @@
 /** What someone can do with an admin's stolen access token: nothing that lasts. */
-
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assert } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import type { PeopleImport } from "./imports/schema.ts";

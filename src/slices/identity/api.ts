@@ -1,5 +1,4 @@
 /** What other slices and the composition root may use from identity. */
-
 import { MailRefused } from "#engines/mail/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person as Viewer } from "#kernel/actor.ts";

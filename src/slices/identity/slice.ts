@@ -1,5 +1,4 @@
 /** Everything that belongs to the identity slice. */
-
 import type { Slice } from "#kernel/slice.ts";
 import { acceptInvitationWith } from "./accept-invitation.ts";
 import { addPasskey } from "./add-passkey.ts";

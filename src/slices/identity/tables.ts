@@ -1,5 +1,4 @@
 /** The tables of the identity slice: people, their roles, and how they sign in. */
-
 import type { SchoolRole, SessionScope } from "#kernel/actor.ts";
 import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
 import { jobFor } from "#kernel/job.ts";

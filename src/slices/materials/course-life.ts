@@ -2,7 +2,6 @@
  * Copies materials with a course as they are now, and releases their files when the course is deleted. Reading activity
  * and earlier revisions aren't copied.
  */
-
 import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";
 import { outlineOf } from "#slices/courses/api.ts";

@@ -1,5 +1,4 @@
 /** Reads the rows of materials for the operations of this slice. */
-
 import type { Kysely } from "kysely";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";

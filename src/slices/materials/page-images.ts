@@ -1,5 +1,4 @@
 /** The images of pages. Their material holds them, so they are removed, restored and deleted with it. */
-
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { holderOf } from "./materials.ts";

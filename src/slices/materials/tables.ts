@@ -1,5 +1,4 @@
 /** The tables of the materials slice. */
-
 import type { DocumentFormat } from "#engines/inspector/port.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { jobFor } from "#kernel/job.ts";

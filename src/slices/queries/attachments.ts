@@ -1,5 +1,4 @@
 /** Files of questions and answers: added first, then sent with the text. */
-
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import type { Attachment } from "./schema.ts";

@@ -1,5 +1,4 @@
 /** Deletes questions and their files with a course. They are never copied, because they belong to people. */
-
 import { courseLifeFor } from "#kernel/course-life.ts";
 import { queryFiles } from "./attachments.ts";
 import type { QueriesTables } from "./tables.ts";

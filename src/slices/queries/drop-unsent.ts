@@ -1,5 +1,4 @@
 /** Deletes files that were added but never sent, and old notes of who is writing an answer. */
-
 import { scheduleFor } from "#kernel/slice-schedule.ts";
 import { queryFiles } from "./attachments.ts";
 import { answeringMsMax } from "./schema.ts";

@@ -2,7 +2,6 @@
  * Deletes the questions of someone who is being erased. If others have answered, an empty question stays above the
  * answers. Comments by students are deleted. Answers by instructors stay, without a name.
  */
-
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/person-life.ts";
 import { queryFiles } from "./attachments.ts";
 import { queryChanged } from "./events.ts";

@@ -1,5 +1,4 @@
 /** A question with everything below it that the viewer may read. */
-
 import type { Actor } from "#kernel/actor.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { attachmentOf, queryFiles } from "./attachments.ts";

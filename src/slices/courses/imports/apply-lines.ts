@@ -1,5 +1,4 @@
 /** Applies the lines of an import of members. A line that would now differ from the preview is skipped and reported. */
-
 import type { Kysely } from "kysely";
 import type { Applier } from "#kernel/imports/spec.ts";
 import type { Step } from "#kernel/step.ts";

@@ -1,5 +1,4 @@
 /** Imports the members of a course from a CSV file. The API, the tables and the stored jobs call this a roster. */
-
 import type { Kysely } from "kysely";
 import type { Actor } from "#kernel/actor.ts";
 import { importer, importFields } from "#kernel/imports/importer.ts";

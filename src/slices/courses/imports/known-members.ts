@@ -1,5 +1,4 @@
 /** What the course and the last import know about people, in a fixed number of queries. */
-
 import type { Kysely } from "kysely";
 import { peopleByEmails } from "#slices/identity/api.ts";
 import type { CoursesTables } from "../tables.ts";

@@ -1,8 +1,6 @@
 /** Imports of members on both engines, from the upload to the report. */
-
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assert } from "#base/assert.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../fixtures.ts";
 import type { Course, Enrolment } from "../schema.ts";

@@ -2,7 +2,6 @@
  * Reads a file of members and prepares the preview: what would happen to each person, and who is missing. Nothing else
  * changes.
  */
-
 import type { Kysely } from "kysely";
 import { openCsvTable, type TableRow } from "#kernel/csv-table.ts";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";

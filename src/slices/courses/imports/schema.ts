@@ -1,5 +1,4 @@
 /** The API's types for imports of members, and their limits. */
-
 import { z } from "zod";
 import { importStates } from "#kernel/imports/tables.ts";
 import { CourseRole, idField } from "../schema.ts";

@@ -1,9 +1,7 @@
 /** Exports gradebooks as CSV and imports them again, on both engines. */
-
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parse } from "csv-parse/sync";
-import { assert } from "#base/assert.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { type BuiltCourse, type Persona, personas } from "#slices/courses/fixtures.ts";

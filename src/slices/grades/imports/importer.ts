@@ -1,5 +1,4 @@
 /** Imports grades into a gradebook from a CSV file. */
-
 import type { Kysely } from "kysely";
 import { importer, importFields } from "#kernel/imports/importer.ts";
 import { peopleByIds } from "#slices/identity/api.ts";

@@ -1,5 +1,4 @@
 /** Finds the students and the gradebook's columns in the first line of a file. */
-
 import { foldTitle } from "#kernel/csv-file.ts";
 import { columnsOf } from "#kernel/csv-table.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";

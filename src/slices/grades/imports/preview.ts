@@ -1,5 +1,4 @@
 /** Reads a file of grades and prepares the preview: what would happen to each cell. Nothing else changes. */
-
 import type { Kysely } from "kysely";
 import { type CsvRow, openCsvFile } from "#kernel/csv-file.ts";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";

@@ -1,5 +1,4 @@
 /** The API's types for imports of grades, and their limits. */
-
 import { z } from "zod";
 import { importStates } from "#kernel/imports/tables.ts";
 import { PersonName } from "#slices/courses/api.ts";

@@ -1,5 +1,4 @@
 /** Lists of people as schools really export them, and the comparison of three states. */
-
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";

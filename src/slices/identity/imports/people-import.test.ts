@@ -1,8 +1,6 @@
 /** Imports of people on both engines, from the upload to the report. */
-
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assert } from "#base/assert.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";

@@ -2,7 +2,6 @@
  * Reads the file of an import and prepares the preview: what would happen to each person, and who is missing. Nothing
  * else changes.
  */
-
 import type { Kysely } from "kysely";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
 import { withRoles } from "../people.ts";

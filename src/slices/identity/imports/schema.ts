@@ -1,5 +1,4 @@
 /** The API's types for imports of people. */
-
 import { z } from "zod";
 import { importStates } from "#kernel/imports/tables.ts";
 import { roleField } from "../schema.ts";
