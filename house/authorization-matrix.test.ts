@@ -8,13 +8,15 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
+import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
-import type { Actor, TokenLimits } from "#kernel/actor.ts";
-import { closedBecause } from "#kernel/closed-to-changes.ts";
+import { type Actor, anonymous, type TokenLimits } from "#kernel/actor.ts";
+import { allow } from "#kernel/policy.ts";
 import { parseInput } from "#kernel/problems.ts";
 import type { RegisteredOperation } from "#kernel/registry.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { decideOperation } from "#kernel/view.ts";
+import { announcementRows } from "#slices/courses/announcement-policy.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
 
@@ -26,6 +28,9 @@ before(async () => {
   school = await buildMatrixSchool(kernel);
 });
 after(() => kernel.close());
+
+const idOfCourse = () => String(school.inputs["courses.getCourse"]?.().courseId);
+const elsewhere = "01890a5d-ac96-774b-bcce-b302099a8057";
 
 const head = (actors: readonly (readonly [string, Actor])[]) =>
   `${"operation".padEnd(46)}${actors.map(([name]) => name.padEnd(11)).join("")}rule`;
@@ -70,7 +75,6 @@ test("a limited access token does nothing beyond its limits, whatever its owner 
   const { admin, teacher } = school.actors;
   const { operations } = kernel.kernel.registry;
   const noLimits = { readOnly: false, areas: [], courseIds: [] };
-  const elsewhere = "01890a5d-ac96-774b-bcce-b302099a8057";
   const allowed = async (owner: Actor | undefined, limits: Partial<TokenLimits>) => {
     assert(owner?.kind === "person");
     const actor = { ...owner, limits: { ...noLimits, ...limits } };
@@ -94,6 +98,36 @@ test("a limited access token does nothing beyond its limits, whatever its owner 
     assert.deepEqual(inGrades.filter((name) => !name.startsWith("grades.")).sort(), common);
     assert.deepEqual((await allowed(owner, { courseIds: [elsewhere] })).sort(), common);
   }
+});
+
+test("even a rule that allows everyone and explains nothing stays within its course", async () => {
+  const { student, outsider, teacher } = school.actors;
+  assert(student?.kind === "person" && teacher?.kind === "person" && outsider);
+  const known = present(kernel.kernel.registry.byName("courses.getAnnouncement"), "it is an operation");
+  const input = school.inputs[known.name]?.();
+  const careless = announcementRows.policy("is careless", () => allow);
+  const policy: typeof careless = {
+    ...careless,
+    decide: async (question) => ({ ...(await careless.decide(question)), facts: [] }),
+  };
+  const viewing = (courseId: string) => ({ ...student, view: { viewerId: teacher.personId, courseId } });
+  const cells: string[] = [];
+  for (const actor of [anonymous, outsider, student, viewing(idOfCourse()), viewing(elsewhere)])
+    cells.push(await decide({ ...known, policy }, actor, input));
+  assert.deepEqual(cells, ["sign in", "-", "yes", "yes", "-"]);
+});
+
+test("an access token for one course can't change it in the archive", async (t) => {
+  const courseId = idOfCourse();
+  const { secret } = await kernel.must<{ secret: string }>(
+    school.people.admin?.token ?? null,
+    "identity.createAccessToken",
+    { name: "One course", courseIds: [courseId] },
+  );
+  await school.moveOn("courses.archiveCourse");
+  t.after(() => school.moveOn("courses.reopenCourse"));
+  const answer = await kernel.call(secret, "courses.createSection", { courseId, title: "Too late" });
+  assert.equal("failure" in answer && answer.failure.code, "course_archived");
 });
 
 test("who may do what, also in a course that is archived, or in the trash", async () => {
@@ -162,7 +196,7 @@ async function decide(operation: RegisteredOperation, actor: Actor, input: unkno
   const { writes } = operation;
   const { value } = await kernel.kernel.store.read(async (database) => {
     const decision = await decideOperation(operation, { actor, input, database, now: kernel.clock.now() });
-    return decision.allowed && writes && closedBecause(database) !== null ? "closed" : decision;
+    return decision.allowed && writes && decision.closed !== null ? "closed" : decision;
   });
   if (value === "closed") return "closed";
   if (value.allowed) return "yes";

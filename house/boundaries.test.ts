@@ -179,6 +179,13 @@ test("numbers are read by one function, not by the browser in its own language",
   assert.deepEqual(wrong, [], "Use NumberField, and numberIn for what was typed.");
 });
 
+test("policies get a role from the function that also closes archived courses", () => {
+  const wrong = sources.filter(
+    (file) => file.endsWith("policy.ts") && readFileSync(join(root, file), "utf8").includes("loadStanding("),
+  );
+  assert.deepEqual(wrong, [], "Use coursePolicy, courseRow or decideInCourse.");
+});
+
 test("file names say what is inside, in kebab case", () => {
   const wrong = [...sources, ...filesUnder("web/src")].filter((file) => {
     const name = file.split("/").at(-1) ?? "";

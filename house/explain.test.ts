@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
-import { type Fact, traced } from "#kernel/explain-policy.ts";
+import type { Fact } from "#kernel/explain-policy.ts";
 import { parseInput } from "#kernel/problems.ts";
 import type { Slice } from "#kernel/slice.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
@@ -33,14 +33,11 @@ async function foundBy(name: string, actorName: string) {
   const operation = kernel.kernel.registry.byName(name);
   const [actor, input] = [school.actors[actorName], school.inputs[name]?.()];
   assert(operation && actor && input, `${name} stands in the matrix`);
-  const { value } = await kernel.kernel.store.read((database) =>
-    traced(
-      operation.policy,
-      { actor, input: parseInput(operation.input, input) as never, database, now: kernel.clock.now() },
-      { inDetail: true },
-    ),
+  const question = { actor, input: parseInput(operation.input, input) as never, now: kernel.clock.now() };
+  const { value } = await kernel.kernel.store.read(async (database) =>
+    operation.policy.decide({ ...question, database, inDetail: true }),
   );
-  return value;
+  return { facts: value.facts ?? [], rules: value.rules ?? [] };
 }
 
 test("every read that is not for anyone says what it found, whoever asks", async () => {
@@ -55,7 +52,7 @@ test("every read that is not for anyone says what it found, whoever asks", async
   assert.deepEqual(
     unsaid,
     [],
-    "call noteFact where the policy loads what it decides by (src/kernel/explain-policy.ts)",
+    "use withFact to say what the policy decided by (src/kernel/explain-policy.ts)",
   );
 });
 

@@ -17,7 +17,7 @@ import type { Leadership } from "./leadership.ts";
 import type { Origin } from "./operation.ts";
 import { refusalOfDecision } from "./policy.ts";
 import { parseInput } from "./problems.ts";
-import { type Asker, admit, answerRead, type ClusterSight } from "./read.ts";
+import { type Admitted, type Asker, admit, answerRead, type ClusterSight } from "./read.ts";
 import { demandSession, type GivenFile, linkExpired, openTicket, type TicketedRead } from "./read-tickets.ts";
 import type { RegisteredOperation } from "./registry.ts";
 import type { RestoredCopy } from "./restored-copy.ts";
@@ -168,7 +168,7 @@ export async function callHere(
  * Checks who asks and whether they may, without doing it. A door uses this before it accepts a large file, with a
  * placeholder for the upload. The call itself checks again.
  */
-export async function admission(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<Actor> {
+export async function admission(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<Admitted> {
   const operation = operationOf(kernel, request);
   const one = await understood(parts, operation, request);
   const seen = request.atLeast === null ? {} : { atLeast: request.atLeast };
@@ -303,7 +303,7 @@ async function lookUpUpload(
       request.signal,
       async () => {
         const read = (database: Database) => admit(parts, database, operation, { ...one, internalActor });
-        return (await parts.store.read(read, { strong: true })).value;
+        return (await parts.store.read(read, { strong: true })).value.actor;
       },
     );
     return {

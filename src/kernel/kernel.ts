@@ -181,7 +181,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     call: (request) => call(kernel, callParts, request),
     stream: (request) => runStream(kernel, callParts, streams, request),
     drainStreams: streams.drain,
-    admit: (request) => admission(kernel, callParts, request),
+    admit: async (request) => (await admission(kernel, callParts, request)).actor,
     ticketedRead: (request, position) => ticketedRead(kernel, callParts, request, position),
     demandStillGiven: (file) => demandStillGiven(kernel, callParts, file),
     redeem: (ticket, asked) => redeem(kernel, callParts, ticket, asked),

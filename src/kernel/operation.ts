@@ -27,15 +27,18 @@ export interface Origin {
   readonly agent: string | null;
 }
 
-export interface CommonContext<Input> {
+export interface CommonContext<Input, Found> {
   readonly input: Input;
   readonly actor: Actor;
+  /** What the policy looked up, such as the row. In `prepare` and in a stream, it may have changed since. */
+  readonly found: Found;
   readonly origin: Origin;
   /** Milliseconds UTC. The same for the whole call. */
   readonly now: number;
 }
 
-export interface ReadContext<Tables, Input, Facts = undefined> extends CommonContext<Input> {
+export interface ReadContext<Tables, Input, Facts = undefined, Found = unknown>
+  extends CommonContext<Input, Found> {
   /** A snapshot of committed data, with the types of the slice's own tables. */
   readonly db: Kysely<Tables>;
   /** The state of the cluster. Null unless Lyceum replicates the store itself. */
@@ -50,7 +53,7 @@ export interface ReadContext<Tables, Input, Facts = undefined> extends CommonCon
   readonly facts: Facts;
 }
 
-export interface ReadPrepareContext<Tables, Input> extends CommonContext<Input> {
+export interface ReadPrepareContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
   /** Reads on a new snapshot that includes everything the client has seen. */
   readonly read: <Result>(work: (db: Kysely<Tables>) => Promise<Result>) => Promise<Result>;
   /** This node's search index. */
@@ -59,7 +62,7 @@ export interface ReadPrepareContext<Tables, Input> extends CommonContext<Input> 
   readonly uploads: Pick<BlobStore, "unfinishedUploads">;
 }
 
-export interface PrepareContext<Tables, Input> extends CommonContext<Input> {
+export interface PrepareContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
   /**
    * Reads on a new snapshot, with the types of the slice's tables. Do slow work outside of it, because an open snapshot
    * keeps the store from cleaning up.
@@ -72,7 +75,9 @@ export interface PrepareContext<Tables, Input> extends CommonContext<Input> {
   readonly blob: UploadedBlob | null;
 }
 
-export interface CommandContext<Tables, Input, Facts> extends CommonContext<Input>, Step<Tables> {
+export interface CommandContext<Tables, Input, Facts, Found = unknown>
+  extends CommonContext<Input, Found>,
+    Step<Tables> {
   /** What `prepare` found before the transaction. Check again what may have changed. */
   readonly facts: Facts;
   /** The finished upload, if the operation accepts one. */
@@ -94,14 +99,14 @@ export type Secret = string | string[] | null;
 /** The refusals that an operation declares: each code, with the kind that decides its status. */
 export type DeclaredRefusals = Readonly<Record<string, RefusalKind>>;
 
-export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType> {
+export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType, Found> {
   /** `<slice>.<verbNoun>`. The names at all doors are derived from it. */
   readonly name: string;
   /** One sentence for the API reference: what it does, in the user's words. */
   readonly summary: string;
   readonly input: Input;
   readonly output: Output;
-  readonly policy: Policy<z.output<Input>>;
+  readonly policy: Policy<z.output<Input>, Found>;
   /** The operation's own refusals with their kinds, in addition to the common ones. */
   readonly refusals?: DeclaredRefusals;
   /** What it does for people who view the school as someone else. See `view.ts`. */
@@ -115,8 +120,13 @@ export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType>
 /** What a read returns in addition to its output. */
 export type Returns = "blob" | "blobs" | "archive" | "text";
 
-export interface ReadSpec<Tables, Input extends z.ZodObject, Output extends z.ZodType, Facts = undefined>
-  extends CommonSpec<Input, Output> {
+export interface ReadSpec<
+  Tables,
+  Input extends z.ZodObject,
+  Output extends z.ZodType,
+  Facts = undefined,
+  Found = unknown,
+> extends CommonSpec<Input, Output, Found> {
   readonly kind: "read";
   /** `heavy`: can take long, so it runs in a separate process that can be stopped. */
   readonly cost?: "heavy";
@@ -133,8 +143,8 @@ export interface ReadSpec<Tables, Input extends z.ZodObject, Output extends z.Zo
    * Finds out what isn't in the store, such as search results. Runs after the policy and before the snapshot of
    * `handle`, which can only await its queries. Without it, `facts` is undefined. Not for long reads.
    */
-  prepare?(context: ReadPrepareContext<Tables, z.output<Input>>): Promise<Facts>;
-  handle(context: ReadContext<Tables, z.output<Input>, Facts>): Promise<z.input<Output>>;
+  prepare?(context: ReadPrepareContext<Tables, z.output<Input>, Found>): Promise<Facts>;
+  handle(context: ReadContext<Tables, z.output<Input>, Facts, Found>): Promise<z.input<Output>>;
 }
 
 export interface CommandSpec<
@@ -143,7 +153,8 @@ export interface CommandSpec<
   Output extends z.ZodType,
   Facts,
   SecretName extends string,
-> extends CommonSpec<Input, Output> {
+  Found = unknown,
+> extends CommonSpec<Input, Output, Found> {
   readonly kind: "command";
   /** `blob`: the input has an `uploadId`, and the doors accept the file before the call. */
   readonly accepts?: "blob";
@@ -151,9 +162,11 @@ export interface CommandSpec<
    * Does slow work before the transaction, such as hashing a password. Runs after the policy, on a snapshot, and can
    * refuse. Without it, `facts` is undefined.
    */
-  prepare?(context: PrepareContext<Tables, z.output<Input>>): Promise<Facts>;
+  prepare?(context: PrepareContext<Tables, z.output<Input>, Found>): Promise<Facts>;
   /** Makes the changes in the transaction and returns the output without its secret fields. Can run twice. */
-  handle(context: CommandContext<Tables, z.output<Input>, Facts>): Promise<Omit<z.input<Output>, SecretName>>;
+  handle(
+    context: CommandContext<Tables, z.output<Input>, Facts, Found>,
+  ): Promise<Omit<z.input<Output>, SecretName>>;
   /**
    * Output fields that are never stored, such as tokens. They are created from the rest of the output when the command
    * is durable, and again when a retry is answered from the receipt.
@@ -216,16 +229,22 @@ export interface TypedOperation<
  * `export const operation = operationFor<CoursesTables>();`
  */
 export function operationFor<Tables>() {
-  function operation<const Name extends string, Input extends z.ZodObject, Pieces extends PieceSchemas>(
-    spec: StreamSpec<Tables, Input, Pieces> & { readonly name: Name },
+  function operation<
+    const Name extends string,
+    Input extends z.ZodObject,
+    Pieces extends PieceSchemas,
+    Found = unknown,
+  >(
+    spec: StreamSpec<Tables, Input, Pieces, Found> & { readonly name: Name },
   ): TypedOperation<Name, "stream", Input, PieceSchema<Pieces>>;
   function operation<
     const Name extends string,
     Input extends z.ZodObject,
     Output extends z.ZodType,
     Facts = undefined,
+    Found = unknown,
   >(
-    spec: ReadSpec<Tables, Input, Output, Facts> & { readonly name: Name },
+    spec: ReadSpec<Tables, Input, Output, Facts, Found> & { readonly name: Name },
   ): TypedOperation<Name, "read", Input, Output>;
   function operation<
     const Name extends string,
@@ -233,8 +252,9 @@ export function operationFor<Tables>() {
     Output extends z.ZodType,
     Facts = undefined,
     SecretName extends string = never,
+    Found = unknown,
   >(
-    spec: CommandSpec<Tables, Input, Output, Facts, SecretName> & { readonly name: Name },
+    spec: CommandSpec<Tables, Input, Output, Facts, SecretName, Found> & { readonly name: Name },
   ): TypedOperation<Name, "command", Input, Output>;
   function operation(
     spec: (

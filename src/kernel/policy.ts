@@ -5,9 +5,20 @@
 import type { Database } from "#engines/store/port.ts";
 import type { Actor, Person, SchoolRole } from "./actor.ts";
 import { Refusal } from "./errors.ts";
-import { notePerson, noteRule } from "./explain-policy.ts";
+import { type Reasons, withPersonFact, withReasons, withSchoolRoles } from "./explain-policy.ts";
 
-export interface Denial {
+/** A yes, with everything that the kernel and the handler need to act on it. */
+export interface Permission<Found = unknown> extends Reasons {
+  readonly allowed: true;
+  /** What the policy looked up. The handler gets it, so it works on the very row that was checked. */
+  readonly found: Found;
+  /** The courses that were checked. Views and tokens for certain courses refuse a permission that names none. */
+  readonly courseIds: readonly string[];
+  /** Why commands are still refused, if the thing can be read but not changed, such as an archived course. */
+  readonly closed: Refusal | null;
+}
+
+export interface Denial extends Reasons {
   readonly allowed: false;
   readonly kind: "unauthenticated" | "forbidden" | "not_found";
   readonly message: string;
@@ -15,7 +26,7 @@ export interface Denial {
   readonly code?: string;
 }
 
-export type Decision = { readonly allowed: true } | Denial;
+export type Decision<Found = unknown> = Permission<Found> | Denial;
 
 export interface Question<Input> {
   readonly actor: Actor;
@@ -23,15 +34,23 @@ export interface Question<Input> {
   readonly database: Database;
   /** Milliseconds UTC. */
   readonly now: number;
+  /** Whether to spend queries on facts that only explain, such as how someone was enrolled. */
+  readonly inDetail?: boolean;
 }
 
-export interface Policy<Input> {
+/** A question from a person or from Lyceum itself. */
+export interface SignedInQuestion<Input = unknown> extends Question<Input> {
+  readonly actor: Exclude<Actor, { kind: "anonymous" }>;
+}
+
+export interface Policy<Input, Found = unknown> {
   /** The rule as a statement about the actor, for the matrix and the API reference: "teaches the course". */
   readonly claim: string;
-  decide(question: Question<Input>): Decision | Promise<Decision>;
+  decide(question: Question<Input>): Decision<Found> | Promise<Decision<Found>>;
 }
 
-export const allow: Decision = { allowed: true };
+/** A yes that is about no course. After asking another policy, return its decision or use `both` instead. */
+export const allow: Permission<undefined> = { allowed: true, found: undefined, courseIds: [], closed: null };
 
 /** For people who aren't signed in, or whose session has ended. */
 export const denyUnauthenticated: Denial = {
@@ -54,62 +73,90 @@ export function denyNotFound(what: string): Denial {
   };
 }
 
+/** Allows if `condition` holds, and forbids with the message `otherwise`. */
+export function allowIf(condition: boolean, otherwise: string): Decision {
+  return condition ? allow : denyForbidden(otherwise);
+}
+
+/** Adds a second check to a permission. The result has the limits of both, and what the first one found. */
+export function both<Found>(first: Permission<Found>, second: Decision): Decision<Found> {
+  const decision = withReasons(second, first);
+  if (!decision.allowed) return decision;
+  return {
+    ...decision,
+    found: first.found,
+    courseIds: [...first.courseIds, ...decision.courseIds],
+    closed: first.closed ?? decision.closed,
+  };
+}
+
+/** Whether a permission is about some of these courses and no others. */
+export function staysWithin({ courseIds }: Permission, allowedIds: readonly string[]): boolean {
+  return courseIds.length > 0 && courseIds.every((id) => allowedIds.includes(id));
+}
+
 /** Whether this is an admin or Lyceum itself. They can do everything that isn't personal. */
 export function isAdministration(actor: Actor): boolean {
   return actor.kind === "system" || (actor.kind === "person" && actor.roles.includes("admin"));
 }
 
+/** Whether the actor is the person with this id. */
+export function isPerson(actor: Actor, personId: string): boolean {
+  return actor.kind === "person" && actor.personId === personId;
+}
+
 /** Everyone, signed in or not. */
 export const anyone: Policy<unknown> = { claim: "anyone", decide: () => allow };
 
+/** A policy that tells anonymous callers to sign in, and asks `decide` about everyone else. */
+export function signedInPolicy<Input, Found = unknown>(
+  claim: string,
+  decide: (question: SignedInQuestion<Input>) => Decision<Found> | Promise<Decision<Found>>,
+): Policy<Input, Found> {
+  return {
+    claim,
+    decide(question) {
+      const { actor } = question;
+      return actor.kind === "anonymous" ? denyUnauthenticated : decide({ ...question, actor });
+    },
+  };
+}
+
 /** Everyone with a valid session. */
-export const signedIn: Policy<unknown> = {
-  claim: "is signed in",
-  decide({ actor, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    notePerson(database, actor, { signedIn: true });
-    return allow;
-  },
-};
+export const signedIn = signedInPolicy<unknown>("is signed in", ({ actor }) =>
+  withPersonFact(allow, actor, { signedIn: true }),
+);
 
 /** Only Lyceum itself: jobs, schedules and the node's command line. Doors can't use it. */
-export const systemOnly: Policy<unknown> = {
-  claim: "is Lyceum itself",
-  decide: ({ actor }) =>
-    actor.kind === "system"
-      ? allow
-      : actor.kind === "anonymous"
-        ? denyUnauthenticated
-        : denyForbidden("Only Lyceum itself can do this."),
-};
+export const systemOnly = signedInPolicy("is Lyceum itself", ({ actor }) =>
+  allowIf(actor.kind === "system", "Only Lyceum itself can do this."),
+);
 
 /** People with one of these school-wide roles. */
 export function hasRole(...roles: readonly SchoolRole[]): Policy<unknown> {
-  return {
-    claim: `is one of the school's ${roles.map((role) => `${role}s`).join(" or ")}`,
-    decide: ({ actor, database }) => {
-      if (actor.kind === "anonymous") return denyUnauthenticated;
-      if (actor.kind === "person") notePerson(database, actor, { schoolRoles: actor.roles.join(", ") });
-      if (actor.kind === "system" || actor.roles.some((role) => roles.includes(role))) return allow;
-      return denyForbidden(`Only ${roles.map((role) => `${role}s`).join(" and ")} can do this.`);
-    },
-  };
+  const names = roles.map((role) => `${role}s`);
+  return signedInPolicy(`is one of the school's ${names.join(" or ")}`, ({ actor }) => {
+    const hasOne = actor.kind === "system" || actor.roles.some((role) => roles.includes(role));
+    return withSchoolRoles(allowIf(hasOne, `Only ${names.join(" and ")} can do this.`), actor);
+  });
 }
 
 /**
  * Allows what `policy` allows, but not with an access token. For everything that lasts longer than the token, because
  * it may be stolen: a new sign-in, a link that opens something, access to someone's data.
  */
-export function notByToken<Input>(policy: Policy<Input>): Policy<Input> {
+export function notByToken<Input, Found>(policy: Policy<Input, Found>): Policy<Input, Found> {
   return {
     claim: `${policy.claim}, not using an access token`,
     async decide(question) {
-      const { actor, database } = question;
+      const { actor } = question;
       const isProgram = actor.kind === "person" && actor.isProgram === true;
-      notePerson(database, actor, { byAccessToken: isProgram });
-      const decision = await policy.decide(question);
+      const decision = withPersonFact(await policy.decide(question), actor, { byAccessToken: isProgram });
       if (!decision.allowed || !isProgram) return decision;
-      return denyForbidden("You can't do this with an access token. Sign in to do this yourself.");
+      return both(
+        decision,
+        denyForbidden("You can't do this with an access token. Sign in to do this yourself."),
+      );
     },
   };
 }
@@ -121,8 +168,9 @@ export function anyOf<Input>(...policies: readonly Policy<Input>[]): Policy<Inpu
     async decide(question) {
       let decision: Decision = denyForbidden("You can't do this.");
       for (const policy of policies) {
-        decision = await policy.decide(question);
-        noteRule(question.database, policy.claim, decision);
+        const next = await policy.decide(question);
+        const tried = { claim: policy.claim, reason: next.allowed ? null : next.message };
+        decision = withReasons(withReasons(next, { rules: [tried] }), decision);
         if (decision.allowed) return decision;
       }
       return decision;

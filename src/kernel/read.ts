@@ -12,10 +12,9 @@ import type { TextIndex } from "#engines/text-index/port.ts";
 import { type Actor, anonymous } from "./actor.ts";
 import type { Authenticator, SessionClaims } from "./authenticator.ts";
 import type { CallAnswer } from "./call.ts";
-import { closedBecause } from "./closed-to-changes.ts";
 import type { NodeReport } from "./node-reports.ts";
 import type { Origin } from "./operation.ts";
-import { refusalOfDecision } from "./policy.ts";
+import { type Question, refusalOfDecision } from "./policy.ts";
 import type { RegisteredOperation } from "./registry.ts";
 import type { RestoredCopy } from "./restored-copy.ts";
 import type { Slice } from "./slice.ts";
@@ -79,9 +78,9 @@ export async function answerRead(
   };
   const facts = await factsOf(parts, operation, read, options);
   const { value, position } = await store.read(async (database) => {
-    const actor = await admit(parts, database, operation, read);
+    const { actor, found } = await admit(parts, database, operation, read);
     const db = tablesOf<never>(database);
-    const context = { input, actor, origin, now, db, cluster: sight, slices, facts };
+    const context = { input, actor, found, origin, now, db, cluster: sight, slices, facts };
     return operation.handle({
       ...context,
       sendsMail: mailer?.kind === "smtp",
@@ -101,9 +100,14 @@ async function factsOf(
   if (operation.prepareRead === null) return undefined;
   const { store, textIndex, blobs } = parts;
   const { input, origin, now } = read;
-  const actor = (await store.read((database) => admit(parts, database, operation, read), options)).value;
+  const { actor, found } = (await store.read((database) => admit(parts, database, operation, read), options))
+    .value;
   return operation.prepareRead({
-    ...{ input: input as never, actor, origin, now },
+    input: input as never,
+    actor,
+    found,
+    origin,
+    now,
     textIndex: present(textIndex ?? null, `${operation.name} runs where there is an index`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
     read: async (work) => (await store.read((database) => work(tablesOf<never>(database)), options)).value,
@@ -120,19 +124,32 @@ export function identify(
   return claims === null ? anonymous : authenticator.actorOf(database, claims, now);
 }
 
+/** Who was let in, and what the policy found. */
+export interface Admitted {
+  readonly actor: Actor;
+  readonly found: unknown;
+}
+
 /** Identifies the actor and checks the policy. Throws its refusal. */
 export async function admit(
   { authenticator, restoredCopy }: Pick<ReadParts, "authenticator" | "restoredCopy">,
   database: Database,
   operation: RegisteredOperation,
   asked: Asker & { readonly input: JsonObject },
-): Promise<Actor> {
+): Promise<Admitted> {
   const actor = await identify(authenticator, database, asked);
   restoredCopy?.demandOpen(operation, actor);
   const { input, now } = asked;
-  const decision = await decideOperation(operation, { actor, input, database, now });
+  return { actor, found: await authorize(operation, { actor, input, database, now }) };
+}
+
+/** Returns what the policy found. Throws if it says no, or if the operation would change something that is closed. */
+export async function authorize(
+  operation: RegisteredOperation,
+  question: Question<unknown>,
+): Promise<unknown> {
+  const decision = await decideOperation(operation, question);
   if (!decision.allowed) throw refusalOfDecision(decision);
-  const closed = operation.writes ? closedBecause(database) : null;
-  if (closed !== null) throw closed;
-  return actor;
+  if (operation.writes && decision.closed !== null) throw decision.closed;
+  return decision.found;
 }

@@ -8,14 +8,13 @@ import { tablesOf, type WriteTransaction } from "#engines/store/port.ts";
 import { type Actor, actorKey } from "./actor.ts";
 import { audit, subjectOf } from "./audit.ts";
 import type { Call, CallAnswer, CallParts } from "./call.ts";
-import { closedBecause } from "./closed-to-changes.ts";
 import { asRefusal, invalidField, Refusal, refusalOf, toFailure } from "./errors.ts";
 import { appendEvents, type NewEvent } from "./feed.ts";
 import type { UploadedBlob } from "./held-blobs.ts";
 import type { Kernel } from "./kernel.ts";
 import type { CommandContext, Identified } from "./operation.ts";
 import { refusalOfDecision } from "./policy.ts";
-import { admit, identify } from "./read.ts";
+import { admit, authorize, identify } from "./read.ts";
 import { findReceipt, idempotencyKeyLengthMax, inputText, keepReceipt, type Outcome } from "./receipts.ts";
 import type { RegisteredOperation } from "./registry.ts";
 import { stepIn } from "./step.ts";
@@ -99,10 +98,11 @@ async function prepare(
   // everything.
   const options = parts.membership?.router == null ? {} : { strong: true };
   try {
-    const { value: actor } = await parts.store.read(
+    const { value: admitted } = await parts.store.read(
       (database) => admit(parts, database, operation, one),
       options,
     );
+    const { actor, found } = admitted;
     if (operation.accepts !== null)
       blob =
         upload === null
@@ -111,6 +111,7 @@ async function prepare(
     const facts = await operation.prepare?.({
       input,
       actor,
+      found,
       origin: request.origin,
       now,
       read: async (work: (db: never) => Promise<unknown>) =>
@@ -145,7 +146,7 @@ async function runHandler(
   const { operation, input, now, request } = one;
   const events: NewEvent[] = [];
   let who: Identified | null = null;
-  const context: CommandContext<never, JsonObject, unknown> = {
+  const context: Omit<CommandContext<never, JsonObject, unknown>, "found"> = {
     input,
     actor,
     origin: request.origin,
@@ -164,11 +165,8 @@ async function runHandler(
   try {
     const output = await tx.attempt(async () => {
       if (prepared.refusal !== null) throw prepared.refusal;
-      const decision = await decideOperation(operation, { actor, input, database: tx.database, now });
-      if (!decision.allowed) throw refusalOfDecision(decision);
-      const closed = closedBecause(tx.database);
-      if (closed !== null) throw closed;
-      return storedOutput(operation, await operation.handle(context as never));
+      const found = await authorize(operation, { actor, input, database: tx.database, now });
+      return storedOutput(operation, await operation.handle({ ...context, found } as never));
     });
     return { outcome: { output }, events, who };
   } catch (error) {

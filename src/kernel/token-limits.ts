@@ -1,8 +1,7 @@
 /** The limits of access tokens. The kernel checks them before any policy, so no operation can forget to. */
 import type { TokenLimits } from "./actor.ts";
-import { traced } from "./explain-policy.ts";
 import type { Operation } from "./operation.ts";
-import { type Decision, type Denial, denyForbidden, type Question } from "./policy.ts";
+import { type Decision, type Denial, denyForbidden, type Question, staysWithin } from "./policy.ts";
 
 /** The refusal code for limited tokens. */
 export const tokenLimited = "token_limited";
@@ -26,11 +25,10 @@ export async function decideWithinLimits(
   if (areas.length > 0 && !areas.includes(area) && !isCommonKnowledge)
     return deny(`This access token doesn't work for ${area}. It works for: ${areas.join(", ")}.`);
   if (courseIds.length === 0 || isCommonKnowledge) return policy.decide(question as Question<never>);
-  const { decision, facts } = await traced(policy, question as Question<never>);
-  if (!decision.allowed) return decision;
-  const courses = facts.flatMap((fact) => (fact.about === "course" ? [fact.id] : []));
-  const isWithin = courses.length > 0 && courses.every((id) => courseIds.includes(id));
-  return isWithin ? decision : deny("This access token only works for certain courses.");
+  const decision = await policy.decide(question as Question<never>);
+  return !decision.allowed || staysWithin(decision, courseIds)
+    ? decision
+    : deny("This access token only works for certain courses.");
 }
 
 function deny(message: string): Denial {

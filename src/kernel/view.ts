@@ -4,9 +4,8 @@
  * checked this course.
  */
 import type { Actor } from "./actor.ts";
-import { traced } from "./explain-policy.ts";
 import type { Operation } from "./operation.ts";
-import { type Decision, type Denial, denyForbidden, type Question } from "./policy.ts";
+import { type Decision, type Denial, denyForbidden, type Question, staysWithin } from "./policy.ts";
 import { decideWithinLimits } from "./token-limits.ts";
 
 /**
@@ -38,10 +37,8 @@ async function decideUnderView(
     return denyView("You can't see personal pages while viewing the school as someone else.");
   if (writes && underView !== "open") return readOnly;
   if (courseId === null || underView !== null) return policy.decide(question as Question<never>);
-  const { decision, facts } = await traced(policy, question as Question<never>);
-  const courses = facts.flatMap((fact) => (fact.about === "course" ? [fact.id] : []));
-  const isOfCourse = courses.length > 0 && courses.every((id) => id === courseId);
-  return !decision.allowed || isOfCourse
+  const decision = await policy.decide(question as Question<never>);
+  return !decision.allowed || staysWithin(decision, [courseId])
     ? decision
     : denyView("While viewing a course as a student, you can only see that course.");
 }

@@ -40,7 +40,7 @@ export async function runStream(
   const { deadlineMs, commands } = present(operation.stream, `${operation.name} is a stream`);
   parts.membership?.standing.demandReadable();
   const asked = await understood(parts, operation, request);
-  const actor = await admission(kernel, parts, request);
+  const { actor, found } = await admission(kernel, parts, request);
   const caller = actor.kind === "anonymous" ? `address:${origin.address}` : actorKey(actor);
   let decidedAt = clock.monotonic();
   let position = Math.max(request.atLeast ?? 0, store.status().position);
@@ -52,7 +52,7 @@ export async function runStream(
       async (database) =>
         work(
           tablesOf<never>(database),
-          await admit(parts, database, operation, { ...asked, now: clock.now() }),
+          (await admit(parts, database, operation, { ...asked, now: clock.now() })).actor,
         ),
       { atLeast: position, strong: request.strong === true },
     );
@@ -89,7 +89,17 @@ export async function runStream(
   });
   const { signal } = life;
   const { input, now } = asked;
-  const context: Context = { input, actor, origin, now, signal, read, command, services: kernel.services };
+  const context: Context = {
+    input,
+    actor,
+    found,
+    origin,
+    now,
+    signal,
+    read,
+    command,
+    services: kernel.services,
+  };
   const handler = operation.handle(context as never) as AsyncGenerator<unknown, void>;
 
   /** For errors after the end, which no door sees. */

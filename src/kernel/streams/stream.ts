@@ -19,8 +19,8 @@ export type PieceSchema<Pieces extends PieceSchemas> = z.ZodType<
   OneOf<{ [Name in keyof Pieces]: z.input<Pieces[Name]> }>
 >;
 
-export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends PieceSchemas>
-  extends Omit<CommonSpec<Input, z.ZodType>, "output"> {
+export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends PieceSchemas, Found = unknown>
+  extends Omit<CommonSpec<Input, z.ZodType, Found>, "output"> {
   readonly kind: "stream";
   /**
    * The kinds of pieces. The command line joins pieces named `text`, and shows only the latest one named `progress`.
@@ -35,11 +35,11 @@ export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends Pi
   readonly commands?: readonly Operation[];
   /** Yields the pieces. Each `yield` waits for the client. If the stream ends early, `finally` blocks still run. */
   handle(
-    context: StreamContext<Tables, z.output<Input>>,
+    context: StreamContext<Tables, z.output<Input>, Found>,
   ): AsyncGenerator<NoInfer<z.input<PieceSchema<Pieces>>>, void, undefined>;
 }
 
-export interface StreamContext<Tables, Input> extends CommonContext<Input> {
+export interface StreamContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
   /** Aborted when the client leaves, at the deadline, and when the node stops. Pass it to everything slow. */
   readonly signal: AbortSignal;
   /** Checks the policy again and reads, on one new snapshot. Do slow work outside of it. */

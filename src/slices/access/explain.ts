@@ -2,9 +2,9 @@
 import type { JsonObject } from "#base/json.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
-import { type Fact, traced } from "#kernel/explain-policy.ts";
+import type { Fact } from "#kernel/explain-policy.ts";
 import type { Operation } from "#kernel/operation.ts";
-import { denyForbidden, denyNotFound, refusalOfDecision } from "#kernel/policy.ts";
+import { type Decision, denyForbidden, denyNotFound, refusalOfDecision } from "#kernel/policy.ts";
 import type { Slice } from "#kernel/slice.ts";
 import { type ActName, nameThings, type ThingKind } from "#kernel/things.ts";
 import { actorOfPerson, type Person, personById } from "#slices/identity/api.ts";
@@ -33,22 +33,17 @@ export async function explain(
   const rules: DecidedRule[] = [];
   const facts: Fact[] = [];
   for (const { act, operation, input } of asked) {
-    const question = { actor, input: input as never, database: db, now };
-    const found = await traced(operation.policy, question, { inDetail: true });
+    const question = { actor, input: input as never, database: db, now, inDetail: true };
+    const decision = await operation.policy.decide(question);
     acts.push({
       act,
       rule: operation.policy.claim,
       operation: operation.name,
-      ...outcome(found, operation, person),
+      ...outcome(decision, operation, person),
     });
-    for (const { claim, decision } of found.rules)
-      rules.push({
-        act,
-        rule: claim,
-        allowed: decision.allowed,
-        reason: decision.allowed ? null : decision.message,
-      });
-    facts.push(...found.facts);
+    for (const { claim, reason } of decision.rules ?? [])
+      rules.push({ act, rule: claim, allowed: reason === null, reason });
+    facts.push(...(decision.facts ?? []));
   }
   const titles = await nameThings(
     db,
@@ -67,13 +62,13 @@ export async function explain(
 
 /** The result: what the policy says, unless the thing is read-only or the account is deactivated. */
 export function outcome(
-  { decision, closed }: Pick<Awaited<ReturnType<typeof traced>>, "decision" | "closed">,
+  decision: Decision,
   { writes }: Pick<Operation, "writes">,
   { active }: Pick<Person, "active">,
 ): Pick<DecidedAct, "allowed" | "reason"> {
   if (!decision.allowed) return { allowed: false, reason: decision.message };
   if (!active) return { allowed: false, reason: "This account is deactivated, so no one can sign in to it." };
-  if (writes && closed !== null) return { allowed: false, reason: closed.message };
+  if (writes && decision.closed !== null) return { allowed: false, reason: decision.closed.message };
   return { allowed: true, reason: null };
 }
 

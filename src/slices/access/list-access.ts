@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { traced } from "#kernel/explain-policy.ts";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
 import { acts, type ThingKind } from "#kernel/things.ts";
 import { CourseRole, membersOfCourse, rolesIn } from "#slices/courses/api.ts";
@@ -63,7 +62,7 @@ export function listAccessWith(things: readonly ThingKind[]) {
           personId,
         })) {
           const question = { actor: asking, input: about as never, database: db, now };
-          decided.push({ act, ...outcome(await traced(asked.policy, question), asked, person) });
+          decided.push({ act, ...outcome(await asked.policy.decide(question), asked, person) });
         }
         const [first] = decided;
         items.push({

@@ -2,19 +2,22 @@
  * Who may ask why: admins about everything, and instructors about their course, for people who are or were in it.
  * Asking must not reveal more than looking.
  */
+
 import type { Database } from "#engines/store/port.ts";
-import { noteFact, notePerson } from "#kernel/explain-policy.ts";
+import { withFact, withSchoolRoles } from "#kernel/explain-policy.ts";
 import {
   allow,
+  both,
   type Decision,
   denyForbidden,
   denyNotFound,
-  denyUnauthenticated,
+  isAdministration,
   type Policy,
-  type Question,
+  type SignedInQuestion,
+  signedInPolicy,
 } from "#kernel/policy.ts";
 import type { ThingKind } from "#kernel/things.ts";
-import { enrolmentIn, loadStanding, teaches } from "#slices/courses/api.ts";
+import { decideInCourse, enrolmentIn, teaches } from "#slices/courses/api.ts";
 import { namesHidden } from "./explain.ts";
 
 interface ThingInput {
@@ -24,36 +27,35 @@ interface ThingInput {
 
 /** The policies, given all kinds of things. */
 export function policiesOf(things: readonly ThingKind[]) {
-  async function decideAbout({ actor, input, database }: Question<ThingInput>): Promise<Decision> {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
+  async function decideAbout(question: SignedInQuestion<ThingInput>): Promise<Decision> {
+    const { actor, input, database } = question;
     const thing = await findThing(things, database, input);
-    const isAdmin = actor.kind === "system" || actor.roles.includes("admin");
-    if (actor.kind === "person") notePerson(database, actor, { schoolRoles: actor.roles.join(", ") });
     if (thing === null) return denyNotFound(input.kind);
-    if (isAdmin) return allow;
+    if (isAdministration(actor)) return allow;
     if (thing.courseId === null) return denyForbidden("Only admins can see this.");
-    const standing = await loadStanding(database, actor, thing.courseId);
-    noteFact(database, input.kind, input.id, { exists: true });
-    return teaches(standing) ? allow : denyNotFound(input.kind);
+    return decideInCourse(question, { courseId: thing.courseId, noun: input.kind }, ({ standing }) =>
+      withFact(teaches(standing) ? allow : denyNotFound(input.kind), input.kind, input.id, { exists: true }),
+    );
   }
 
-  const asksAbout: Policy<ThingInput> = {
-    claim: "is an admin, or teaches its course",
-    decide: decideAbout,
-  };
+  const asksAbout = signedInPolicy<ThingInput>("is an admin, or teaches its course", async (question) =>
+    withSchoolRoles(await decideAbout(question), question.actor),
+  );
 
   const asksWhy: Policy<ThingInput & { readonly personId: string }> = {
     claim: "is an admin, or teaches the course of both the person and the thing",
     async decide(question) {
       const { actor, input, database } = question;
-      const decision = await decideAbout(question);
+      const decision = await asksAbout.decide(question);
       if (!decision.allowed || actor.kind !== "person") return decision;
       const thing = await findThing(things, database, input);
       const enrolment = await enrolmentIn(database, thing?.courseId ?? "", input.personId);
       if (enrolment === null)
-        return actor.roles.includes("admin") ? decision : denyNotFound("person of this course");
+        return actor.roles.includes("admin")
+          ? decision
+          : both(decision, denyNotFound("person of this course"));
       const isStaff = enrolment.role === "instructor" || enrolment.role === "teaching_assistant";
-      return !isStaff && (await hidesOwner(things, database, input)) ? namesHidden : allow;
+      return !isStaff && (await hidesOwner(things, database, input)) ? both(decision, namesHidden) : decision;
     },
   };
   return { asksAbout, asksWhy };

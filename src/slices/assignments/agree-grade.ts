@@ -1,5 +1,5 @@
 import { Refusal } from "#kernel/errors.ts";
-import { changedBy, loadStanding, manages } from "#slices/courses/api.ts";
+import { changedBy, manages } from "#slices/courses/api.ts";
 import { givenMark } from "./grade-writer.ts";
 import { gradeWork, MarkInput, markedWork, markRefusals, marksGiven, workToMark } from "./mark-work.ts";
 import { requireBothMarks } from "./marking.ts";
@@ -16,10 +16,10 @@ export const agreeGrade = operation({
   output: SubmittedWork,
   policy: gradesSubmission,
   refusals: { ...markRefusals, marks_missing: "failed_precondition", single_marking: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const found = await workToMark(tx, input);
-    const { work, assignment } = found;
-    if (found.marking === "single")
+  async handle({ input, found: { row, standing }, actor, tx, now, newId, emit }) {
+    const toMark = await workToMark(tx, row, input);
+    const { work, assignment } = toMark;
+    if (toMark.marking === "single")
       throw new Refusal(
         "single_marking",
         "This assignment needs only one grader. Grade the submission directly.",
@@ -27,13 +27,13 @@ export const agreeGrade = operation({
     const given = await marksGiven(tx, work.id);
     const by = changedBy(actor);
     const isMarker = given.some(({ markerId }) => markerId === by);
-    if (!isMarker && !manages(await loadStanding(tx, actor, work.course_id)))
+    if (!isMarker && !manages(standing))
       throw new Refusal("not_marker", "Only the two graders or an instructor can set the agreed grade.", {
         kind: "forbidden",
       });
     requireBothMarks(given, work.attempt);
     const mark = await givenMark(tx, assignment, input);
-    await gradeWork({ tx, now, by, newId, emit }, found, { ...input, mark, kind: "agreed" });
-    return markedWork({ tx, now, by }, found);
+    await gradeWork({ tx, now, by, newId, emit }, toMark, { ...input, mark, kind: "agreed" });
+    return markedWork({ tx, now, by }, toMark);
   },
 });

@@ -2,10 +2,10 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/errors.ts";
-import { changedBy, requireVersion, versionField } from "#slices/courses/api.ts";
+import { changedBy, versionField } from "#slices/courses/api.ts";
 import { appealsForGraders } from "./appeal.ts";
 import { appealAnswered } from "./events.ts";
-import { appealIdField, appealRow, gradesAppeal } from "./grading-policy.ts";
+import { appealIdField, appealRows, gradesAppeal } from "./grading-policy.ts";
 import { Appeal, AppealOutcome, reasonField } from "./grading-schema.ts";
 import type { AppealsTable } from "./grading-tables.ts";
 import { type AssignmentsTables, operation } from "./tables.ts";
@@ -28,24 +28,19 @@ export const answerAppeal = operation({
     appeal_answered: "failed_precondition",
     grade_unchanged: "failed_precondition",
   },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await appealRow(tx, input.appealId);
-    await requireVersion(tx, "this regrade request", row, input.version);
+  async handle({ input, found: { row }, actor, tx, now, emit }) {
+    await appealRows.requireVersion(tx, row, input.version);
     if (row.state === "answered")
       throw new Refusal("appeal_answered", "This regrade request was already answered.");
     if (input.outcome === "changed") await requireChanged(tx, row);
     const by = changedBy(actor);
-    const change = {
+    const updated = await appealRows.update({ tx, actor, now }, row, {
       state: "answered",
       outcome: input.outcome,
       answer: input.answer,
       answered_by: by,
       answered_at: now,
-      version: row.version + 1,
-      updated_by: by,
-      updated_at: now,
-    } as const;
-    await tx.updateTable("appeals").set(change).where("id", "=", row.id).execute();
+    });
     emit(appealAnswered, {
       assignmentId: row.assignment_id,
       courseId: row.course_id,
@@ -53,7 +48,7 @@ export const answerAppeal = operation({
       studentId: row.student_id,
       appealId: row.id,
     });
-    return present((await appealsForGraders(tx, [{ ...row, ...change }]))[0], "one row makes one appeal");
+    return present((await appealsForGraders(tx, [updated]))[0], "one row makes one appeal");
   },
 });
 

@@ -1,24 +1,26 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import type { Policy } from "#kernel/policy.ts";
-import { changedBy, idField } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
+import { both, type Policy } from "#kernel/policy.ts";
+import { changedBy, type FoundRow, idField } from "#slices/courses/api.ts";
 import { Rubric } from "./grading-schema.ts";
 import { teachesAssignment } from "./policy.ts";
 import { putRubric } from "./rubric-change.ts";
 import { currentRubric, rubricOf } from "./rubrics.ts";
 import { assignmentIdField } from "./schema.ts";
 import { rubricVersionField, takesPointsField } from "./set-rubric.ts";
-import { operation } from "./tables.ts";
+import { type AssignmentsTable, operation } from "./tables.ts";
 
 /** Instructors of both courses. */
-const teachesBoth: Policy<{ readonly assignmentId: string; readonly fromAssignmentId: string }> = {
+const teachesBoth: Policy<
+  { readonly assignmentId: string; readonly fromAssignmentId: string },
+  FoundRow<AssignmentsTable>
+> = {
   claim: "teaches the courses of both assignments",
   async decide(question) {
     const target = await teachesAssignment.decide(question);
     if (!target.allowed) return target;
-    const { input } = question;
-    return teachesAssignment.decide({ ...question, input: { assignmentId: input.fromAssignmentId } });
+    const input = { assignmentId: question.input.fromAssignmentId };
+    return both(target, await teachesAssignment.decide({ ...question, input }));
   },
 };
 
@@ -42,10 +44,9 @@ export const copyRubric = operation({
     points_below_mark: "failed_precondition",
     no_rubric: "failed_precondition",
   },
-  async handle({ input, actor, tx, now, newId }) {
+  async handle({ input, found: { row: assignment }, actor, tx, now, newId }) {
     const source = await currentRubric(tx, input.fromAssignmentId);
     if (source === null) throw new Refusal("no_rubric", "That assignment has no rubric.");
-    const assignment = await assignmentRow(tx, input.assignmentId);
     const criteria = source.criteria.map((criterion) => ({
       ...criterion,
       criterionId: newId(),

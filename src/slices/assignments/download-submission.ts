@@ -21,12 +21,7 @@ export const downloadSubmission = operation({
   }),
   output: FileReference,
   policy: seesSubmission,
-  async handle({ input, actor, db }) {
-    const work = await db
-      .selectFrom("submissions")
-      .selectAll()
-      .where("id", "=", input.submissionId)
-      .executeTakeFirstOrThrow();
+  async handle({ input, found: { row: work }, actor, db }) {
     const names = await nameView(db, work.assignment_id, [work.student_id]);
     const isOwn = async (attempt: number) =>
       actor.kind === "person" &&

@@ -4,7 +4,6 @@ import { Archive, type ArchiveEntry, archiveEntriesMax, textEntry } from "#kerne
 import { csvText } from "#kernel/csv-text.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { safeName, uniqueNames } from "./archive-names.ts";
-import { assignmentRow } from "./assignments.ts";
 import { attachmentsOf } from "./attachments.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { rosterFields } from "./list-submissions.ts";
@@ -46,8 +45,7 @@ export const downloadSubmissions = operation({
   output: Archive,
   policy: teachesAssignment,
   refusals: { archive_too_long: "failed_precondition" },
-  async handle({ input, db, now }) {
-    const assignment = await assignmentRow(db, input.assignmentId);
+  async handle({ input, found: { row: assignment }, db, now }) {
     const key = await pseudonymKeyOf(db, assignment.id);
     const names = key === null ? openNames(new Map()) : hiddenNames(key);
     const { filter, sort, search } = input;

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { courseTimeZone, loadStanding, studies, teaches } from "#slices/courses/api.ts";
-import { assignmentOf, assignmentRow } from "./assignments.ts";
+import { courseTimeZone, studies, teaches } from "#slices/courses/api.ts";
+import { assignmentOf } from "./assignments.ts";
 import { attachmentsOf } from "./attachments.ts";
 import { seesAssignment } from "./policy.ts";
 import { Assignment, assignmentIdField } from "./schema.ts";
@@ -16,9 +16,7 @@ export const getAssignment = operation({
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: Assignment,
   policy: seesAssignment,
-  async handle({ input, actor, db, now }) {
-    const row = await assignmentRow(db, input.assignmentId);
-    const standing = await loadStanding(db, actor, row.course_id);
+  async handle({ found: { row, standing }, actor, db, now }) {
     const timeZone = await courseTimeZone(db, row.course_id);
     const isTeacher = teaches(standing);
     const sight = sightOfRow(standing, row, now);

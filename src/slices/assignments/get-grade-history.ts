@@ -39,12 +39,8 @@ export const getGradeHistory = operation({
   input: z.strictObject({ submissionId: submissionIdField, ...pageFields }),
   output: pageOf(GradeChange),
   policy: gradesSubmission,
-  async handle({ input, db }) {
-    const { student_id: studentId, assignment_id: assignmentId } = await db
-      .selectFrom("submissions")
-      .select(["student_id", "assignment_id"])
-      .where("id", "=", input.submissionId)
-      .executeTakeFirstOrThrow();
+  async handle({ input, found: { row: work }, db }) {
+    const { student_id: studentId, assignment_id: assignmentId } = work;
     let select = db.selectFrom("grade_changes").selectAll().where("submission_id", "=", input.submissionId);
     // One line for each member would reveal the group.
     if ((await pseudonymKeyOf(db, assignmentId)) !== null)

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
 import { personOf } from "#kernel/policy.ts";
 import { isLookedAs } from "#kernel/view.ts";
-import { courseIdField, idField, loadStanding, teaches } from "#slices/courses/api.ts";
+import { courseIdField, idField, teaches } from "#slices/courses/api.ts";
 import { gradeOf, gradeParts } from "./assignments.ts";
 import { markKey, workThatCounts } from "./belonging.ts";
 import { takesPartInCourse } from "./policy.ts";
@@ -23,7 +23,7 @@ export const getGrades = operation({
   }),
   output: pageOf(GradeEntry),
   policy: takesPartInCourse,
-  async handle({ input, actor, db }) {
+  async handle({ input, found: { standing }, actor, db }) {
     const { courseId, assignmentId, studentId } = input;
     let select = db
       .selectFrom("grades")
@@ -33,7 +33,7 @@ export const getGrades = operation({
       .where("grades.course_id", "=", courseId)
       .orderBy("grades.submission_id")
       .orderBy("grades.student_id");
-    const isStaff = teaches(await loadStanding(db, actor, courseId));
+    const isStaff = teaches(standing);
     if (!isStaff)
       select = select
         .where("grades.student_id", "=", personOf(actor).personId)

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { assignmentRow } from "./assignments.ts";
 import { GradingSettings } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf } from "./grading-settings.ts";
 import { teachesAssignment } from "./policy.ts";
@@ -14,7 +13,7 @@ export const getGrading = operation({
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: GradingSettings,
   policy: teachesAssignment,
-  async handle({ input, db }) {
-    return gradingSettingsOf(db, await gradingRow(db, await assignmentRow(db, input.assignmentId)));
+  async handle({ found: { row: assignment }, db }) {
+    return gradingSettingsOf(db, await gradingRow(db, assignment));
   },
 });

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { loadStanding, teaches } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
+import { teaches } from "#slices/courses/api.ts";
 import { Rubric } from "./grading-schema.ts";
 import { seesAssignment } from "./policy.ts";
 import { rubricOf, rubricsInForce } from "./rubrics.ts";
@@ -26,9 +25,7 @@ export const getRubric = operation({
     })
     .meta({ id: "RubricAnswer" }),
   policy: seesAssignment,
-  async handle({ input, actor, db, now }) {
-    const assignment = await assignmentRow(db, input.assignmentId);
-    const standing = await loadStanding(db, actor, assignment.course_id);
+  async handle({ input, found: { row: assignment, standing }, db, now }) {
     if (sightOfRow(standing, assignment, now) !== "everything")
       return { rubric: null, proposal: null, version: 0 };
     const { current, next } = await rubricsInForce(db, input.assignmentId);

@@ -55,12 +55,7 @@ export const getSubmission = operation({
     })
     .meta({ id: "SubmissionToGrade" }),
   policy: gradesSubmission,
-  async handle({ input, actor, db, now }) {
-    const row = await db
-      .selectFrom("submissions")
-      .selectAll()
-      .where("id", "=", input.submissionId)
-      .executeTakeFirstOrThrow();
+  async handle({ input, found: { row }, actor, db, now }) {
     const assignment = await assignmentRow(db, row.assignment_id);
     const settings = await gradingRow(db, assignment);
     const rubric = await currentRubric(db, assignment.id);

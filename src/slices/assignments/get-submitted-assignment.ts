@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { pageById, pageFields } from "#kernel/paging.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
-import { assignmentOf, assignmentRow } from "./assignments.ts";
+import { assignmentOf } from "./assignments.ts";
 import { teachesAssignment } from "./policy.ts";
 import { assignmentIdField, SubmittedAssignment } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -16,8 +16,7 @@ export const getSubmittedAssignment = operation({
   input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
   output: SubmittedAssignment,
   policy: teachesAssignment,
-  async handle({ input, db, now }) {
-    const assignment = await assignmentRow(db, input.assignmentId);
+  async handle({ input, found: { row: assignment }, db, now }) {
     const select = db
       .selectFrom("submissions")
       .selectAll()

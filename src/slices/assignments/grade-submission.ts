@@ -28,13 +28,13 @@ export const gradeSubmission = operation({
     already_agreed: "failed_precondition",
     first_mark_missing: "failed_precondition",
   },
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const found = await workToMark(tx, input);
-    const { work, assignment, marking } = found;
+  async handle({ input, found: { row }, actor, tx, now, newId, emit }) {
+    const toMark = await workToMark(tx, row, input);
+    const { work, assignment, marking } = toMark;
     const mark = await givenMark(tx, assignment, input);
     const by = changedBy(actor);
     if (marking === "single")
-      await gradeWork({ tx, now, by, newId, emit }, found, { ...input, mark, kind: "graded" });
+      await gradeWork({ tx, now, by, newId, emit }, toMark, { ...input, mark, kind: "graded" });
     else {
       const given = await marksGiven(tx, work.id);
       if (await hasGrade(tx, work)) throw alreadyAgreed();
@@ -46,7 +46,7 @@ export const gradeSubmission = operation({
         submissionId: work.id,
       });
     }
-    return markedWork({ tx, now, by }, found);
+    return markedWork({ tx, now, by }, toMark);
   },
 });
 

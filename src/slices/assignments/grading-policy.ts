@@ -1,102 +1,85 @@
 /** Who may do what with grades, appeals and feedback files. */
-import type { Kysely } from "kysely";
+
 import { tablesOf } from "#engines/store/port.ts";
-import { noteFact } from "#kernel/explain-policy.ts";
-import { allow, denyForbidden, denyNotFound, denyUnauthenticated, type Policy } from "#kernel/policy.ts";
-import { idField, loadStanding, studies, teaches } from "#slices/courses/api.ts";
-import type { AppealsTable } from "./grading-tables.ts";
-import { gradesSubmission, seesSubmission } from "./policy.ts";
-import type { AssignmentsTables } from "./tables.ts";
+import { withFact, withReasons } from "#kernel/explain-policy.ts";
+import {
+  allow,
+  both,
+  type Decision,
+  denyForbidden,
+  denyNotFound,
+  isPerson,
+  type Question,
+} from "#kernel/policy.ts";
+import { type FoundRow, idField, studies, teaches } from "#slices/courses/api.ts";
+import { mayGradeSubmission, maySeeSubmission, submissionRows } from "./policy.ts";
+import type { AssignmentsTables, SubmissionsTable } from "./tables.ts";
 
 export const appealIdField = idField("the regrade request");
 export const feedbackFileIdField = idField("the returned file");
 
-/** The student whose released grade it is. For them, a private grade doesn't exist. */
-export const ownsGrade: Policy<{ readonly submissionId: string }> = {
-  claim: "is the student who got the released grade",
-  async decide({ actor, input, database, now }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    const rows = await tablesOf<AssignmentsTables>(database)
-      .selectFrom("grades")
-      .select(["student_id", "course_id", "released_at"])
-      .where("submission_id", "=", input.submissionId)
-      .execute();
-    const [first] = rows;
-    if (first === undefined) return denyNotFound("submission");
-    const seen = await seesSubmission.decide({ actor, input, database, now });
-    if (!seen.allowed) return seen;
-    const standing = await loadStanding(database, actor, first.course_id);
-    const own = rows.find((row) => actor.kind === "person" && row.student_id === actor.personId);
-    noteFact(database, "submission", input.submissionId, {
-      ownGrade: own !== undefined,
-      ...(own === undefined ? {} : { released: own.released_at !== null }),
-    });
-    if (studies(standing) && own !== undefined && own.released_at !== null) return allow;
-    return teaches(standing)
-      ? denyForbidden("Students request regrades, and instructors answer them.")
-      : denyNotFound("submission");
-  },
-};
+/** The regrade requests for a submission. */
+export const appealRows = submissionRows.child({
+  table: "appeals",
+  noun: "appeal",
+  idField: "appealId",
+  called: "this regrade request",
+  parentId: (row) => row.submission_id,
+});
 
-export function appealRow(db: Kysely<AssignmentsTables>, appealId: string): Promise<AppealsTable> {
-  return db.selectFrom("appeals").selectAll().where("id", "=", appealId).executeTakeFirstOrThrow();
+const feedbackFileRows = submissionRows.child({
+  table: "feedback_files",
+  noun: "file",
+  idField: "feedbackFileId",
+  parentId: (row) => row.submission_id,
+});
+
+async function hasReleasedGrade(
+  found: FoundRow<SubmissionsTable>,
+  question: Question<unknown>,
+): Promise<Decision> {
+  const { row, standing } = found;
+  const grades = await tablesOf<AssignmentsTables>(question.database)
+    .selectFrom("grades")
+    .select(["student_id", "released_at"])
+    .where("submission_id", "=", row.id)
+    .execute();
+  if (grades.length === 0) return denyNotFound("submission");
+  const seen = await maySeeSubmission(found, question);
+  if (!seen.allowed) return seen;
+  const own = grades.find(({ student_id }) => isPerson(question.actor, student_id));
+  const released = own !== undefined && own.released_at !== null;
+  const denial = teaches(standing)
+    ? denyForbidden("Students request regrades, and instructors answer them.")
+    : denyNotFound("submission");
+  const decision = studies(standing) && released ? allow : denial;
+  const facts = own === undefined ? { ownGrade: false } : { ownGrade: true, released };
+  return both(seen, withFact(decision, "submission", row.id, facts));
 }
+
+/** The student whose released grade it is. For them, a private grade doesn't exist. */
+export const ownsGrade = submissionRows.policy("is the student who got the released grade", hasReleasedGrade);
 
 /** Anyone who may grade the submission that the appeal is about. */
-export const gradesAppeal: Policy<{ readonly appealId: string }> = {
-  claim: "teaches the course of the regrade request",
-  async decide(question) {
-    if (question.actor.kind === "anonymous") return denyUnauthenticated;
-    const row = await tablesOf<AssignmentsTables>(question.database)
-      .selectFrom("appeals")
-      .select("submission_id")
-      .where("id", "=", question.input.appealId)
-      .executeTakeFirst();
-    if (row === undefined) return denyNotFound("appeal");
-    const decision = await gradesSubmission.decide({
-      ...question,
-      input: { submissionId: row.submission_id },
-    });
-    return decision.allowed || decision.kind !== "not_found" ? decision : denyNotFound("appeal");
-  },
-};
-
-async function submissionOfFile(
-  db: Kysely<AssignmentsTables>,
-  feedbackFileId: string,
-): Promise<string | null> {
-  const row = await db
-    .selectFrom("feedback_files")
-    .select("submission_id")
-    .where("id", "=", feedbackFileId)
-    .executeTakeFirst();
-  return row?.submission_id ?? null;
-}
+export const gradesAppeal = appealRows.policy(
+  "teaches the course of the regrade request",
+  (found, question) => mayGradeSubmission({ ...found, row: found.parent }, question),
+);
 
 /** Anyone who may grade the submission that the file belongs to. */
-export const gradesFeedbackFile: Policy<{ readonly feedbackFileId: string }> = {
-  claim: "teaches the submission's course",
-  async decide(question) {
-    if (question.actor.kind === "anonymous") return denyUnauthenticated;
-    const db = tablesOf<AssignmentsTables>(question.database);
-    const submissionId = await submissionOfFile(db, question.input.feedbackFileId);
-    if (submissionId === null) return denyNotFound("file");
-    const decision = await gradesSubmission.decide({ ...question, input: { submissionId } });
-    return decision.allowed || decision.kind !== "not_found" ? decision : denyNotFound("file");
-  },
-};
+export const gradesFeedbackFile = feedbackFileRows.policy(
+  "teaches the submission's course",
+  (found, question) => mayGradeSubmission({ ...found, row: found.parent }, question),
+);
 
 /** Instructors, and the students it counts for once their grade is released. */
-export const seesFeedbackFile: Policy<{ readonly feedbackFileId: string }> = {
-  claim: "teaches the submission's course, or got the file back with a released grade",
-  async decide(question) {
-    const { actor, database, input } = question;
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    const submissionId = await submissionOfFile(tablesOf<AssignmentsTables>(database), input.feedbackFileId);
-    if (submissionId === null) return denyNotFound("file");
-    const graded = await gradesSubmission.decide({ ...question, input: { submissionId } });
-    if (graded.allowed) return allow;
-    const owned = await ownsGrade.decide({ ...question, input: { submissionId } });
-    return owned.allowed ? allow : denyNotFound("file");
+export const seesFeedbackFile = feedbackFileRows.policy(
+  "teaches the submission's course, or got the file back with a released grade",
+  async (found, question) => {
+    const work = { ...found, row: found.parent };
+    const graded = await mayGradeSubmission(work, question);
+    if (graded.allowed) return graded;
+    const owned = withReasons(await hasReleasedGrade(work, question), graded);
+    return owned.allowed ? owned : withReasons(denyNotFound("file"), owned);
   },
-};
+);

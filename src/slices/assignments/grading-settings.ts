@@ -1,5 +1,7 @@
 /** Grading settings of an assignment, with the defaults if there is no row. */
+
 import type { Kysely } from "kysely";
+import { nextVersion } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { GradingSettings } from "./grading-schema.ts";
 import type { AssignmentGradingTable } from "./grading-tables.ts";
@@ -107,9 +109,7 @@ export async function hideNames(
   await putGradingRow(tx, {
     ...row,
     pseudonym_key: newPseudonymKey(random),
-    version: row.version + 1,
-    updated_by: by,
-    updated_at: now,
+    ...nextVersion(row, by, now),
   });
 }
 
@@ -124,8 +124,6 @@ export async function giveUpHiding(
   await putGradingRow(tx, {
     ...row,
     pseudonym_key: null,
-    version: row.version + 1,
-    updated_by: by,
-    updated_at: now,
+    ...nextVersion(row, by, now),
   });
 }

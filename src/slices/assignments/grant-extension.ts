@@ -2,8 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/errors.ts";
-import { changedBy, groupsByIds, idField } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
+import { changedBy, groupsByIds, idField, nextVersion } from "#slices/courses/api.ts";
 import { type AssignmentDates, datesGained } from "./dates.ts";
 import { extensionGranted } from "./events.ts";
 import { datesOf, extensionOf } from "./extensions.ts";
@@ -47,8 +46,7 @@ export const grantExtension = operation({
   output: Extension,
   policy: teachesAssignment,
   refusals: { stale_version: "conflict" },
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const assignment = await assignmentRow(tx, input.assignmentId);
+  async handle({ input, found: { row: assignment }, actor, tx, now, newId, emit }) {
     const ownerKey = await requireOwner(tx, assignment, input);
     const everybodys = datesOf(assignment, undefined);
     requireNotEarlier(everybodys, input);
@@ -66,9 +64,7 @@ export const grantExtension = operation({
       until_at: given.untilAt,
       extra_attempts: given.extraAttempts,
       reason: input.reason,
-      version: input.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
+      ...nextVersion(input, changedBy(actor), now),
     };
     const place = { course_id: assignment.course_id, assignment_id: assignment.id, owner_key: ownerKey };
     const row = { id: before?.id ?? newId(), ...place, ...changes };

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/errors.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
 import { reasonField, undoMs } from "./grading-schema.ts";
 import { managesAssignment } from "./policy.ts";
 import { beginRelease } from "./release.ts";
@@ -38,11 +37,10 @@ export const hideGrades = operation({
     .meta({ id: "HiddenGrades" }),
   policy: managesAssignment,
   refusals: { reason_required: "failed_precondition", release_running: "conflict" },
-  async handle({ input, actor, tx, now, newId, emit, enqueue }) {
+  async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
     const { assignmentId, releaseId, submissionIds, reason } = input;
     if ((releaseId === undefined) === (submissionIds === undefined))
       throw invalidField("releaseId", "Choose either a release or the submissions whose grades to hide.");
-    const { course_id: courseId } = await assignmentRow(tx, assignmentId);
     if (releaseId !== undefined) {
       const release = await tx
         .selectFrom("grade_releases")

@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
-import { courseIdField, courseTimeZone, loadStanding, studies, teaches } from "#slices/courses/api.ts";
+import { courseIdField, courseTimeZone, studies, teaches } from "#slices/courses/api.ts";
 import { assignmentOf } from "./assignments.ts";
 import { takesPartInCourse } from "./policy.ts";
 import { Assignment, AssignmentFilter, AssignmentSort, type WorkState } from "./schema.ts";
@@ -26,9 +26,8 @@ export const listAssignments = operation({
   }),
   output: pageOf(Assignment),
   policy: takesPartInCourse,
-  async handle({ input, actor, db, now }) {
+  async handle({ input, found: { standing }, actor, db, now }) {
     const { courseId, filter } = input;
-    const standing = await loadStanding(db, actor, courseId);
     const isTeacher = teaches(standing);
     const timeZone = await courseTimeZone(db, courseId);
     const all = await factsOf(db, courseId, isTeacher);

@@ -3,7 +3,6 @@ import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/paging.ts";
 import { groupsByIds } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { assignmentRow } from "./assignments.ts";
 import { datesGained } from "./dates.ts";
 import { teachesAssignment } from "./policy.ts";
 import { assignmentIdField, Extension } from "./schema.ts";
@@ -22,8 +21,7 @@ export const listExtensions = operation({
   input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
   output: pageOf(Extension),
   policy: teachesAssignment,
-  async handle({ input, db }) {
-    const assignment = await assignmentRow(db, input.assignmentId);
+  async handle({ input, found: { row: assignment }, db }) {
     const select = db
       .selectFrom("assignment_extensions")
       .selectAll()

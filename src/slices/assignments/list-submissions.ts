@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields } from "#kernel/paging.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
-import { assignmentOf, assignmentRow } from "./assignments.ts";
+import { assignmentOf } from "./assignments.ts";
 import { searchLengthMax } from "./grading-schema.ts";
 import { teachesAssignment } from "./policy.ts";
 import { pseudonymKeyOf } from "./pseudonyms.ts";
@@ -39,10 +39,9 @@ export const listSubmissions = operation({
     })
     .meta({ id: "SubmissionList" }),
   policy: teachesAssignment,
-  async handle({ input, db, now }) {
+  async handle({ input, found: { row: assignment }, db, now }) {
     const { filter, sort, search, limit } = input;
     const wish = { filter, sort, search };
-    const assignment = await assignmentRow(db, input.assignmentId);
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);
     const { of, ...counts } = await rosterCounts(db, assignment);
     const page = cutPage(

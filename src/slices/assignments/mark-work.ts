@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { idField, versionField } from "#slices/courses/api.ts";
+import { idField, nextVersion, versionField } from "#slices/courses/api.ts";
 import { assignmentRow } from "./assignments.ts";
 import { requireUnchanged } from "./changed-work.ts";
 import {
@@ -71,13 +71,9 @@ export interface WorkToMark {
 /** The submission to grade. Refuses if there is nothing to grade, or if it has changed since the grader saw it. */
 export async function workToMark(
   tx: Kysely<AssignmentsTables>,
-  { submissionId, studentId, version }: MarkInput,
+  work: SubmissionsTable,
+  { studentId, version }: MarkInput,
 ): Promise<WorkToMark> {
-  const work = await tx
-    .selectFrom("submissions")
-    .selectAll()
-    .where("id", "=", submissionId)
-    .executeTakeFirstOrThrow();
   const names = await nameView(tx, work.assignment_id, [work.student_id]);
   requireGradable(work, { studentId, names });
   await requireUnchanged(tx, work, { seen: version, names });
@@ -105,7 +101,7 @@ export async function markedWork(
   { tx, by, now }: Pick<GradeContext, "tx" | "by" | "now">,
   { work, assignment }: WorkToMark,
 ): Promise<SubmittedWork> {
-  const moved = { version: work.version + 1, updated_by: by, updated_at: now };
+  const moved = nextVersion(work, by, now);
   await tx.updateTable("submissions").set(moved).where("id", "=", work.id).execute();
   const [output] = await workOf(tx, assignment, [{ ...work, ...moved }]);
   return present(output, "one row makes one submission");

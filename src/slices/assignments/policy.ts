@@ -3,45 +3,62 @@
  * else exists. Observers of a course see none of it. Observers of a student see that student's results, by their own
  * policies.
  */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { noteFact, wantsDetail } from "#kernel/explain-policy.ts";
+import { type Fact, withFact } from "#kernel/explain-policy.ts";
 import {
   allow,
   type Decision,
   type Denial,
   denyForbidden,
   denyNotFound,
-  denyUnauthenticated,
-  type Policy,
   type Question,
 } from "#kernel/policy.ts";
-import { type Parameter, prepared } from "#kernel/prepared.ts";
 import { isLookedAs } from "#kernel/view.ts";
 import {
   belongs,
-  decide,
+  coursePolicy,
+  courseRow,
   denyOutside,
-  loadStanding,
+  type FoundRow,
   manages,
+  only,
   type Standing,
   studies,
+  takesPart,
   teaches,
 } from "#slices/courses/api.ts";
 import { hadPartIn } from "./owners.ts";
 import { pseudonymKeyOf } from "./pseudonyms.ts";
-import type { AssignmentsTables } from "./tables.ts";
+import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "./tables.ts";
 
-/** Whether someone submits or teaches in the course. */
-export function takesPart(standing: Standing): boolean {
-  return teaches(standing) || studies(standing);
-}
+/** The assignments of a course, including drafts. */
+export const assignmentRows = courseRow<AssignmentsTables>()({
+  table: "assignments",
+  noun: "assignment",
+  idField: "assignmentId",
+});
+
+/** The extensions that students or groups were given. */
+export const extensionRows = courseRow<AssignmentsTables>()({
+  table: "assignment_extensions",
+  noun: "extension",
+  idField: "extensionId",
+  called: "this extension",
+});
+
+/** What students or groups have submitted. */
+export const submissionRows = courseRow<AssignmentsTables>()({
+  table: "submissions",
+  noun: "submission",
+  idField: "submissionId",
+});
 
 const staffOnly = "Only people who teach the course can do this.";
 const observersDoNot = "Observers of a course can't see its assignments.";
 
 /** Whether someone may see an assignment. */
 export function decideSee(standing: Standing, { published }: { readonly published: boolean }): Decision {
-  if (standing.kind === "anonymous") return denyUnauthenticated;
   if (!belongs(standing)) return denyOutside(standing, "assignment");
   if (!published && !teaches(standing)) return denyNotFound("assignment");
   return takesPart(standing) ? allow : denyForbidden(observersDoNot);
@@ -86,7 +103,6 @@ export function decideChange(
 
 /** Whether someone may see a submission: instructors, and the student it belongs to. */
 export function decideSeeWork(standing: Standing, { isOwn }: { readonly isOwn: boolean }): Decision {
-  if (standing.kind === "anonymous") return denyUnauthenticated;
   return teaches(standing) || (studies(standing) && isOwn) ? allow : denyNotFound("submission");
 }
 
@@ -99,17 +115,7 @@ export function decideGrade(standing: Standing, facts: { readonly isOwn: boolean
 }
 
 /** Everyone who submits or teaches in the course. Observers don't. */
-export const takesPartInCourse: Policy<{ readonly courseId: string }> = {
-  claim: "is in the course",
-  async decide({ actor, input, database }) {
-    const standing = await loadStanding(database, actor, input.courseId);
-    return decide(standing, takesPart, { thing: "course", otherwise: observersDoNot });
-  },
-};
-
-const assignmentById = prepared<AssignmentsTables>()((db, p: Parameter<{ assignmentId: string }>) =>
-  db.selectFrom("assignments").select(["course_id", "published"]).where("id", "=", p("assignmentId")),
-);
+export const takesPartInCourse = coursePolicy("is in the course", only(takesPart, observersDoNot));
 
 /** For people who view the course as a student, and would see that student's submission under a pseudonym. */
 const staysAnonymous: Denial = {
@@ -129,117 +135,95 @@ async function wouldTellWhose(
   );
 }
 
-function ofAssignment(
-  claim: string,
-  decision: (standing: Standing, facts: { readonly published: boolean }) => Decision,
-): Policy<{ readonly assignmentId: string }> {
-  return {
-    claim,
-    async decide({ actor, input, database }) {
-      if (actor.kind === "anonymous") return denyUnauthenticated;
-      const [row] = await assignmentById(database, { assignmentId: input.assignmentId });
-      if (row === undefined) return denyNotFound("assignment");
-      const standing = await loadStanding(database, actor, row.course_id);
-      noteFact(database, "assignment", input.assignmentId, { published: row.published === 1 });
-      return decision(standing, { published: row.published === 1 });
-    },
+function assignmentRule(decide: (standing: Standing, facts: { readonly published: boolean }) => Decision) {
+  return ({ row, standing }: FoundRow<AssignmentsTable>): Decision => {
+    const facts = { published: row.published === 1 };
+    return withFact(decide(standing, facts), "assignment", row.id, facts);
   };
 }
 
-/** Instructors of the course, and its students once it is published. */
-export const seesAssignment = ofAssignment("can see the assignment", decideSee);
+/** The rule of `seesAssignment`, for what belongs to an assignment. */
+export const maySeeAssignment = assignmentRule(decideSee);
 
-const studiesForAssignment = ofAssignment("is a student of the published assignment's course", decideHandIn);
-
-/** Students of the course, once it is published. */
-export const handsInAssignment: typeof studiesForAssignment = {
-  claim: studiesForAssignment.claim,
-  async decide(question) {
-    const decision = await studiesForAssignment.decide(question);
-    return decision.allowed && (await wouldTellWhose(question, question.input.assignmentId))
-      ? staysAnonymous
-      : decision;
-  },
-};
-
-/** Instructors of the course. */
-export const teachesAssignment = ofAssignment("teaches the assignment's course", (standing, facts) =>
+/** The rule of `teachesAssignment`, for what belongs to an assignment. */
+export const mayChangeAssignment = assignmentRule((standing, facts) =>
   decideChange(standing, facts, teaches, staffOnly),
 );
 
-const extensionById = prepared<AssignmentsTables>()((db, p: Parameter<{ extensionId: string }>) =>
-  db.selectFrom("assignment_extensions").select("course_id").where("id", "=", p("extensionId")),
+/** Instructors of the course, and its students once it is published. */
+export const seesAssignment = assignmentRows.policy("can see the assignment", maySeeAssignment);
+
+/** Students of the course, once it is published. */
+export const handsInAssignment = assignmentRows.policy(
+  "is a student of the published assignment's course",
+  async (found, question) => {
+    const decision = assignmentRule(decideHandIn)(found);
+    return decision.allowed && (await wouldTellWhose(question, found.row.id)) ? staysAnonymous : decision;
+  },
+);
+
+/** Instructors of the course. */
+export const teachesAssignment = assignmentRows.policy(
+  "teaches the assignment's course",
+  mayChangeAssignment,
+);
+
+/** Instructors of the course and admins. They decide when grades are released. */
+export const managesAssignment = assignmentRows.policy(
+  "manages the assignment's course",
+  assignmentRule((standing, facts) =>
+    decideChange(standing, facts, manages, "Only instructors of the course can release grades."),
+  ),
 );
 
 /** Instructors of the course. No one else knows about the extension. */
-export const teachesExtension: Policy<{ readonly extensionId: string }> = {
-  claim: "teaches the extension's course",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    const [row] = await extensionById(database, { extensionId: input.extensionId });
-    if (row === undefined) return denyNotFound("extension");
-    return teaches(await loadStanding(database, actor, row.course_id)) ? allow : denyNotFound("extension");
-  },
-};
-
-/** Instructors of the course and admins. They decide when grades are released. */
-export const managesAssignment = ofAssignment("manages the assignment's course", (standing, facts) =>
-  decideChange(standing, facts, manages, "Only instructors of the course can release grades."),
+export const teachesExtension = extensionRows.policy("teaches the extension's course", ({ standing }) =>
+  teaches(standing) ? allow : denyNotFound("extension"),
 );
 
-const submissionById = prepared<AssignmentsTables>()((db, p: Parameter<{ submissionId: string }>) =>
-  db
-    .selectFrom("submissions")
-    .select(["assignment_id", "course_id", "student_id", "group_id"])
-    .where("id", "=", p("submissionId")),
-);
-
-function ofSubmission(
-  claim: string,
-  decision: (standing: Standing, facts: { readonly isOwn: boolean }) => Decision,
-): Policy<{ readonly submissionId: string }> {
-  return {
-    claim,
-    async decide({ actor, input, database }) {
-      if (actor.kind === "anonymous") return denyUnauthenticated;
-      const [row] = await submissionById(database, { submissionId: input.submissionId });
-      if (row === undefined) return denyNotFound("submission");
-      if (await wouldTellWhose({ actor, database }, row.assignment_id)) return denyNotFound("submission");
-      const standing = await loadStanding(database, actor, row.course_id);
-      const isOwn =
-        actor.kind === "person" &&
-        (row.student_id === actor.personId ||
-          (row.group_id !== null &&
-            (await hadPartIn(tablesOf(database), input.submissionId, actor.personId))));
-      noteFact(database, "submission", input.submissionId, { own: isOwn, ofGroup: row.group_id !== null });
-      if (wantsDetail(database)) await noteGrading(database, input.submissionId);
-      return decision(standing, { isOwn });
-    },
+function submissionRule(decide: (standing: Standing, facts: { readonly isOwn: boolean }) => Decision) {
+  return async (
+    { row, standing }: FoundRow<SubmissionsTable>,
+    question: Question<unknown>,
+  ): Promise<Decision> => {
+    const { actor, database, inDetail } = question;
+    if (await wouldTellWhose(question, row.assignment_id)) return denyNotFound("submission");
+    const ofGroup = row.group_id !== null;
+    const isOwn =
+      actor.kind === "person" &&
+      (row.student_id === actor.personId ||
+        (ofGroup && (await hadPartIn(tablesOf(database), row.id, actor.personId))));
+    const details = inDetail ? await gradingFacts(database, row) : {};
+    return withFact(decide(standing, { isOwn }), "submission", row.id, { own: isOwn, ofGroup, ...details });
   };
 }
 
 /** How far grading is and whether names are hidden, to explain a decision. */
-async function noteGrading(database: Database, submissionId: string): Promise<void> {
+async function gradingFacts(database: Database, work: SubmissionsTable): Promise<Fact["found"]> {
   const db = tablesOf<AssignmentsTables>(database);
-  const work = await db
-    .selectFrom("submissions")
-    .select("assignment_id")
-    .where("id", "=", submissionId)
-    .executeTakeFirstOrThrow();
   const grades = await db
     .selectFrom("grades")
     .select("released_at")
-    .where("submission_id", "=", submissionId)
+    .where("submission_id", "=", work.id)
     .execute();
-  noteFact(database, "submission", submissionId, {
+  return {
     graded: grades.length > 0,
     released: grades.length > 0 && grades.every(({ released_at }) => released_at !== null),
     namesHidden: (await pseudonymKeyOf(db, work.assignment_id)) !== null,
-  });
+  };
 }
 
+/** The rule of `seesSubmission`, for what belongs to a submission. */
+export const maySeeSubmission = submissionRule(decideSeeWork);
+
+/** The rule of `gradesSubmission`, for what belongs to a submission. */
+export const mayGradeSubmission = submissionRule(decideGrade);
+
 /** Instructors of the course, and the student or group it belongs to. */
-export const seesSubmission = ofSubmission("teaches the course, or submitted the work", decideSeeWork);
+export const seesSubmission = submissionRows.policy(
+  "teaches the course, or submitted the work",
+  maySeeSubmission,
+);
 
 /** Instructors of the course. */
-export const gradesSubmission = ofSubmission("teaches the submission's course", decideGrade);
+export const gradesSubmission = submissionRows.policy("teaches the submission's course", mayGradeSubmission);

@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { PersonName } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
 import { datesGained, isLate, requireConsistentDates } from "./dates.ts";
 import { datesOf, extensionKey, extensionsOf } from "./extensions.ts";
 import { teachesAssignment } from "./policy.ts";
@@ -39,8 +38,7 @@ export const previewDates = operation({
     })
     .meta({ id: "DatesPreview" }),
   policy: teachesAssignment,
-  async handle({ input, db }) {
-    const assignment = await assignmentRow(db, input.assignmentId);
+  async handle({ input, found: { row: assignment }, db }) {
     const { dueAt, untilAt } = input;
     requireConsistentDates({ availableFrom: assignment.available_from, dueAt, untilAt });
     const work = await db

@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields } from "#kernel/paging.ts";
-import { assignmentRow } from "./assignments.ts";
 import { outdatedDeductions } from "./late-deductions.ts";
 import { fromHundredths } from "./points.ts";
 import { teachesAssignment } from "./policy.ts";
@@ -41,8 +40,7 @@ export const previewLateDeductions = operation({
     })
     .meta({ id: "LateDeductionsPreview" }),
   policy: teachesAssignment,
-  async handle({ input, db }) {
-    const assignment = await assignmentRow(db, input.assignmentId);
+  async handle({ input, found: { row: assignment }, db }) {
     const outdated = await outdatedDeductions(db, assignment);
     const from = input.cursor === undefined ? 0 : decodeCursor(input.cursor, ["integer"])[0];
     const slice = outdated

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { jobFor } from "#kernel/job.ts";
-import { changedBy, requireVersion, versionField } from "#slices/courses/api.ts";
+import { changedBy, versionField } from "#slices/courses/api.ts";
 import { assignmentRow } from "./assignments.ts";
 import { gradeChanged } from "./events.ts";
 import { addChange, type GradeContext } from "./grade-writer.ts";
 import { outdatedDeductions } from "./late-deductions.ts";
-import { teachesAssignment } from "./policy.ts";
+import { assignmentRows, teachesAssignment } from "./policy.ts";
 import { refuseWhileApplying, rubricsInForce } from "./rubrics.ts";
 import { assignmentIdField } from "./schema.ts";
 import { type AssignmentsTables, operation } from "./tables.ts";
@@ -52,8 +52,17 @@ export const recalculateLateDeductions = operation({
     .meta({ id: "RecalculatedLateDeductions" }),
   policy: teachesAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict" },
-  async handle({ input: { assignmentId, version }, actor, tx, now, newId, emit, enqueue }) {
-    await requireVersion(tx, "the assignment", await assignmentRow(tx, assignmentId), version);
+  async handle({
+    input: { assignmentId, version },
+    found: { row: assignment },
+    actor,
+    tx,
+    now,
+    newId,
+    emit,
+    enqueue,
+  }) {
+    await assignmentRows.requireVersion(tx, assignment, version);
     refuseWhileApplying(await rubricsInForce(tx, assignmentId));
     const by = changedBy(actor);
     const step = await recalculate({ tx, now, newId, emit, by }, assignmentId);

@@ -2,7 +2,6 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
 import { managesAssignment } from "./policy.ts";
 import { beginRelease } from "./release.ts";
 import { assignmentIdField, releaseMax, submissionIdField } from "./schema.ts";
@@ -42,9 +41,8 @@ export const releaseGrades = operation({
     .meta({ id: "ReleasedGrades" }),
   policy: managesAssignment,
   refusals: { not_graded: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, emit, enqueue }) {
+  async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
     const { assignmentId } = input;
-    const { course_id: courseId } = await assignmentRow(tx, assignmentId);
     const chosen = input.submissionIds === undefined ? null : [...new Set(input.submissionIds)];
     if (chosen !== null) await requireGraded(tx, assignmentId, chosen);
     const begun = await beginRelease(

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/errors.ts";
-import { changedBy, requireVersion, versionField } from "#slices/courses/api.ts";
+import { versionField } from "#slices/courses/api.ts";
 import { appealsForGraders } from "./appeal.ts";
-import { appealIdField, appealRow, gradesAppeal } from "./grading-policy.ts";
+import { appealIdField, appealRows, gradesAppeal } from "./grading-policy.ts";
 import { Appeal } from "./grading-schema.ts";
 import { operation } from "./tables.ts";
 
@@ -16,18 +16,11 @@ export const reopenAppeal = operation({
   output: Appeal,
   policy: gradesAppeal,
   refusals: { stale_version: "conflict", appeal_open: "failed_precondition" },
-  async handle({ input, actor, tx, now }) {
-    const row = await appealRow(tx, input.appealId);
-    await requireVersion(tx, "this regrade request", row, input.version);
+  async handle({ input, found: { row }, actor, tx, now }) {
+    await appealRows.requireVersion(tx, row, input.version);
     if (row.state === "open")
       throw new Refusal("appeal_open", "This regrade request hasn't been answered yet. Answer it instead.");
-    const change = {
-      reopened: 1,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    } as const;
-    await tx.updateTable("appeals").set(change).where("id", "=", row.id).execute();
-    return present((await appealsForGraders(tx, [{ ...row, ...change }]))[0], "one row makes one appeal");
+    const updated = await appealRows.update({ tx, actor, now }, row, { reopened: 1 });
+    return present((await appealsForGraders(tx, [updated]))[0], "one row makes one appeal");
   },
 });

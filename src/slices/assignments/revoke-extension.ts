@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { requireVersion, versionField } from "#slices/courses/api.ts";
+import { versionField } from "#slices/courses/api.ts";
 import { extensionRevoked } from "./events.ts";
-import { teachesExtension } from "./policy.ts";
+import { extensionRows, teachesExtension } from "./policy.ts";
 import { extensionIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -14,13 +14,8 @@ export const revokeExtension = operation({
   output: z.object({ extensionId: z.string() }).meta({ id: "RevokedExtension" }),
   policy: teachesExtension,
   refusals: { stale_version: "conflict" },
-  async handle({ input: { extensionId, version }, tx, emit }) {
-    const row = await tx
-      .selectFrom("assignment_extensions")
-      .selectAll()
-      .where("id", "=", extensionId)
-      .executeTakeFirstOrThrow();
-    await requireVersion(tx, "this extension", row, version);
+  async handle({ input: { extensionId, version }, found: { row }, tx, emit }) {
+    await extensionRows.requireVersion(tx, row, version);
     await tx.deleteFrom("assignment_extensions").where("id", "=", extensionId).execute();
     emit(extensionRevoked, { assignmentId: row.assignment_id, courseId: row.course_id, extensionId });
     return { extensionId };

@@ -1,7 +1,7 @@
 /** Replaces a rubric: immediately if nothing was graded with the old one, otherwise as a proposal to confirm. */
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/errors.ts";
-import { versionField } from "#slices/courses/api.ts";
+import { nextVersion, versionField } from "#slices/courses/api.ts";
 import { fromHundredths } from "./points.ts";
 import { bestOf, type Criterion, requireSound } from "./rubric.ts";
 import { latestVersion, refuseWhileApplying, rubricsInForce, type StoredRubric } from "./rubrics.ts";
@@ -86,9 +86,7 @@ export async function takePoints(
     .updateTable("assignments")
     .set({
       points_max_hundredths: best,
-      version: assignment.version + 1,
-      updated_by: by,
-      updated_at: now,
+      ...nextVersion(assignment, by, now),
     })
     .where("id", "=", assignment.id)
     .execute();

@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
 import { CriterionInput, criteriaMax, Rubric } from "./grading-schema.ts";
 import { teachesAssignment } from "./policy.ts";
 import { putRubric } from "./rubric-change.ts";
@@ -39,8 +38,7 @@ export const setRubric = operation({
     rubric_sum: "failed_precondition",
     points_below_mark: "failed_precondition",
   },
-  async handle({ input, actor, tx, now, newId }) {
-    const assignment = await assignmentRow(tx, input.assignmentId);
+  async handle({ input, found: { row: assignment }, actor, tx, now, newId }) {
     const { current, next } = await rubricsInForce(tx, assignment.id);
     const known = [...(current?.criteria ?? []), ...(next?.criteria ?? [])];
     const criteria = criteriaOf(input.criteria, merged(known), newId);

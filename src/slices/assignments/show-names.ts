@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import { changedBy } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
+import { changedBy, nextVersion } from "#slices/courses/api.ts";
 import { namesShown } from "./events.ts";
 import { GradingSettings, reasonField } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf, hidesNames, putGradingRow } from "./grading-settings.ts";
@@ -18,8 +17,8 @@ export const showNames = operation({
   output: GradingSettings,
   policy: managesAssignment,
   refusals: { not_anonymous: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await gradingRow(tx, await assignmentRow(tx, input.assignmentId));
+  async handle({ input, found: { row: assignment }, actor, tx, now, emit }) {
+    const row = await gradingRow(tx, assignment);
     if (!hidesNames(row)) throw new Refusal("not_anonymous", "Names are already shown for this assignment.");
     const by = changedBy(actor);
     const changed = {
@@ -27,9 +26,7 @@ export const showNames = operation({
       names_shown_at: now,
       names_shown_by: by,
       names_shown_reason: input.reason,
-      version: row.version + 1,
-      updated_by: by,
-      updated_at: now,
+      ...nextVersion(row, by, now),
     };
     await putGradingRow(tx, changed);
     emit(namesShown, { assignmentId: row.assignment_id, courseId: row.course_id });

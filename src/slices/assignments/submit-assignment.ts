@@ -5,7 +5,6 @@ import { fileRefusals, pagesOf } from "#kernel/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { personOf } from "#kernel/policy.ts";
 import { requireAccepted } from "./accepted-files.ts";
-import { assignmentRow } from "./assignments.ts";
 import { handInRefusals, standingOf, takeAttempt } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, SubmissionReceipt } from "./schema.ts";
@@ -25,9 +24,9 @@ export const submitAssignment = operation({
   output: SubmissionReceipt,
   policy: handsInAssignment,
   refusals: { ...fileRefusals, ...handInRefusals, no_files: "failed_precondition" },
-  async prepare({ input, blob, read, services }) {
+  async prepare({ found, blob, services }) {
     const file = uploadOf({ blob });
-    requireAccepted(file, await read((db) => assignmentRow(db, input.assignmentId)));
+    requireAccepted(file, found.row);
     // Opened only to refuse a file now that graders couldn't open later.
     await pagesOf(file, services);
     return { sign: signerOf(services) };

@@ -1,8 +1,8 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import { changedBy, courseTimeZone, requireVersion, versionField } from "#slices/courses/api.ts";
-import { assignmentOf, assignmentRow } from "./assignments.ts";
+import { changedBy, courseTimeZone, versionField } from "#slices/courses/api.ts";
+import { assignmentOf } from "./assignments.ts";
 import {
   assignmentDueChanged,
   assignmentPublished,
@@ -13,7 +13,7 @@ import {
 import { giveUpHiding, hideNames } from "./grading-settings.ts";
 import { requireNoWorkOfOthers } from "./group-work.ts";
 import { fromHundredths } from "./points.ts";
-import { teachesAssignment } from "./policy.ts";
+import { assignmentRows, teachesAssignment } from "./policy.ts";
 import { currentRubric } from "./rubrics.ts";
 import { Assignment, assignmentIdField, changedSettingsFields, publishedField } from "./schema.ts";
 import { columnsOf, settingsOf, withChanges } from "./settings.ts";
@@ -42,10 +42,9 @@ export const updateAssignment = operation({
     rubric_sum: "failed_precondition",
     names_hidden: "failed_precondition",
   },
-  async handle({ input, actor, tx, now, random, emit }) {
+  async handle({ input, found: { row }, actor, tx, now, random, emit }) {
     const { assignmentId, version, published, ...changed } = input;
-    const row = await assignmentRow(tx, assignmentId);
-    await requireVersion(tx, "the assignment", row, version);
+    await assignmentRows.requireVersion(tx, row, version);
     const isPublished = published ?? row.published === 1;
     if (row.published === 1 && !isPublished) await requireNoWork(tx, row.id);
     const columns = columnsOf(withChanges(settingsOf(row), changed));
@@ -64,22 +63,18 @@ export const updateAssignment = operation({
       }
     }
     await requireNoWorkOfOthers(tx, row, columns.group_set_id);
-    const changes = {
+    const updated = await assignmentRows.update({ tx, actor, now }, row, {
       ...columns,
       published: isPublished ? 1 : 0,
-      version: row.version + 1,
-      updated_by: by,
-      updated_at: now,
-    } as const;
-    await tx.updateTable("assignments").set(changes).where("id", "=", row.id).execute();
+    });
     const facts = { assignmentId: row.id, courseId: row.course_id };
     emit(assignmentUpdated, facts);
     // No one relied on the dates of a draft.
-    if (row.published === 1 && hasMoved(row, changes)) emit(assignmentDueChanged, facts);
-    if (changes.published !== row.published)
+    if (row.published === 1 && hasMoved(row, updated)) emit(assignmentDueChanged, facts);
+    if (updated.published !== row.published)
       emit(isPublished ? assignmentPublished : assignmentUnpublished, facts);
     const timeZone = await courseTimeZone(tx, row.course_id);
-    return assignmentOf({ ...row, ...changes }, { now, timeZone, sight: "everything" });
+    return assignmentOf(updated, { now, timeZone, sight: "everything" });
   },
 });
 

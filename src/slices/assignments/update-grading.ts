@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/errors.ts";
-import { changedBy, courseStaff, idField, requireVersion } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
+import { changedBy, courseStaff, idField, nextVersion, requireVersion } from "#slices/courses/api.ts";
 import { appealDaysMax, GradingSettings, Marking, markersMax } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf, putGradingRow } from "./grading-settings.ts";
 import { managesAssignment } from "./policy.ts";
@@ -37,8 +36,7 @@ export const updateGrading = operation({
   output: GradingSettings,
   policy: managesAssignment,
   refusals: { stale_version: "conflict", marking_begun: "failed_precondition" },
-  async handle({ input, actor, tx, now }) {
-    const assignment = await assignmentRow(tx, input.assignmentId);
+  async handle({ input, found: { row: assignment }, actor, tx, now }) {
     const row = await gradingRow(tx, assignment);
     await requireVersion(tx, "the grading settings", row, input.version);
     const marking = input.marking ?? row.marking;
@@ -82,9 +80,7 @@ export const updateGrading = operation({
       ...row,
       marking,
       appeal_days: input.appealDays === undefined ? row.appeal_days : input.appealDays,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
+      ...nextVersion(row, changedBy(actor), now),
     };
     await putGradingRow(tx, changed);
     return gradingSettingsOf(tx, changed);

@@ -1,14 +1,8 @@
 /** Reads the events of courses and checks their times. */
-import type { Kysely } from "kysely";
 import { Temporal } from "temporal-polyfill";
 import { invalidField } from "#kernel/errors.ts";
 import { type CalendarEvent, eventDurationMsMax } from "./schema.ts";
-import type { CalendarEventsTable, CalendarTables } from "./tables.ts";
-
-/** The event. For operations whose policy has already found it. */
-export function findEvent(db: Kysely<CalendarTables>, eventId: string): Promise<CalendarEventsTable> {
-  return db.selectFrom("calendar_events").selectAll().where("id", "=", eventId).executeTakeFirstOrThrow();
-}
+import type { CalendarEventsTable } from "./tables.ts";
 
 /** The row for the API. */
 export function eventOf(row: CalendarEventsTable): CalendarEvent {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
 import { calendarEventRemoved, calendarEventRestored } from "./events.ts";
-import { eventOf, findEvent } from "./events-of-courses.ts";
+import { eventOf } from "./events-of-courses.ts";
 import { teachesCourseOfAnyEvent } from "./policy.ts";
 import { CalendarEvent, eventIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -21,8 +21,7 @@ export const removeEvent = operation({
   }),
   output: CalendarEvent,
   policy: teachesCourseOfAnyEvent,
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await findEvent(tx, input.eventId);
+  async handle({ input, found: { row }, actor, tx, now, emit }) {
     const isRemoved = row.removed_at !== null;
     if (isRemoved !== input.restore) return eventOf(row);
     const changes = {

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { instantField } from "#kernel/instant-field.ts";
-import { changedBy, requireVersion, versionField } from "#slices/courses/api.ts";
+import { versionField } from "#slices/courses/api.ts";
 import { calendarEventUpdated } from "./events.ts";
-import { eventOf, findEvent, requireTimes } from "./events-of-courses.ts";
-import { teachesCourseOfEvent } from "./policy.ts";
+import { eventOf, requireTimes } from "./events-of-courses.ts";
+import { eventRows, teachesCourseOfEvent } from "./policy.ts";
 import { CalendarEvent, eventIdField, eventNoteField, eventPlaceField, eventTitleField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -25,23 +25,18 @@ export const updateEvent = operation({
   output: CalendarEvent,
   policy: teachesCourseOfEvent,
   refusals: { stale_version: "conflict" },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await findEvent(tx, input.eventId);
-    await requireVersion(tx, "the event", row, input.version);
+  async handle({ input, found: { row }, actor, tx, now, emit }) {
+    await eventRows.requireVersion(tx, row, input.version);
     const times = { startsAt: input.startsAt ?? row.starts_at, endsAt: input.endsAt ?? row.ends_at };
     requireTimes(times);
-    const changes = {
+    const updated = await eventRows.update({ tx, actor, now }, row, {
       title: cleanLine(input.title ?? row.title),
       place: cleanLine(input.place ?? row.place),
       note: input.note ?? row.note,
       starts_at: times.startsAt,
       ends_at: times.endsAt,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
-    await tx.updateTable("calendar_events").set(changes).where("id", "=", row.id).execute();
+    });
     emit(calendarEventUpdated, { eventId: row.id, courseId: row.course_id });
-    return eventOf({ ...row, ...changes });
+    return eventOf(updated);
   },
 });

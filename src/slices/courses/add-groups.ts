@@ -3,7 +3,7 @@ import { cleanLine } from "#base/folding.ts";
 import { groupSetUpdated } from "./events.ts";
 import { teachesCourseOfSet } from "./group-policy.ts";
 import { Group, groupNameField, groupSetIdField, groupsPerCallMax } from "./group-schema.ts";
-import { findGroupSet, freshGroupNames, groupsOf, insertGroups, requireFreeGroupName } from "./groups.ts";
+import { freshGroupNames, groupsOf, insertGroups, requireFreeGroupName } from "./groups.ts";
 import { operation } from "./tables.ts";
 
 /** Adds one group with a name, or several numbered ones. */
@@ -22,8 +22,7 @@ export const addGroups = operation({
   output: z.object({ items: z.array(Group) }),
   policy: teachesCourseOfSet,
   refusals: { group_name_taken: "conflict", too_many_groups: "failed_precondition" },
-  async handle({ input, actor, tx, newId, emit }) {
-    const set = await findGroupSet(tx, input.groupSetId);
+  async handle({ input, found: { row: set }, actor, tx, newId, emit }) {
     const name = cleanLine(input.name);
     if (input.count === undefined) await requireFreeGroupName(tx, set.id, name);
     const names = input.count === undefined ? [name] : await freshGroupNames(tx, set.id, name, input.count);

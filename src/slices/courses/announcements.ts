@@ -5,19 +5,11 @@ import type { Actor } from "#kernel/actor.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { announcementFileOf, announcementFiles } from "./announcement-files.ts";
 import type { Announcement, AnnouncementState, ReadCount } from "./announcement-schema.ts";
-import { loadStanding, teaches } from "./policy.ts";
+import { teaches } from "./course-access.ts";
+import { loadStanding } from "./load-course-access.ts";
 import type { AnnouncementsTable, CoursesTables } from "./tables.ts";
 
 type Db = Kysely<CoursesTables>;
-
-/** For operations whose policy has already found it. */
-export function announcementRow(db: Db, announcementId: string): Promise<AnnouncementsTable> {
-  return db
-    .selectFrom("announcements")
-    .selectAll()
-    .where("id", "=", announcementId)
-    .executeTakeFirstOrThrow();
-}
 
 export function stateOfAnnouncement({ posted }: Pick<AnnouncementsTable, "posted">): AnnouncementState {
   return posted === 1 ? "posted" : "scheduled";

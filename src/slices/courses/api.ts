@@ -2,9 +2,9 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, isWithinCourses } from "#kernel/actor.ts";
 import type { TaughtCourse } from "#slices/identity/api.ts";
+import { belongs, roleInScope, standingInLife, standingOf } from "./course-access.ts";
 import { courseNameOf, timed } from "./courses.ts";
 import { foldKey } from "./keys.ts";
-import { belongs, roleInScope, standingInLife, standingOf } from "./policy.ts";
 import type { CourseName, CourseRole } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -16,6 +16,26 @@ export {
   type DatedAnnouncement,
 } from "./attended.ts";
 export { audienceOfCourse, audienceOfPerson, audienceOfStaff, standingsIn } from "./audiences.ts";
+export {
+  belongs,
+  decideResults,
+  denyOutside,
+  manages,
+  type Standing,
+  studies,
+  takesPart,
+  teaches,
+} from "./course-access.ts";
+export { courseRow, type FoundRow } from "./course-row.ts";
+export {
+  coursePolicy,
+  decideInCourse,
+  type InCourse,
+  only,
+  onlyMembers,
+  onlyStaff,
+  optionalCoursePolicy,
+} from "./decide-in-course.ts";
 export { announcementPosted, courseCopied, courseDeleted, enrolmentStarted } from "./events.ts";
 export { GroupName } from "./group-schema.ts";
 export {
@@ -32,20 +52,9 @@ export {
   membersOfGroups,
 } from "./groups-of-people.ts";
 export { indexedAnnouncements, indexedCourses } from "./indexed.ts";
+export { loadStanding } from "./load-course-access.ts";
 export { type ModulePlace, moduleOf, outlineOf, studentsSeeModule } from "./outline.ts";
-export {
-  belongs,
-  belongsToCourse,
-  decide,
-  denyOutside,
-  loadStanding,
-  manages,
-  managesCourse,
-  type Standing,
-  studies,
-  teaches,
-  teachesCourse,
-} from "./policy.ts";
+export { belongsToCourse, managesCourse, teachesCourse } from "./policy.ts";
 export {
   CourseModule,
   CourseName,
@@ -69,7 +78,7 @@ export {
   studentsSince,
   studiesAtPresent,
 } from "./students.ts";
-export { changedBy, requireVersion, type Versioned } from "./versions.ts";
+export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
 
 /** The course with this code and term, ignoring spelling differences, or null. */
 export async function courseIdByCode(database: Database, code: string, term: string): Promise<string | null> {

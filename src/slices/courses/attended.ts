@@ -2,17 +2,17 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
 import { decideAnnouncement } from "./announcement-policy.ts";
-import { timed } from "./courses.ts";
 import {
   belongs,
-  loadStandingAside,
   manages,
   type Standing,
   standingInLife,
   standingOf,
   studies,
   teaches,
-} from "./policy.ts";
+} from "./course-access.ts";
+import { timed } from "./courses.ts";
+import { loadStanding } from "./load-course-access.ts";
 import type { CourseRole } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -39,7 +39,7 @@ export async function attendedCourses(
   if (actor.kind === "anonymous") return [];
   const db = tablesOf<CoursesTables>(database);
   if (courseId !== undefined) {
-    const standing = await loadStandingAside(database, actor, courseId);
+    const standing = await loadStanding(database, actor, courseId);
     const row = await db.selectFrom("courses").selectAll().where("id", "=", courseId).executeTakeFirst();
     if (row === undefined || !belongs(standing)) return [];
     return (await timed(db, [row])).map((course) => attendedOf(course, standing));

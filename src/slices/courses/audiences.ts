@@ -4,7 +4,8 @@
  */
 import type { Database } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
-import { loadStanding, type Standing } from "./policy.ts";
+import type { Standing } from "./course-access.ts";
+import { loadStanding } from "./load-course-access.ts";
 
 /** Everyone in the course. */
 export function audienceOfCourse(courseId: string): string {

@@ -8,7 +8,7 @@ import { Refusal } from "#kernel/errors.ts";
 import type { Services } from "#kernel/services.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { CourseLink, CourseLinkState } from "./course-link-schema.ts";
-import { courseArchived } from "./policy.ts";
+import { courseArchived } from "./decide-in-course.ts";
 import type { CourseLinksTable, CoursesTables } from "./tables.ts";
 
 type Db = Kysely<CoursesTables>;

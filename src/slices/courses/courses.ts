@@ -5,8 +5,8 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, previewsCourse } from "#kernel/actor.ts";
 import { type Parameter, prepared } from "#kernel/prepared.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
+import { belongs, manages, standingOf, teaches } from "./course-access.ts";
 import { showJoinCode } from "./join-code.ts";
-import { belongs, manages, standingOf, teaches } from "./policy.ts";
 import type { Course, CourseName, CourseRole, CourseState } from "./schema.ts";
 import type { CoursesTable, CoursesTables } from "./tables.ts";
 

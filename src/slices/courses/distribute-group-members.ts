@@ -5,7 +5,6 @@ import { distribute, shuffled } from "./distribution.ts";
 import { placeInGroup } from "./group-members.ts";
 import { teachesCourseOfSet } from "./group-policy.ts";
 import { groupMembersMax, groupSetIdField, placementsPerCallMax } from "./group-schema.ts";
-import { findGroupSet } from "./groups.ts";
 import { operation } from "./tables.ts";
 import { changedBy } from "./versions.ts";
 
@@ -42,7 +41,7 @@ export const distributeGroupMembers = operation({
   refusals: { no_groups: "failed_precondition" },
   async handle(context) {
     const { input, actor, tx, random } = context;
-    const set = await findGroupSet(tx, input.groupSetId);
+    const { row: set } = context.found;
     const rooms = await tx
       .selectFrom("course_groups")
       .leftJoin("group_members", "group_members.group_id", "course_groups.id")

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { endNow, enrolmentsOf, requireOtherInstructor } from "./enrolments.ts";
-import { managesCourseOfEnrolment } from "./policy.ts";
+import { managesCourseOfEnrolment } from "./member-policy.ts";
 import { Enrolment, idField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { changedBy } from "./versions.ts";
@@ -16,12 +16,8 @@ export const endEnrolment = operation({
   policy: managesCourseOfEnrolment,
   refusals: { last_instructor: "failed_precondition" },
   async handle(context) {
-    const { input, actor, tx } = context;
-    let row = await tx
-      .selectFrom("enrolments")
-      .selectAll()
-      .where("id", "=", input.enrolmentId)
-      .executeTakeFirstOrThrow();
+    const { actor, tx } = context;
+    let { row } = context.found;
     if (row.ended_at === null) {
       if (row.role === "instructor") await requireOtherInstructor(tx, row);
       row = await endNow(context, row, changedBy(actor));

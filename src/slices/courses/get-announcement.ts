@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { seesAnnouncement } from "./announcement-policy.ts";
 import { Announcement, announcementIdField } from "./announcement-schema.ts";
-import { announcementOf, announcementRow } from "./announcements.ts";
+import { announcementOf } from "./announcements.ts";
 import { operation } from "./tables.ts";
 
 export const getAnnouncement = operation({
@@ -11,6 +11,5 @@ export const getAnnouncement = operation({
   input: z.strictObject({ announcementId: announcementIdField }),
   output: Announcement,
   policy: seesAnnouncement,
-  handle: async ({ input, actor, db }) =>
-    announcementOf(db, await announcementRow(db, input.announcementId), actor),
+  handle: async ({ found, actor, db }) => announcementOf(db, found.row, actor),
 });

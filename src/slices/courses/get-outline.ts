@@ -1,7 +1,7 @@
 import { z } from "zod";
+import { teaches } from "./course-access.ts";
 import { outlineOf, removedModules } from "./outline.ts";
 import { seesOutline } from "./outline-policy.ts";
-import { loadStanding, teaches } from "./policy.ts";
 import { CourseOutline, courseIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -22,10 +22,9 @@ export const getOutline = operation({
   }),
   output: CourseOutline,
   policy: seesOutline,
-  async handle({ input, actor, db }) {
+  async handle({ input, found: { standing }, db }) {
     const { courseId } = input;
     if (input.removed) return { courseId, modules: await removedModules(db, courseId), sections: [] };
-    const standing = await loadStanding(db, actor, courseId);
     return outlineOf(db, courseId, { drafts: teaches(standing) });
   },
 });

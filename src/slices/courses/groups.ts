@@ -10,24 +10,6 @@ import type { CourseGroupsTable, CoursesTables, GroupSetsTable } from "./tables.
 
 type Db = Kysely<CoursesTables>;
 
-/** The group set, even if removed. For operations whose policy has already found it. */
-export async function findGroupSet(db: Db, groupSetId: string): Promise<GroupSetsTable> {
-  return db.selectFrom("group_sets").selectAll().where("id", "=", groupSetId).executeTakeFirstOrThrow();
-}
-
-/** The group with its set. For operations whose policy has already found it. */
-export async function findGroup(
-  db: Db,
-  groupId: string,
-): Promise<{ readonly group: CourseGroupsTable; readonly set: GroupSetsTable }> {
-  const group = await db
-    .selectFrom("course_groups")
-    .selectAll()
-    .where("id", "=", groupId)
-    .executeTakeFirstOrThrow();
-  return { group, set: await findGroupSet(db, group.group_set_id) };
-}
-
 /** Whether students can choose their group in the set at `now`. */
 export function isSignUpOpen(
   set: Pick<GroupSetsTable, "sign_up" | "sign_up_until" | "removed_at">,

@@ -2,6 +2,7 @@
 import { tablesOf } from "#engines/store/port.ts";
 import { editionOf, type IndexedKind, idsOf, plainText, type SourceChange } from "#kernel/indexed-source.ts";
 import { audienceOfCourse, audienceOfStaff, standingsIn } from "./audiences.ts";
+import { belongs } from "./course-access.ts";
 import {
   announcementPosted,
   announcementRemoved,
@@ -11,7 +12,6 @@ import {
   courseCreated,
   courseUpdated,
 } from "./events.ts";
-import { belongs } from "./policy.ts";
 import { announcementsSeenBy } from "./seen-announcements.ts";
 import type { CoursesTables } from "./tables.ts";
 

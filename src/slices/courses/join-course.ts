@@ -2,9 +2,9 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf, signedIn } from "#kernel/policy.ts";
 import { findCourse } from "./courses.ts";
+import { courseArchived } from "./decide-in-course.ts";
 import { enrol, findEnrolment } from "./enrolments.ts";
 import { readJoinCode } from "./join-code.ts";
-import { courseArchived } from "./policy.ts";
 import { Course, joinAttemptsMax, joinAttemptsWindowMs } from "./schema.ts";
 import { operation } from "./tables.ts";
 

@@ -3,7 +3,7 @@ import { personOf } from "#kernel/policy.ts";
 import { leaveGroup } from "./group-members.ts";
 import { studiesInCourseOfSet } from "./group-policy.ts";
 import { GroupSet, groupSetIdField } from "./group-schema.ts";
-import { findGroupSet, groupSetOf, requireSignUpOpen } from "./groups.ts";
+import { groupSetOf, requireSignUpOpen } from "./groups.ts";
 import { operation } from "./tables.ts";
 
 /** Takes you out of your group in a set while sign-up is open. */
@@ -16,9 +16,9 @@ export const leaveMyGroup = operation({
   policy: studiesInCourseOfSet,
   refusals: { sign_up_closed: "failed_precondition" },
   async handle(context) {
-    const { input, actor, tx, now } = context;
+    const { actor, tx, now } = context;
+    const { row: set } = context.found;
     const { personId } = personOf(actor);
-    const set = await findGroupSet(tx, input.groupSetId);
     requireSignUpOpen(set, now);
     await leaveGroup(context, { courseId: set.course_id, groupSetId: set.id, personId }, personId);
     return groupSetOf(tx, set, { actor, now });

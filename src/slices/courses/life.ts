@@ -5,7 +5,7 @@ import { findCourse } from "./courses.ts";
 import { courseStateChanged } from "./events.ts";
 import type { Course } from "./schema.ts";
 import type { CoursesTable, CoursesTables } from "./tables.ts";
-import { changedBy } from "./versions.ts";
+import { changedBy, nextVersion } from "./versions.ts";
 
 type LifeColumns = Pick<
   CoursesTable,
@@ -31,7 +31,7 @@ export async function moveOn(
   if (!step.isThere(row)) {
     await tx
       .updateTable("courses")
-      .set({ ...step.changes, version: row.version + 1, updated_by: changedBy(actor), updated_at: now })
+      .set({ ...step.changes, ...nextVersion(row, changedBy(actor), now) })
       .where("id", "=", courseId)
       .execute();
     emit(courseStateChanged, { courseId });

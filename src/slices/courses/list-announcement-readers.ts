@@ -2,7 +2,6 @@ import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/paging.ts";
 import { changesAnnouncement } from "./announcement-policy.ts";
 import { AnnouncementReader, announcementIdField } from "./announcement-schema.ts";
-import { announcementRow } from "./announcements.ts";
 import { studentsByName } from "./students.ts";
 import { operation } from "./tables.ts";
 
@@ -14,9 +13,8 @@ export const listAnnouncementReaders = operation({
   input: z.strictObject({ announcementId: announcementIdField, ...pageFields }),
   output: pageOf(AnnouncementReader),
   policy: changesAnnouncement,
-  async handle({ input, db }) {
-    const { course_id } = await announcementRow(db, input.announcementId);
-    const page = await studentsByName(db, course_id, input);
+  async handle({ input, found: { courseId }, db }) {
+    const page = await studentsByName(db, courseId, input);
     const reads = await db
       .selectFrom("announcement_reads")
       .select(["person_id", "read_at"])

@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/paging.ts";
+import { scopeTeaches, seesDrafts, teachingRoles } from "./course-access.ts";
 import { courseOf, timed } from "./courses.ts";
 import { foldKey } from "./keys.ts";
-import { maySeeCourses, scopeTeaches, seesDrafts, teachingRoles } from "./policy.ts";
+import { maySeeCourses } from "./policy.ts";
 import { Course, CourseState } from "./schema.ts";
 import { operation } from "./tables.ts";
 

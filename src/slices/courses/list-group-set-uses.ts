@@ -3,7 +3,6 @@ import { tablesOf } from "#engines/store/port.ts";
 import { type GroupSetUse, groupSetUses } from "#kernel/course-life.ts";
 import { teachesCourseOfAnySet } from "./group-policy.ts";
 import { groupSetIdField } from "./group-schema.ts";
-import { findGroupSet } from "./groups.ts";
 import { operation } from "./tables.ts";
 
 export const listGroupSetUses = operation({
@@ -23,13 +22,13 @@ export const listGroupSetUses = operation({
     ),
   }),
   policy: teachesCourseOfAnySet,
-  async handle({ input, db, slices }) {
+  async handle({ input, found: { row }, db, slices }) {
     const groups = await db
       .selectFrom("course_groups")
       .select("id")
       .where("group_set_id", "=", input.groupSetId)
       .execute();
-    const { id: groupSetId, course_id: courseId } = await findGroupSet(db, input.groupSetId);
+    const { id: groupSetId, course_id: courseId } = row;
     const set = { courseId, groupSetId, groupIds: groups.map(({ id }) => id) };
     const items: GroupSetUse[] = [];
     for (const { course } of slices)

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/paging.ts";
+import { teaches } from "./course-access.ts";
 import { belongsToCourseOfSet } from "./group-policy.ts";
 import { Group, groupSetIdField } from "./group-schema.ts";
-import { findGroupSet, groupsOf } from "./groups.ts";
-import { loadStanding, teaches } from "./policy.ts";
+import { groupsOf } from "./groups.ts";
 import { operation } from "./tables.ts";
 
 /** Lists the groups of a set in the order of their creation. Shows members only to people who may see them. */
@@ -14,15 +14,14 @@ export const listGroups = operation({
   input: z.strictObject({ groupSetId: groupSetIdField, ...pageFields }),
   output: pageOf(Group),
   policy: belongsToCourseOfSet,
-  async handle({ input, actor, db }) {
-    const set = await findGroupSet(db, input.groupSetId);
+  async handle({ input, found: { row: set, standing }, actor, db }) {
     const select = db
       .selectFrom("course_groups")
       .selectAll()
       .where("group_set_id", "=", set.id)
       .where("removed_at", "is", null);
     const page = await pageById(select, input, "oldest first");
-    const seesMembers = teaches(await loadStanding(db, actor, set.course_id));
+    const seesMembers = teaches(standing);
     return { items: await groupsOf(db, page.items, { actor, seesMembers }), nextCursor: page.nextCursor };
   },
 });

@@ -2,7 +2,6 @@ import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/paging.ts";
 import { teachesCourseOfSet } from "./group-policy.ts";
 import { groupSetIdField } from "./group-schema.ts";
-import { findGroupSet } from "./groups.ts";
 import { PersonName } from "./schema.ts";
 import { studentIdsOf, studentsByName } from "./students.ts";
 import { operation } from "./tables.ts";
@@ -15,8 +14,7 @@ export const listPeopleWithoutGroup = operation({
   input: z.strictObject({ groupSetId: groupSetIdField, ...pageFields }),
   output: pageOf(PersonName),
   policy: teachesCourseOfSet,
-  async handle({ input, db }) {
-    const set = await findGroupSet(db, input.groupSetId);
+  async handle({ input, found: { row: set }, db }) {
     const members = await db
       .selectFrom("group_members")
       .select("person_id")

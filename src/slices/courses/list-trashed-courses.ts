@@ -2,8 +2,8 @@ import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
 import { signedIn } from "#kernel/policy.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import { scopeTeaches, seesDrafts } from "./course-access.ts";
 import { courseNameOf } from "./courses.ts";
-import { scopeTeaches, seesDrafts } from "./policy.ts";
 import { TrashedCourse, trashMsMax } from "./schema.ts";
 import { operation } from "./tables.ts";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { outlineChanged } from "./events.ts";
-import { moduleRow, outlineOf } from "./outline.ts";
+import { outlineOf } from "./outline.ts";
 import { placeModule, requirePresent, requireSection } from "./outline-order.ts";
 import { changesModule } from "./outline-policy.ts";
 import { CourseOutline, idField, moduleIdField } from "./schema.ts";
@@ -19,11 +19,9 @@ export const moveModule = operation({
   output: CourseOutline,
   policy: changesModule,
   refusals: { module_removed: "failed_precondition" },
-  async handle({ input, tx, emit }) {
+  async handle({ input, found: { row, courseId }, tx, emit }) {
     const { moduleId, sectionId, afterModuleId } = input;
-    const row = await moduleRow(tx, moduleId);
     requirePresent(row);
-    const courseId = row.course_id;
     if (sectionId !== null) await requireSection(tx, courseId, sectionId);
     await placeModule(tx, { courseId, moduleId, sectionId, after: afterModuleId });
     await tx

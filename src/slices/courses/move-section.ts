@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { outlineChanged } from "./events.ts";
-import { outlineOf, sectionRow } from "./outline.ts";
+import { outlineOf } from "./outline.ts";
 import { placeSection } from "./outline-order.ts";
 import { changesSection } from "./outline-policy.ts";
 import { CourseOutline, idField, sectionIdField } from "./schema.ts";
@@ -17,8 +17,7 @@ export const moveSection = operation({
   }),
   output: CourseOutline,
   policy: changesSection,
-  async handle({ input, tx, emit }) {
-    const { course_id: courseId } = await sectionRow(tx, input.sectionId);
+  async handle({ input, found: { courseId }, tx, emit }) {
     await placeSection(tx, { courseId, sectionId: input.sectionId, after: input.afterSectionId });
     emit(outlineChanged, { courseId });
     return outlineOf(tx, courseId, { drafts: true });

@@ -1,64 +1,46 @@
 /** Who may see and change a course's outline. Instructors change it. For everyone else, drafts don't exist. */
-import {
-  allow,
-  type Decision,
-  denyForbidden,
-  denyNotFound,
-  denyUnauthenticated,
-  type Policy,
-} from "#kernel/policy.ts";
-import { type Parameter, prepared } from "#kernel/prepared.ts";
+
+import { allow, denyNotFound } from "#kernel/policy.ts";
+import { belongs, teaches } from "./course-access.ts";
+import { courseRow } from "./course-row.ts";
+import { coursePolicy, onlyStaff } from "./decide-in-course.ts";
 import { moduleOf } from "./outline.ts";
-import { belongs, loadStanding, type Standing, teaches } from "./policy.ts";
 import type { CoursesTables } from "./tables.ts";
 
-const staffOnly = "Only people who teach the course can do this.";
+/** The headings of the outline. */
+export const sectionRows = courseRow<CoursesTables>()({
+  table: "course_sections",
+  noun: "section",
+  idField: "sectionId",
+});
 
-/** Whether someone may change a part of the outline, which may be hidden from students. */
-export function decideChangeOutline(
-  standing: Standing,
-  { thing, isSeen }: { readonly thing: string; readonly isSeen: boolean },
-): Decision {
-  if (standing.kind === "anonymous") return denyUnauthenticated;
-  if (teaches(standing)) return allow;
-  return belongs(standing) && isSeen ? denyForbidden(staffOnly) : denyNotFound(thing);
-}
+/** The modules of the outline, including removed ones. */
+export const moduleRows = courseRow<CoursesTables>()({
+  table: "course_modules",
+  noun: "module",
+  idField: "moduleId",
+});
 
 /** Everyone in the course. For removed parts, instructors only. */
-export const seesOutline: Policy<{ readonly courseId: string; readonly removed: boolean }> = {
-  claim: "is in the course; teaches it, to see what was removed",
-  async decide({ actor, input, database }) {
-    const standing = await loadStanding(database, actor, input.courseId);
-    if (standing.kind === "anonymous") return denyUnauthenticated;
+export const seesOutline = coursePolicy<{ readonly courseId: string; readonly removed: boolean }>(
+  "is in the course; teaches it, to see what was removed",
+  ({ standing }, { input }) => {
     if (!belongs(standing)) return denyNotFound("course");
-    return !input.removed || teaches(standing) ? allow : denyForbidden(staffOnly);
+    return input.removed ? onlyStaff({ standing }) : allow;
   },
-};
-
-const sectionById = prepared<CoursesTables>()((db, p: Parameter<{ sectionId: string }>) =>
-  db.selectFrom("course_sections").select(["course_id", "published"]).where("id", "=", p("sectionId")),
 );
 
 /** Instructors of the course. */
-export const changesSection: Policy<{ readonly sectionId: string }> = {
-  claim: "teaches the section's course",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    const [row] = await sectionById(database, { sectionId: input.sectionId });
-    if (row === undefined) return denyNotFound("section");
-    const standing = await loadStanding(database, actor, row.course_id);
-    return decideChangeOutline(standing, { thing: "section", isSeen: row.published === 1 });
-  },
-};
+export const changesSection = sectionRows.policy("teaches the section's course", ({ row, standing }) => {
+  const isSeen = teaches(standing) || (belongs(standing) && row.published === 1);
+  return isSeen ? onlyStaff({ standing }) : denyNotFound("section");
+});
 
 /** Instructors of the course. */
-export const changesModule: Policy<{ readonly moduleId: string }> = {
-  claim: "teaches the module's course",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    const place = await moduleOf(database, input.moduleId);
-    if (place === null) return denyNotFound("module");
-    const standing = await loadStanding(database, actor, place.courseId);
-    return decideChangeOutline(standing, { thing: "module", isSeen: place.isSeen });
+export const changesModule = moduleRows.policy(
+  "teaches the module's course",
+  async ({ row, standing }, { database }) => {
+    const isSeen = teaches(standing) || (belongs(standing) && (await moduleOf(database, row.id))?.isSeen);
+    return isSeen ? onlyStaff({ standing }) : denyNotFound("module");
   },
-};
+);

@@ -1,10 +1,7 @@
 /** The outline of a course: its sections and their modules, in order. */
-import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { CourseModule, CourseOutline, CourseSection } from "./schema.ts";
 import type { CourseModulesTable, CourseSectionsTable, CoursesTables } from "./tables.ts";
-
-type Db = Kysely<CoursesTables>;
 
 /**
  * The outline with drafts for instructors, and without them for everyone else. Modules in a draft section are drafts
@@ -99,14 +96,6 @@ export async function studentsSeeModule(
     .executeTakeFirst();
   if (course === undefined) return false;
   return moduleId === "" || ((await moduleOf(database, moduleId))?.isSeen ?? false);
-}
-
-export function sectionRow(db: Db, sectionId: string): Promise<CourseSectionsTable> {
-  return db.selectFrom("course_sections").selectAll().where("id", "=", sectionId).executeTakeFirstOrThrow();
-}
-
-export function moduleRow(db: Db, moduleId: string): Promise<CourseModulesTable> {
-  return db.selectFrom("course_modules").selectAll().where("id", "=", moduleId).executeTakeFirstOrThrow();
 }
 
 export function sectionOfRow(row: CourseSectionsTable): CourseSection {

@@ -1,27 +1,28 @@
 /** Who may do what in a course. Readable cases: `testdata/policy.txt`. */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runTranscript } from "#base/data-driven.ts";
-import { type Actor, anonymous, type SchoolRole, type SessionScope } from "#kernel/actor.ts";
+import { anonymous, type Person, type SchoolRole, type SessionScope } from "#kernel/actor.ts";
+import { allowIf } from "#kernel/policy.ts";
 import {
   belongs,
-  decide,
-  decideCreateCourse,
-  decideListCourses,
+  hideFromOutsiders,
   manages,
   roleInScope,
   type Standing,
   standingOf,
   studies,
   teaches,
-} from "./policy.ts";
+} from "./course-access.ts";
+import { decideCreateCourse, decideListCourses } from "./policy.ts";
 import { courseRoles } from "./schema.ts";
 import { matrixOf } from "./testing.ts";
 
 const claims = { belongs, teaches, manages, studies };
 const deciding = (claim: (standing: Standing) => boolean) => (standing: Standing) =>
-  decide(standing, claim, { thing: "course", otherwise: "No." });
+  hideFromOutsiders(standing, "course", allowIf(claim(standing), "No."));
 
 test("what each standing lets people do in a course", () => {
   runTranscript(join(import.meta.dirname, "testdata", "policy.txt"), () =>
@@ -29,7 +30,7 @@ test("what each standing lets people do in a course", () => {
   );
 });
 
-const person = (scope: SessionScope, ...roles: readonly SchoolRole[]): Actor => ({
+const person = (scope: SessionScope, ...roles: readonly SchoolRole[]): Person => ({
   kind: "person",
   personId: "p",
   sessionId: "s",
@@ -51,23 +52,23 @@ test("sessions of other scopes carry the role as it is", () => {
 });
 
 test("nobody is anything in a course without an enrolment, but an admin and Lyceum itself", () => {
-  assert.equal(standingOf(anonymous, null).kind, "anonymous");
+  assert.equal(standingOf(anonymous, null).kind, "outsider");
   assert.equal(standingOf(person("full", "instructor", "student"), null).kind, "outsider");
   assert.equal(standingOf(person("full", "admin"), null).kind, "administration");
   assert.equal(standingOf({ kind: "system", name: "jobs" }, null).kind, "administration");
 });
 
 test("creating courses is for admins, and for instructors where the school says so", () => {
-  const may = (actor: Actor, instructorsCreateCourses: boolean) =>
+  const may = (actor: Person, instructorsCreateCourses: boolean) =>
     decideCreateCourse(actor, { instructorsCreateCourses }).allowed;
   assert.deepEqual(
-    [person("full", "admin"), person("full", "instructor"), person("full", "student"), anonymous].map(
-      (actor) => [may(actor, true), may(actor, false)],
-    ),
+    [person("full", "admin"), person("full", "instructor"), person("full", "student")].map((actor) => [
+      may(actor, true),
+      may(actor, false),
+    ]),
     [
       [true, true],
       [true, false],
-      [false, false],
       [false, false],
     ],
   );
@@ -77,5 +78,4 @@ test("only admins list all courses", () => {
   assert(decideListCourses(person("full", "admin"), "all").allowed);
   assert(!decideListCourses(person("full", "instructor"), "all").allowed);
   assert(decideListCourses(person("full", "student"), "mine").allowed);
-  assert(!decideListCourses(anonymous, "mine").allowed);
 });

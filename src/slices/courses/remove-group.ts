@@ -2,7 +2,7 @@ import { z } from "zod";
 import { groupRemoved } from "./events.ts";
 import { teachesCourseOfGroup } from "./group-policy.ts";
 import { GroupSet, groupIdField } from "./group-schema.ts";
-import { findGroup, groupSetOf } from "./groups.ts";
+import { groupSetOf } from "./groups.ts";
 import { operation } from "./tables.ts";
 import { changedBy } from "./versions.ts";
 
@@ -14,8 +14,7 @@ export const removeGroup = operation({
   input: z.strictObject({ groupId: groupIdField }),
   output: GroupSet,
   policy: teachesCourseOfGroup,
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const { group, set } = await findGroup(tx, input.groupId);
+  async handle({ found: { row: group, parent: set }, actor, tx, now, newId, emit }) {
     const members = await tx
       .deleteFrom("group_members")
       .where("group_id", "=", group.id)

@@ -1,10 +1,9 @@
 import { z } from "zod";
 import { outlineChanged } from "./events.ts";
-import { moduleOfRow, moduleRow } from "./outline.ts";
-import { changesModule } from "./outline-policy.ts";
+import { moduleOfRow } from "./outline.ts";
+import { changesModule, moduleRows } from "./outline-policy.ts";
 import { CourseModule, moduleIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
-import { changedBy } from "./versions.ts";
 
 /** Removes a module and hides its contents from students. You can restore it. It's safe to repeat. */
 export const removeModule = operation({
@@ -14,17 +13,10 @@ export const removeModule = operation({
   input: z.strictObject({ moduleId: moduleIdField }),
   output: CourseModule,
   policy: changesModule,
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await moduleRow(tx, input.moduleId);
+  async handle({ found: { row }, actor, tx, now, emit }) {
     if (row.removed_at !== null) return moduleOfRow(row);
-    const changes = {
-      removed_at: now,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
-    await tx.updateTable("course_modules").set(changes).where("id", "=", row.id).execute();
+    const updated = await moduleRows.update({ tx, actor, now }, row, { removed_at: now });
     emit(outlineChanged, { courseId: row.course_id });
-    return moduleOfRow({ ...row, ...changes });
+    return moduleOfRow(updated);
   },
 });

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { outlineChanged } from "./events.ts";
-import { outlineOf, sectionRow } from "./outline.ts";
+import { outlineOf } from "./outline.ts";
 import { liftModules } from "./outline-order.ts";
 import { changesSection } from "./outline-policy.ts";
 import { CourseOutline, sectionIdField } from "./schema.ts";
@@ -17,9 +17,7 @@ export const removeSection = operation({
   input: z.strictObject({ sectionId: sectionIdField }),
   output: CourseOutline,
   policy: changesSection,
-  async handle({ input, tx, emit }) {
-    const row = await sectionRow(tx, input.sectionId);
-    const courseId = row.course_id;
+  async handle({ found: { row, courseId }, tx, emit }) {
     const before = await tx
       .selectFrom("course_sections")
       .select("id")

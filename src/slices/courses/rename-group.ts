@@ -4,7 +4,7 @@ import { cleanLine } from "#base/folding.ts";
 import { groupSetUpdated } from "./events.ts";
 import { teachesCourseOfGroup } from "./group-policy.ts";
 import { Group, groupIdField, groupNameField } from "./group-schema.ts";
-import { findGroup, groupsOf, requireFreeGroupName } from "./groups.ts";
+import { groupsOf, requireFreeGroupName } from "./groups.ts";
 import { foldKey } from "./keys.ts";
 import { operation } from "./tables.ts";
 
@@ -17,8 +17,7 @@ export const renameGroup = operation({
   output: Group,
   policy: teachesCourseOfGroup,
   refusals: { group_name_taken: "conflict" },
-  async handle({ input, actor, tx, emit }) {
-    const { group, set } = await findGroup(tx, input.groupId);
+  async handle({ input, found: { row: group, parent: set }, actor, tx, emit }) {
     const name = cleanLine(input.name);
     await requireFreeGroupName(tx, set.id, name, group.id);
     const changes = { name, name_key: foldKey(name) };

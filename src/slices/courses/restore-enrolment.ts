@@ -5,7 +5,7 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import { enrolmentsOf, requireRoom } from "./enrolments.ts";
 import { enrolmentStarted } from "./events.ts";
 import { membershipIn, placeInGroup } from "./group-members.ts";
-import { managesCourseOfEnrolment } from "./policy.ts";
+import { managesCourseOfEnrolment } from "./member-policy.ts";
 import { Enrolment, idField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { changedBy } from "./versions.ts";
@@ -20,12 +20,8 @@ export const restoreEnrolment = operation({
   policy: managesCourseOfEnrolment,
   refusals: { person_inactive: "failed_precondition", course_full: "failed_precondition" },
   async handle(context) {
-    const { input, actor, tx, emit } = context;
-    const row = await tx
-      .selectFrom("enrolments")
-      .selectAll()
-      .where("id", "=", input.enrolmentId)
-      .executeTakeFirstOrThrow();
+    const { actor, tx, emit } = context;
+    const { row } = context.found;
     const endedAt = row.ended_at;
     if (endedAt !== null) {
       const { id, course_id: courseId, person_id: personId, role, origin } = row;

@@ -3,7 +3,7 @@ import { present } from "#base/assert.ts";
 import { CourseLink, courseLinkIdField } from "./course-link-schema.ts";
 import { linksOf } from "./course-links.ts";
 import { courseLinkRevoked } from "./events.ts";
-import { managesCourseOfLink } from "./policy.ts";
+import { managesCourseOfLink } from "./member-policy.ts";
 import { operation } from "./tables.ts";
 import { changedBy } from "./versions.ts";
 
@@ -17,12 +17,7 @@ export const revokeCourseLink = operation({
   input: z.strictObject({ linkId: courseLinkIdField }),
   output: CourseLink,
   policy: managesCourseOfLink,
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await tx
-      .selectFrom("course_links")
-      .selectAll()
-      .where("id", "=", input.linkId)
-      .executeTakeFirstOrThrow();
+  async handle({ found: { row }, actor, tx, now, emit }) {
     if (row.revoked_at === null) {
       row.revoked_at = now;
       row.revoked_by = changedBy(actor);

@@ -4,7 +4,7 @@ import { findEnrolment } from "./enrolments.ts";
 import { leaveGroup, membershipIn, placeInGroup, requirePlace } from "./group-members.ts";
 import { teachesCourseOfSet } from "./group-policy.ts";
 import { GroupSet, groupSetIdField } from "./group-schema.ts";
-import { findGroupSet, groupSetOf } from "./groups.ts";
+import { groupSetOf } from "./groups.ts";
 import { idField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { changedBy } from "./versions.ts";
@@ -31,8 +31,8 @@ export const setGroupOfPerson = operation({
   refusals: { not_a_student: "failed_precondition", group_full: "failed_precondition" },
   async handle(context) {
     const { input, actor, tx, now } = context;
+    const { row: set } = context.found;
     const { personId, groupId } = input;
-    const set = await findGroupSet(tx, input.groupSetId);
     const where = { courseId: set.course_id, groupSetId: set.id, personId };
     if (groupId === null) {
       await leaveGroup(context, where, changedBy(actor));

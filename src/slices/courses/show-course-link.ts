@@ -2,7 +2,7 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { courseLinkIdField, ShownCourseLink } from "./course-link-schema.ts";
 import { addressOfLink, linksOf } from "./course-links.ts";
-import { managesCourseOfLink } from "./policy.ts";
+import { managesCourseOfLink } from "./member-policy.ts";
 import { operation } from "./tables.ts";
 
 /**
@@ -16,12 +16,7 @@ export const showCourseLink = operation({
   input: z.strictObject({ linkId: courseLinkIdField }),
   output: ShownCourseLink,
   policy: managesCourseOfLink,
-  async handle({ input, tx, now }) {
-    const row = await tx
-      .selectFrom("course_links")
-      .selectAll()
-      .where("id", "=", input.linkId)
-      .executeTakeFirstOrThrow();
+  async handle({ found: { row }, tx, now }) {
     const [link] = await linksOf(tx, [row], now);
     return { link: present(link, "one row makes one link"), secretId: row.secret_id };
   },

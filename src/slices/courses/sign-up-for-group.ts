@@ -3,7 +3,7 @@ import { personOf } from "#kernel/policy.ts";
 import { membershipIn, placeInGroup, requirePlace } from "./group-members.ts";
 import { studiesInCourseOfGroup } from "./group-policy.ts";
 import { GroupSet, groupIdField } from "./group-schema.ts";
-import { findGroup, groupSetOf, requireSignUpOpen } from "./groups.ts";
+import { groupSetOf, requireSignUpOpen } from "./groups.ts";
 import { operation } from "./tables.ts";
 
 /** Adds you to a group while sign-up is open, and removes you from another one in the set. */
@@ -16,9 +16,9 @@ export const signUpForGroup = operation({
   policy: studiesInCourseOfGroup,
   refusals: { sign_up_closed: "failed_precondition", group_full: "failed_precondition" },
   async handle(context) {
-    const { input, actor, tx, now } = context;
+    const { actor, tx, now } = context;
+    const { row: group, parent: set } = context.found;
     const { personId } = personOf(actor);
-    const { group, set } = await findGroup(tx, input.groupId);
     requireSignUpOpen(set, now);
     if ((await membershipIn(tx, set.id, personId))?.group_id !== group.id)
       await requirePlace(tx, group, set.size_max);

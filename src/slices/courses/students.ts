@@ -2,7 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { cutPage, decodeCursor } from "#kernel/paging.ts";
 import { peoplePageOf } from "#slices/identity/api.ts";
-import { standingInLife, studies } from "./policy.ts";
+import { standingInLife, studies } from "./course-access.ts";
 import type { CourseRole, PersonName } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 

@@ -105,7 +105,6 @@ function oncePerCourse<Given>(
 
 /** All standings that a policy can meet, by name, for the matrices of each slice's decisions. */
 export const standings: Readonly<Record<string, Standing>> = {
-  anonymous: { kind: "anonymous" },
   outsider: { kind: "outsider" },
   admin: { kind: "administration", role: null },
   "admin who studies": { kind: "administration", role: "student" },

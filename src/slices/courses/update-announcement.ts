@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { instantField } from "#kernel/instant-field.ts";
 import { setFiles } from "./announcement-files.ts";
-import { changesAnnouncement } from "./announcement-policy.ts";
+import { announcementRows, changesAnnouncement } from "./announcement-policy.ts";
 import { requirePinnable, requireScheduled } from "./announcement-rules.ts";
 import {
   Announcement,
@@ -12,11 +12,11 @@ import {
   fileIdsField,
   pinnedField,
 } from "./announcement-schema.ts";
-import { announcementOf, announcementRow } from "./announcements.ts";
+import { announcementOf } from "./announcements.ts";
 import { announcementPosted, announcementUpdated } from "./events.ts";
 import { versionField } from "./schema.ts";
 import { operation } from "./tables.ts";
-import { changedBy, requireVersion } from "./versions.ts";
+import { changedBy } from "./versions.ts";
 
 /** Changes the given fields. If it was already posted, no one is notified again, but it is marked as edited. */
 export const updateAnnouncement = operation({
@@ -44,11 +44,10 @@ export const updateAnnouncement = operation({
     already_posted: "failed_precondition",
     too_many_pinned: "failed_precondition",
   },
-  async handle({ input, actor, tx, now, emit, blobs }) {
-    const row = await announcementRow(tx, input.announcementId);
+  async handle({ input, found: { row }, actor, tx, now, emit, blobs }) {
     if (row.removed_at !== null)
       throw new Refusal("announcement_removed", "This announcement was removed. Restore it first.");
-    await requireVersion(tx, "the announcement", row, input.version);
+    await announcementRows.requireVersion(tx, row, input.version);
     const { publishAt } = input;
     if (publishAt !== undefined && row.posted === 1)
       throw new Refusal(
@@ -68,22 +67,18 @@ export const updateAnnouncement = operation({
       .where("id", "=", courseId)
       .executeTakeFirstOrThrow();
     const isPostedNow = publishAt === null && course.published === 1;
-    const changes = {
+    const updated = await announcementRows.update({ tx, actor, now }, row, {
       title,
       body,
       pinned: (input.pinned ?? row.pinned === 1) ? 1 : 0,
       posted_at: publishAt === null ? now : (publishAt ?? row.posted_at),
       posted: isPostedNow ? 1 : row.posted,
       edited_at: row.posted === 1 && isOther ? now : row.edited_at,
-      version: row.version + 1,
-      updated_by: by,
-      updated_at: now,
-    } as const;
-    await tx.updateTable("announcements").set(changes).where("id", "=", announcementId).execute();
+    });
     if (input.fileIds !== undefined)
       await setFiles({ tx, blobs }, input.fileIds, { announcementId, courseId, personId: by });
     if (isPostedNow) emit(announcementPosted, { announcementId, courseId, postedBy: row.posted_by });
     else emit(announcementUpdated, { announcementId, courseId });
-    return announcementOf(tx, { ...row, ...changes }, actor);
+    return announcementOf(tx, updated, actor);
   },
 });

@@ -16,7 +16,7 @@ import {
   versionField,
 } from "./schema.ts";
 import { operation } from "./tables.ts";
-import { changedBy, requireVersion } from "./versions.ts";
+import { changedBy, nextVersion, requireVersion } from "./versions.ts";
 
 /** Changes the given fields. Refuses if someone else has changed the course in the meantime. */
 export const updateCourse = operation({
@@ -52,9 +52,7 @@ export const updateCourse = operation({
       title: cleanLine(input.title ?? row.title),
       summary: input.summary ?? row.summary,
       time_zone: input.timeZone ?? row.time_zone,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
+      ...nextVersion(row, changedBy(actor), now),
     };
     const other = await tx
       .selectFrom("courses")

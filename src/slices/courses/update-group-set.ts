@@ -2,7 +2,7 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { requireFreeSetName } from "./create-group-set.ts";
 import { groupSetUpdated } from "./events.ts";
-import { teachesCourseOfSet } from "./group-policy.ts";
+import { groupSetRows, teachesCourseOfSet } from "./group-policy.ts";
 import {
   GroupSet,
   groupSetIdField,
@@ -11,11 +11,10 @@ import {
   signUpField,
   signUpUntilField,
 } from "./group-schema.ts";
-import { findGroupSet, groupSetOf } from "./groups.ts";
+import { groupSetOf } from "./groups.ts";
 import { foldKey } from "./keys.ts";
 import { versionField } from "./schema.ts";
 import { operation } from "./tables.ts";
-import { changedBy, requireVersion } from "./versions.ts";
 
 /** Changes the given fields. With a smaller size, no one has to leave a group, but no one else can join. */
 export const updateGroupSet = operation({
@@ -37,23 +36,18 @@ export const updateGroupSet = operation({
     group_set_name_taken: "conflict",
     too_many_group_sets: "failed_precondition",
   },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await findGroupSet(tx, input.groupSetId);
-    await requireVersion(tx, "the groups", row, input.version);
+  async handle({ input, found: { row }, actor, tx, now, emit }) {
+    await groupSetRows.requireVersion(tx, row, input.version);
     const name = cleanLine(input.name ?? row.name);
     await requireFreeSetName(tx, row.course_id, name, row.id);
-    const changes = {
+    const updated = await groupSetRows.update({ tx, actor, now }, row, {
       name,
       name_key: foldKey(name),
       size_max: input.sizeMax === undefined ? row.size_max : input.sizeMax,
       sign_up: (input.signUp ?? row.sign_up === 1) ? 1 : 0,
       sign_up_until: input.signUpUntil === undefined ? row.sign_up_until : input.signUpUntil,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
-    await tx.updateTable("group_sets").set(changes).where("id", "=", row.id).execute();
+    });
     emit(groupSetUpdated, { groupSetId: row.id, courseId: row.course_id });
-    return groupSetOf(tx, { ...row, ...changes }, { actor, now });
+    return groupSetOf(tx, updated, { actor, now });
   },
 });

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { outlineChanged } from "./events.ts";
-import { moduleOfRow, moduleRow } from "./outline.ts";
+import { moduleOfRow } from "./outline.ts";
 import { requirePresent } from "./outline-order.ts";
-import { changesModule } from "./outline-policy.ts";
+import { changesModule, moduleRows } from "./outline-policy.ts";
 import {
   CourseModule,
   moduleIdField,
@@ -13,7 +13,6 @@ import {
   versionField,
 } from "./schema.ts";
 import { operation } from "./tables.ts";
-import { changedBy, requireVersion } from "./versions.ts";
 
 /** Changes the given fields. Refuses if someone else has changed the module in the meantime. */
 export const updateModule = operation({
@@ -30,21 +29,16 @@ export const updateModule = operation({
   output: CourseModule,
   policy: changesModule,
   refusals: { stale_version: "conflict", module_removed: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await moduleRow(tx, input.moduleId);
+  async handle({ input, found: { row }, actor, tx, now, emit }) {
     requirePresent(row);
-    await requireVersion(tx, "the module", row, input.version);
+    await moduleRows.requireVersion(tx, row, input.version);
     const isPublished = input.published ?? row.published === 1;
-    const changes = {
+    const updated = await moduleRows.update({ tx, actor, now }, row, {
       title: cleanLine(input.title ?? row.title),
       summary: input.summary ?? row.summary,
       published: isPublished ? 1 : 0,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    } as const;
-    await tx.updateTable("course_modules").set(changes).where("id", "=", row.id).execute();
+    });
     emit(outlineChanged, { courseId: row.course_id });
-    return moduleOfRow({ ...row, ...changes });
+    return moduleOfRow(updated);
   },
 });

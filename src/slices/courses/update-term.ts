@@ -6,7 +6,7 @@ import { foldKey } from "./keys.ts";
 import { dayField, idField, renamedCoursesMax, Term, termField, versionField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { countCoursesIn, noneCurrent, requireDays, requireFreeName, termOf } from "./terms.ts";
-import { changedBy, requireVersion } from "./versions.ts";
+import { changedBy, nextVersion, requireVersion } from "./versions.ts";
 
 /** Changes the given fields. If you rename a term, its courses move with it. */
 export const updateTerm = operation({
@@ -65,9 +65,7 @@ export const updateTerm = operation({
       first_day: firstDay,
       last_day: lastDay,
       current: isCurrent ? 1 : 0,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
+      ...nextVersion(row, changedBy(actor), now),
     } as const;
     await tx.updateTable("terms").set(changes).where("id", "=", row.id).execute();
     return termOf({ ...row, ...changes }, await countCoursesIn(tx, nameKey));

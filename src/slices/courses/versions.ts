@@ -26,4 +26,9 @@ export async function requireVersion(
   );
 }
 
+/** The columns that make a change the next version of `row`. */
+export function nextVersion(row: Pick<Versioned, "version">, by: string, now: number): Versioned {
+  return { version: row.version + 1, updated_by: by, updated_at: now };
+}
+
 export { changedBy } from "#kernel/actor.ts";

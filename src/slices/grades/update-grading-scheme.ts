@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField } from "#kernel/errors.ts";
-import { changedBy, courseIdField, requireVersion, versionField } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, nextVersion, requireVersion, versionField } from "#slices/courses/api.ts";
 import { schemeUpdated } from "./events.ts";
 import { loadBook } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
@@ -68,9 +68,7 @@ export const updateGradingScheme = operation({
         input.letters.map(({ letter, from }) => ({ letter, from: Math.round(from * 100) })),
       ),
       shows_total: input.showsTotal ? (1 as const) : (0 as const),
-      version: input.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
+      ...nextVersion(input, changedBy(actor), now),
     };
     await tx
       .insertInto("grading_schemes")

@@ -1,6 +1,15 @@
 /** Who may download a person's data. */
-import { noteFact } from "#kernel/explain-policy.ts";
-import { allow, denyForbidden, denyNotFound, denyUnauthenticated, type Policy } from "#kernel/policy.ts";
+import { withFact } from "#kernel/explain-policy.ts";
+import {
+  allow,
+  allowIf,
+  both,
+  denyNotFound,
+  isAdministration,
+  isPerson,
+  type Policy,
+  signedInPolicy,
+} from "#kernel/policy.ts";
 import { type Parameter, prepared } from "#kernel/prepared.ts";
 import { signedInThemselves } from "./policy.ts";
 import type { IdentityTables } from "./tables.ts";
@@ -15,8 +24,11 @@ export const exportsPerson: Policy<{ readonly personId?: string | undefined }> =
     const themselves = await signedInThemselves.decide(question);
     const { actor, input } = question;
     if (!themselves.allowed || actor.kind !== "person") return themselves;
-    if (input.personId === undefined || input.personId === actor.personId) return allow;
-    return actor.roles.includes("admin") ? allow : denyForbidden("You can only export your own data.");
+    const isOwn = input.personId === undefined || input.personId === actor.personId;
+    return both(
+      themselves,
+      allowIf(isOwn || actor.roles.includes("admin"), "You can only export your own data."),
+    );
   },
 };
 
@@ -29,21 +41,14 @@ const exportById = prepared<IdentityTables>()((db, p: Parameter<{ id: string }>)
 );
 
 /** The person who started the export, while it is valid and they'd still be allowed to start it. */
-export const beganExport: Policy<{ readonly exportId: string }> = {
-  claim: "started this export",
-  async decide({ actor, input, database, now }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
+export const beganExport = signedInPolicy<{ readonly exportId: string }>(
+  "started this export",
+  async ({ actor, input, database, now }) => {
     const [row] = await exportById(database, { id: input.exportId });
-    const isOwn = actor.kind === "person" && row?.askedBy === actor.personId;
-    noteFact(database, "export", input.exportId, { exists: row !== undefined, own: isOwn });
-    if (
-      row === undefined ||
-      actor.kind !== "person" ||
-      row.askedBy !== actor.personId ||
-      row.expiresAt <= now
-    )
-      return denyNotFound("export");
-    if (row.personId !== actor.personId && !actor.roles.includes("admin")) return denyNotFound("export");
-    return allow;
+    const isOwn = row !== undefined && isPerson(actor, row.askedBy);
+    const isValid =
+      isOwn && row.expiresAt > now && (isPerson(actor, row.personId) || isAdministration(actor));
+    const decision = isValid ? allow : denyNotFound("export");
+    return withFact(decision, "export", input.exportId, { exists: row !== undefined, own: isOwn });
   },
-};
+);

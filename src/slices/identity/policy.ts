@@ -1,7 +1,8 @@
 /** Who may do what with accounts and sessions. */
+
 import type { SchoolRole, SessionScope } from "#kernel/actor.ts";
-import { notePerson } from "#kernel/explain-policy.ts";
-import { allow, denyForbidden, denyUnauthenticated, notByToken, type Policy } from "#kernel/policy.ts";
+import { withPersonFact } from "#kernel/explain-policy.ts";
+import { allowIf, notByToken, signedInPolicy } from "#kernel/policy.ts";
 
 /** The school-wide roles that a session with this scope may use. */
 export function rolesInScope(roles: readonly SchoolRole[], scope: SessionScope): readonly SchoolRole[] {
@@ -47,14 +48,9 @@ export function leavesNoAdmin(personId: string, adminsWhoCanSignIn: readonly str
 }
 
 /** A person with a valid session or access token. Lyceum itself has none. */
-export const signedInPerson: Policy<unknown> = {
-  claim: "is signed in",
-  decide({ actor, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    notePerson(database, actor, { signedIn: true });
-    return actor.kind === "person" ? allow : denyForbidden("Sign in to do this.");
-  },
-};
+export const signedInPerson = signedInPolicy("is signed in", ({ actor }) =>
+  withPersonFact(allowIf(actor.kind === "person", "Sign in to do this."), actor, { signedIn: true }),
+);
 
 /**
  * Someone who signed in, not a program with an access token. A stolen token must not be able to create more tokens,

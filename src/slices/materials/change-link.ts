@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import { requireVersion, versionField } from "#slices/courses/api.ts";
+import { versionField } from "#slices/courses/api.ts";
 import { requireAddress } from "./link-address.ts";
-import { materialRow, requireThere } from "./materials.ts";
+import { requireThere } from "./materials.ts";
 import { emptyRevision } from "./new-material.ts";
-import { changesMaterial } from "./policy.ts";
+import { changesMaterial, materialRows } from "./policy.ts";
 import { reviseMaterial } from "./revise-material.ts";
 import { Material, materialIdField, revisionNoteField, urlField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -30,10 +30,10 @@ export const changeLink = operation({
   },
   async handle(context) {
     const { input, tx, now } = context;
-    const row = await materialRow(tx, input.materialId);
+    const { row } = context.found;
     requireThere(row);
     if (row.kind !== "link") throw new Refusal("not_a_link", `This material is a ${row.kind}, not a link.`);
-    await requireVersion(tx, "the material", row, input.version);
+    await materialRows.requireVersion(tx, row, input.version);
     const content = { ...emptyRevision, url: requireAddress(input.url) };
     return shownToStaff(tx, await reviseMaterial(context, row, { content, note: input.note }), now);
   },

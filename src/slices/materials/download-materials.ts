@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Archive, type ArchiveEntry, textEntry } from "#kernel/archive.ts";
-import { belongsToCourse, courseIdField, courseName, loadStanding, outlineOf } from "#slices/courses/api.ts";
+import { belongsToCourse, courseIdField, courseName, outlineOf } from "#slices/courses/api.ts";
 import { archivePaths } from "./archive-paths.ts";
 import { type Material, materialIdField, materialsMax } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -27,9 +27,9 @@ export const downloadMaterials = operation({
   }),
   output: Archive,
   policy: belongsToCourse,
-  async handle({ input, actor, db, now }) {
+  async handle({ input, found: { standing }, actor, db, now }) {
     const { courseId } = input;
-    const viewer = viewerOf(actor, await loadStanding(db, actor, courseId));
+    const viewer = viewerOf(actor, standing);
     let select = db
       .selectFrom("materials")
       .selectAll()

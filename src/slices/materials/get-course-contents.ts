@@ -1,8 +1,7 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/paging.ts";
-import { courseIdField, courseName, loadStanding } from "#slices/courses/api.ts";
-import { chosenCourse, seesAsStudent, seesContents } from "./policy.ts";
+import { courseIdField, courseName } from "#slices/courses/api.ts";
+import { seesAsStudent, seesContents } from "./policy.ts";
 import { asPersonField, CourseContents } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { materialsAsSeen, seenModuleIds, studentViewer, viewerOf } from "./viewing.ts";
@@ -49,14 +48,11 @@ export const getCourseContents = operation({
       { error: courseNamed, path: ["courseId"] },
     ),
   output: CourseContents,
-  policy: seesAsStudent(seesContents, chosenCourse),
+  policy: seesAsStudent(seesContents),
   examples: [{ summary: "By code and term", input: { code: "ASTRO-101", term: "Autumn 2026" } }],
-  async handle({ input, actor, db, now }) {
-    const courseId = present(await chosenCourse(db, input), "the policy has found the course");
+  async handle({ input, found: { courseId, standing }, actor, db, now }) {
     const viewer =
-      input.asPersonId === undefined
-        ? viewerOf(actor, await loadStanding(db, actor, courseId))
-        : studentViewer(input.asPersonId);
+      input.asPersonId === undefined ? viewerOf(actor, standing) : studentViewer(input.asPersonId);
     let select = db
       .selectFrom("materials")
       .selectAll()

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { FileReference } from "#kernel/held-blobs.ts";
-import { loadStanding } from "#slices/courses/api.ts";
-import { materialRow, requireFile, rowAtRevision } from "./materials.ts";
+import { requireFile, rowAtRevision } from "./materials.ts";
 import { opensMaterial } from "./policy.ts";
 import { materialIdField, revisionField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -17,9 +16,8 @@ export const getCourseMaterial = operation({
   output: FileReference,
   policy: opensMaterial,
   refusals: { no_file: "failed_precondition" },
-  async handle({ input, actor, db }) {
-    const row = await materialRow(db, input.materialId);
-    const viewer = viewerOf(actor, await loadStanding(db, actor, row.course_id));
+  async handle({ input, found: { row, standing }, actor, db }) {
+    const viewer = viewerOf(actor, standing);
     return requireFile(await rowAtRevision(db, row, input.revision, viewer));
   },
 });

@@ -1,8 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import { loadStanding } from "#slices/courses/api.ts";
 import { formatOf } from "./documents.ts";
-import { materialRow, rowAtRevision } from "./materials.ts";
+import { rowAtRevision } from "./materials.ts";
 import { opensMaterial } from "./policy.ts";
 import { MaterialDocument, materialIdField, revisionField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -18,9 +17,8 @@ export const getMaterialDocument = operation({
   output: MaterialDocument,
   policy: opensMaterial,
   refusals: { not_a_document: "failed_precondition" },
-  async handle({ input, actor, db }) {
-    const current = await materialRow(db, input.materialId);
-    const viewer = viewerOf(actor, await loadStanding(db, actor, current.course_id));
+  async handle({ input, found: { row: current, standing }, actor, db }) {
+    const viewer = viewerOf(actor, standing);
     const row = await rowAtRevision(db, current, input.revision, viewer);
     const format = formatOf(row);
     if (format === null)

@@ -1,8 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import { loadStanding } from "#slices/courses/api.ts";
-import { materialRow, rowAtRevision } from "./materials.ts";
-import { courseIdOfMaterial, seesAsStudent, seesMaterial } from "./policy.ts";
+import { rowAtRevision } from "./materials.ts";
+import { seesAsStudent, seesMaterial } from "./policy.ts";
 import { asPersonField, Material, materialIdField, revisionField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { materialsAsSeen, studentViewer, viewerOf } from "./viewing.ts";
@@ -18,13 +17,10 @@ export const getMaterial = operation({
     asPersonId: asPersonField,
   }),
   output: Material,
-  policy: seesAsStudent(seesMaterial, courseIdOfMaterial),
-  async handle({ input, actor, db, now }) {
-    const current = await materialRow(db, input.materialId);
+  policy: seesAsStudent(seesMaterial),
+  async handle({ input, found: { row: current, standing }, actor, db, now }) {
     const viewer =
-      input.asPersonId === undefined
-        ? viewerOf(actor, await loadStanding(db, actor, current.course_id))
-        : studentViewer(input.asPersonId);
+      input.asPersonId === undefined ? viewerOf(actor, standing) : studentViewer(input.asPersonId);
     const row = await rowAtRevision(db, current, input.revision, viewer);
     const [seen] = await materialsAsSeen(db, viewer, [row], now);
     if (seen === undefined)

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { loadStanding } from "#slices/courses/api.ts";
-import { materialRow, rowAtRevision } from "./materials.ts";
+import { rowAtRevision } from "./materials.ts";
 import { pageImageOf, pageImages } from "./page-images.ts";
 import { pageText, requirePage } from "./pages.ts";
 import { opensMaterial } from "./policy.ts";
@@ -18,10 +17,9 @@ export const getPage = operation({
   output: PageText,
   policy: opensMaterial,
   refusals: { not_a_page: "failed_precondition" },
-  async handle({ input, actor, db }) {
-    const row = await materialRow(db, input.materialId);
+  async handle({ input, found: { row, standing }, actor, db }) {
     requirePage(row);
-    const viewer = viewerOf(actor, await loadStanding(db, actor, row.course_id));
+    const viewer = viewerOf(actor, standing);
     const { revision } = await rowAtRevision(db, row, input.revision, viewer);
     const text = await pageText(db, row.id, revision);
     const images = await pageImages.list(db, { material_id: row.id });

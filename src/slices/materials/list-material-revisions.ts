@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { asPastRevision, fileOfRevision, materialRow } from "./materials.ts";
+import { asPastRevision, fileOfRevision } from "./materials.ts";
 import { changesMaterial } from "./policy.ts";
 import { accessOf } from "./release.ts";
 import { MaterialRevision, materialIdField, revisionsMax } from "./schema.ts";
@@ -14,8 +14,7 @@ export const listMaterialRevisions = operation({
   input: z.strictObject({ materialId: materialIdField }),
   output: z.object({ items: z.array(MaterialRevision) }),
   policy: changesMaterial,
-  async handle({ input, db }) {
-    const current = await materialRow(db, input.materialId);
+  async handle({ found: { row: current }, db }) {
     const past = await db
       .selectFrom("material_revisions")
       .selectAll()

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
-import { belongsToCourse, courseIdField, loadStanding, teaches } from "#slices/courses/api.ts";
+import { belongsToCourse, courseIdField, teaches } from "#slices/courses/api.ts";
 import { PlacedAssignment } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -15,7 +15,7 @@ export const listPlacedAssignments = operation({
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(PlacedAssignment),
   policy: belongsToCourse,
-  async handle({ input, actor, db }) {
+  async handle({ input, found: { standing }, db }) {
     const { courseId, cursor, limit } = input;
     let select = db
       .selectFrom("course_assignments")
@@ -23,7 +23,7 @@ export const listPlacedAssignments = operation({
       .where("course_id", "=", courseId)
       .where("placed", "=", 1)
       .orderBy("assignment_id");
-    if (!teaches(await loadStanding(db, actor, courseId))) select = select.where("published", "=", 1);
+    if (!teaches(standing)) select = select.where("published", "=", 1);
     if (cursor !== undefined) {
       const [after] = decodeCursor(cursor, ["text"]);
       select = select.where("assignment_id", ">", after);

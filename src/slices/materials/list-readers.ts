@@ -3,7 +3,6 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
 import { courseIdField, studentIdsOf, studentsByName, teachesCourse } from "#slices/courses/api.ts";
-import { materialRow } from "./materials.ts";
 import { changesMaterial } from "./policy.ts";
 import { materialIdField, ReaderProgress } from "./schema.ts";
 import { type MaterialsTables, operation } from "./tables.ts";
@@ -22,8 +21,7 @@ export const listReaders = operation({
     studentCount: z.int(),
   }),
   policy: changesMaterial,
-  async handle({ input, db }) {
-    const { course_id: courseId } = await materialRow(db, input.materialId);
+  async handle({ input, found: { courseId }, db }) {
     const students = await studentsByName(db, courseId, input);
     const readings = await db
       .selectFrom("material_readings")

@@ -6,7 +6,7 @@ import { lineField } from "#kernel/line-field.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
 import { captionOf } from "./captions.ts";
 import { materialUpdated } from "./events.ts";
-import { holderOf, materialRow, requireThere } from "./materials.ts";
+import { holderOf, requireThere } from "./materials.ts";
 import { changesMaterial, opensMaterial } from "./policy.ts";
 import { blobsOf } from "./revise-material.ts";
 import { Caption, captionBytesMax, captionsMax, materialIdField } from "./schema.ts";
@@ -51,9 +51,8 @@ export const addCaptions = operation({
     const message = `This isn't a valid WebVTT file. Line ${verdict.line}: ${verdict.message}`;
     throw new Refusal("not_webvtt", message, { problems: [{ field: "uploadId", message }] });
   },
-  async handle({ input, actor, tx, now, newId, blob, blobs, emit }) {
+  async handle({ input, found: { row }, actor, tx, now, newId, blob, blobs, emit }) {
     const file = uploadOf({ blob });
-    const row = await materialRow(tx, input.materialId);
     requireThere(row);
     if (!/^(audio|video)\//.test(row.media_type))
       throw new Refusal("not_a_recording", "You can only add captions to audio and video files.");
@@ -91,7 +90,7 @@ export const removeCaptions = operation({
   input: z.strictObject({ materialId: materialIdField, captionId: captionIdField }),
   output: z.object({ captionId: z.string() }),
   policy: changesMaterial,
-  async handle({ input, tx, blobs, emit }) {
+  async handle({ input, found: { row }, tx, blobs, emit }) {
     const { materialId, captionId } = input;
     const found = await tx
       .selectFrom("material_captions")
@@ -100,7 +99,6 @@ export const removeCaptions = operation({
       .where("material_id", "=", materialId)
       .executeTakeFirst();
     if (found === undefined) return { captionId };
-    const row = await materialRow(tx, materialId);
     await tx.deleteFrom("material_captions").where("id", "=", captionId).execute();
     const inUse = (await blobsOf(tx, materialId)).some(({ sha256 }) => sha256 === found.sha256);
     if (!inUse && row.removed_at === null) await blobs.release(found.sha256, holderOf(materialId));

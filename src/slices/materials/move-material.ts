@@ -2,7 +2,7 @@ import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
 import { makeRoom, requireModule } from "./contents.ts";
 import { materialUpdated } from "./events.ts";
-import { materialRow, requireThere } from "./materials.ts";
+import { requireThere } from "./materials.ts";
 import { changesMaterial } from "./policy.ts";
 import { Material, materialIdField, moduleIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -23,8 +23,7 @@ export const moveMaterial = operation({
   output: Material,
   policy: changesMaterial,
   refusals: { material_removed: "failed_precondition", module_full: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await materialRow(tx, input.materialId);
+  async handle({ input, found: { row }, actor, tx, now, emit }) {
     requireThere(row);
     const moduleId = await requireModule(tx, row.course_id, input.moduleId);
     const { beforeId } = input;

@@ -40,7 +40,7 @@ export async function seenOf(
   now: number,
 ): Promise<Material[]> {
   const standing = await loadStanding(database, actor, courseId);
-  if (standing.kind === "anonymous" || standing.kind === "outsider") return [];
+  if (standing.kind === "outsider") return [];
   const viewer = viewerOf(actor, standing);
   if (viewer.seesAll) return materialsAsSeen(database, viewer, rows, now);
   const modules = new Set(await seenModuleIds(database, courseId));

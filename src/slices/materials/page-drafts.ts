@@ -1,7 +1,7 @@
 /** Drafts of pages: saved while typing, and only visible to the author. */
 import { z } from "zod";
 import { personOf } from "#kernel/policy.ts";
-import { materialRow, requireThere } from "./materials.ts";
+import { requireThere } from "./materials.ts";
 import { requirePage } from "./pages.ts";
 import { changesMaterial } from "./policy.ts";
 import { materialIdField, PageDraft, pageTextField, revisionField } from "./schema.ts";
@@ -20,8 +20,7 @@ export const savePageDraft = operation({
   output: PageDraft,
   policy: changesMaterial,
   refusals: { material_removed: "failed_precondition", not_a_page: "failed_precondition" },
-  async handle({ input, actor, tx, now }) {
-    const row = await materialRow(tx, input.materialId);
+  async handle({ input, found: { row }, actor, tx, now }) {
     requireThere(row);
     requirePage(row);
     const draft = { revision: Math.min(input.baseRevision, row.revision), text: input.text, saved_at: now };

@@ -2,22 +2,25 @@
  * Who may see and change materials. Instructors see all of them, including drafts and removed ones. Everyone else in
  * the course sees the published ones. For them, nothing else exists.
  */
+
 import type { Database } from "#engines/store/port.ts";
-import { noteFact } from "#kernel/explain-policy.ts";
+import { withFact } from "#kernel/explain-policy.ts";
 import {
   allow,
+  both,
   type Decision,
   type Denial,
   denyForbidden,
   denyNotFound,
-  denyUnauthenticated,
   type Policy,
+  signedInPolicy,
 } from "#kernel/policy.ts";
-import { type Parameter, prepared } from "#kernel/prepared.ts";
 import {
   belongs,
   courseIdByCode,
-  loadStanding,
+  courseRow,
+  decideInCourse,
+  type InCourse,
   moduleOf,
   roleOf,
   type Standing,
@@ -39,14 +42,13 @@ export interface MaterialFacts {
 
 /** Whether someone may see a material. */
 export function decideSee(standing: Standing, facts: MaterialFacts): Decision {
-  if (standing.kind === "anonymous") return denyUnauthenticated;
   if (teaches(standing)) return allow;
   return belongs(standing) && facts.published && !facts.removed ? allow : denyNotFound("material");
 }
 
 /** Whether someone may get the content of a material. No one gets a removed one, and students don't get locked ones. */
 export function decideOpen(standing: Standing, facts: MaterialFacts): Decision {
-  if (facts.removed && standing.kind !== "anonymous") return denyNotFound("material");
+  if (facts.removed) return denyNotFound("material");
   const seen = decideSee(standing, facts);
   if (!seen.allowed || teaches(standing) || facts.locks.length === 0) return seen;
   return denyForbidden(`This material is locked. ${facts.locks.map(({ reason }) => reason).join(" ")}`);
@@ -63,63 +65,46 @@ export function decideChange(standing: Standing, facts: MaterialFacts): Decision
 
 /** Whether someone may see a course's contents, or with `removed` what was removed from it. */
 export function decideContents(standing: Standing, removed: boolean, unknown: Denial): Decision {
-  if (standing.kind === "anonymous") return denyUnauthenticated;
   if (!belongs(standing)) return unknown;
   return !removed || teaches(standing)
     ? allow
     : denyForbidden("Only people who teach the course can see removed materials.");
 }
 
-const materialById = prepared<MaterialsTables>()((db, p: Parameter<{ materialId: string }>) =>
-  db
-    .selectFrom("materials")
-    .select([
-      "id",
-      "course_id",
-      "published",
-      "publish_at",
-      "available_from",
-      "available_until",
-      "removed_at",
-      "module_id",
-    ])
-    .where("id", "=", p("materialId")),
-);
+/** The materials of a course, including drafts and removed ones. */
+export const materialRows = courseRow<MaterialsTables>()({
+  table: "materials",
+  noun: "material",
+  idField: "materialId",
+});
 
 function ofMaterial(
   claim: string,
   decide: (standing: Standing, facts: MaterialFacts) => Decision,
   { heedsLocks = false } = {},
-): Policy<{ readonly materialId: string }> {
-  return {
-    claim,
-    async decide({ actor, input, database, now }) {
-      if (actor.kind === "anonymous") return denyUnauthenticated;
-      const [row] = await materialById(database, { materialId: input.materialId });
-      if (row === undefined) return denyNotFound("material");
-      const standing = await loadStanding(database, actor, row.course_id);
-      const state = stateAt(datesOf(row), now);
-      const isInDraft = !(await isInSeenModule(database, row));
-      const facts = {
-        published: state === "published" && !isInDraft,
-        removed: row.removed_at !== null,
-        locks: [],
-      };
-      noteFact(database, "material", row.id, {
-        published: state === "published",
-        ...(state === "scheduled" ? { publishedAt: row.publish_at } : {}),
-        inDraftModule: isInDraft,
-        removed: facts.removed,
-      });
-      const decision = decide(standing, facts);
-      if (!heedsLocks || !decision.allowed || teaches(standing)) return decision;
-      const locks = (await loadLocks(database, viewerOf(actor, standing), [row], now)).get(row.id) ?? [];
-      noteFact(database, "material", row.id, {
-        lockedBecause: locks.length === 0 ? null : locks.map(({ reason }) => reason).join(" "),
-      });
-      return decide(standing, { ...facts, locks });
-    },
-  };
+) {
+  return materialRows.policy(claim, async ({ row, standing }, { actor, database, now }) => {
+    const state = stateAt(datesOf(row), now);
+    const isInDraft = !(await isInSeenModule(database, row));
+    const facts = {
+      published: state === "published" && !isInDraft,
+      removed: row.removed_at !== null,
+      locks: [],
+    };
+    const decision = withFact(decide(standing, facts), "material", row.id, {
+      published: state === "published",
+      ...(state === "scheduled" ? { publishedAt: row.publish_at } : {}),
+      inDraftModule: isInDraft,
+      removed: facts.removed,
+    });
+    if (!heedsLocks || !decision.allowed || teaches(standing)) return decision;
+    const locks = (await loadLocks(database, viewerOf(actor, standing), [row], now)).get(row.id) ?? [];
+    const lockedBecause = locks.length === 0 ? null : locks.map(({ reason }) => reason).join(" ");
+    return both(
+      decision,
+      withFact(decide(standing, { ...facts, locks }), "material", row.id, { lockedBecause }),
+    );
+  });
 }
 
 /** A draft module hides its contents. */
@@ -143,32 +128,22 @@ export const opensMaterial = ofMaterial(
 export const changesMaterial = ofMaterial("teaches the material's course", decideChange);
 
 /** Instructors, to see the contents as one of the course's students. */
-export function seesAsStudent<Input>(
-  own: Policy<Input>,
-  courseIdOf: (database: Database, input: Input) => Promise<string | null>,
-): Policy<Input & { readonly asPersonId?: string | undefined }> {
+export function seesAsStudent<Input, Found extends InCourse>(
+  own: Policy<Input, Found>,
+): Policy<Input & { readonly asPersonId?: string | undefined }, Found> {
   return {
     claim: `${own.claim}; teaches the course, to see it as a student`,
     async decide(question) {
       const decision = await own.decide(question);
-      const { actor, input, database } = question;
+      const { input, database } = question;
       if (!decision.allowed || input.asPersonId === undefined) return decision;
-      const courseId = (await courseIdOf(database, input)) ?? "";
-      if (!teaches(await loadStanding(database, actor, courseId)))
-        return denyForbidden("Only people who teach the course can view it as a student.");
+      const { courseId, standing } = decision.found;
+      if (!teaches(standing))
+        return both(decision, denyForbidden("Only people who teach the course can view it as a student."));
       const role = await roleOf(database, courseId, input.asPersonId);
-      return role === "student" ? allow : denyNotFound("student of the course");
+      return both(decision, role === "student" ? allow : denyNotFound("student of the course"));
     },
   };
-}
-
-/** The course of a material, or null if there is no such material. */
-export async function courseIdOfMaterial(
-  database: Database,
-  { materialId }: { readonly materialId: string },
-): Promise<string | null> {
-  const [row] = await materialById(database, { materialId });
-  return row?.course_id ?? null;
 }
 
 /** Identifies a course by its id, or by its code and term. */
@@ -178,23 +153,19 @@ export interface CourseChoice {
   readonly term?: string | undefined;
 }
 
-/** The id of that course, or null if there is none. */
-export async function chosenCourse(database: Database, choice: CourseChoice): Promise<string | null> {
-  if (choice.courseId !== undefined) return choice.courseId;
-  return courseIdByCode(database, choice.code ?? "", choice.term ?? "");
-}
-
 /** Everyone in the course. For removed materials, instructors only. */
-export const seesContents: Policy<CourseChoice & { readonly removed: boolean }> = {
-  claim: "is in the course; teaches it, to see what was removed",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
+export const seesContents = signedInPolicy<CourseChoice & { readonly removed: boolean }, InCourse>(
+  "is in the course; teaches it, to see what was removed",
+  async (question) => {
+    const { input, database } = question;
     const unknown = unknownCourse(input);
-    const courseId = await chosenCourse(database, input);
+    const courseId = input.courseId ?? (await courseIdByCode(database, input.code ?? "", input.term ?? ""));
     if (courseId === null) return unknown;
-    return decideContents(await loadStanding(database, actor, courseId), input.removed, unknown);
+    return decideInCourse(question, { courseId, noun: "course" }, ({ standing }) =>
+      decideContents(standing, input.removed, unknown),
+    );
   },
-};
+);
 
 function unknownCourse({ courseId, code, term }: CourseChoice): Denial {
   if (courseId !== undefined) return denyNotFound("course");

@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/errors.ts";
-import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { materialUpdated } from "./events.ts";
 import { datesOf } from "./materials.ts";
+import { materialRows } from "./policy.ts";
 import { publicationOf, sayPublication } from "./publication.ts";
 import { materialIdField, publishedAtOnceMax, publishedField } from "./schema.ts";
 import { shownSoFar } from "./shown-revisions.ts";
@@ -41,14 +42,10 @@ export const publishMaterials = operation({
     const changed = rows.filter((row) => (row.published === 1) !== published);
     for (const row of changed) {
       const publication = publicationOf(row, { ...datesOf(row), published, publishAt: null }, now);
-      const changes = {
+      await materialRows.update({ tx, actor, now }, row, {
         ...publication.changes,
         revision_shown: await shownSoFar(tx, row, now),
-        version: row.version + 1,
-        updated_by: changedBy(actor),
-        updated_at: now,
-      };
-      await tx.updateTable("materials").set(changes).where("id", "=", row.id).execute();
+      });
       emit(materialUpdated, { materialId: row.id, courseId });
       sayPublication(emit, row, publication);
     }

@@ -5,9 +5,8 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { personOf } from "#kernel/policy.ts";
-import { loadStanding, studies } from "#slices/courses/api.ts";
+import { studies } from "#slices/courses/api.ts";
 import { materialRead } from "./events.ts";
-import { materialRow } from "./materials.ts";
 import { opensMaterial } from "./policy.ts";
 import { materialIdField, Reading, revisionField } from "./schema.ts";
 import { type MaterialReadingsTable, type MaterialsTables, operation } from "./tables.ts";
@@ -33,9 +32,8 @@ export const recordReading = operation({
   }),
   output: Reading,
   policy: opensMaterial,
-  async handle({ input, actor, tx, now, emit }) {
+  async handle({ input, found: { row, standing }, actor, tx, now, emit }) {
     const { personId } = personOf(actor);
-    const row = await materialRow(tx, input.materialId);
     const known = await readingOf(tx, row.id, personId);
     const reading: MaterialReadingsTable = {
       material_id: row.id,
@@ -47,7 +45,7 @@ export const recordReading = operation({
       read_at: known?.read_at ?? (input.finished ? now : null),
     };
     await keep(tx, reading);
-    const counts = studies(await loadStanding(tx, actor, row.course_id));
+    const counts = studies(standing);
     if (counts && reading.read_at !== null && (known?.read_at ?? null) === null)
       emit(materialRead, { materialId: row.id, courseId: row.course_id, personId });
     return readingOnWire(reading);
@@ -62,9 +60,8 @@ export const markMaterialRead = operation({
   input: z.strictObject({ materialId: materialIdField, read: z.boolean().default(true) }),
   output: Reading,
   policy: opensMaterial,
-  async handle({ input, actor, tx, now, emit }) {
+  async handle({ input, found: { row, standing }, actor, tx, now, emit }) {
     const { personId } = personOf(actor);
-    const row = await materialRow(tx, input.materialId);
     const known = await readingOf(tx, row.id, personId);
     const reading: MaterialReadingsTable = {
       material_id: row.id,
@@ -76,7 +73,7 @@ export const markMaterialRead = operation({
       read_at: input.read ? (known?.read_at ?? now) : null,
     };
     await keep(tx, reading);
-    const counts = studies(await loadStanding(tx, actor, row.course_id));
+    const counts = studies(standing);
     if (counts && input.read && (known?.read_at ?? null) === null)
       emit(materialRead, { materialId: row.id, courseId: row.course_id, personId });
     return readingOnWire(reading);

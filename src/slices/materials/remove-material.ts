@@ -1,8 +1,7 @@
 import { z } from "zod";
-import { changedBy } from "#slices/courses/api.ts";
 import { materialRemoved } from "./events.ts";
-import { holderOf, materialRow } from "./materials.ts";
-import { changesMaterial } from "./policy.ts";
+import { holderOf } from "./materials.ts";
+import { changesMaterial, materialRows } from "./policy.ts";
 import { blobsOf } from "./revise-material.ts";
 import { Material, materialIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -16,18 +15,11 @@ export const removeMaterial = operation({
   input: z.strictObject({ materialId: materialIdField }),
   output: Material,
   policy: changesMaterial,
-  async handle({ input, actor, tx, now, emit, blobs }) {
-    const row = await materialRow(tx, input.materialId);
+  async handle({ found: { row }, actor, tx, now, emit, blobs }) {
     if (row.removed_at !== null) return shownToStaff(tx, row, now);
-    const changes = {
-      removed_at: now,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
-    await tx.updateTable("materials").set(changes).where("id", "=", row.id).execute();
+    const updated = await materialRows.update({ tx, actor, now }, row, { removed_at: now });
     for (const { sha256 } of await blobsOf(tx, row.id)) await blobs.release(sha256, holderOf(row.id));
     emit(materialRemoved, { materialId: row.id, courseId: row.course_id });
-    return shownToStaff(tx, { ...row, ...changes }, now);
+    return shownToStaff(tx, updated, now);
   },
 });

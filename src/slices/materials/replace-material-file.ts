@@ -2,10 +2,10 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { fileRefusals } from "#kernel/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
-import { requireVersion, versionField } from "#slices/courses/api.ts";
+import { versionField } from "#slices/courses/api.ts";
 import { checkedFile } from "./course-material-upload.ts";
-import { materialRow, requireThere } from "./materials.ts";
-import { changesMaterial } from "./policy.ts";
+import { requireThere } from "./materials.ts";
+import { changesMaterial, materialRows } from "./policy.ts";
 import { reviseMaterial } from "./revise-material.ts";
 import { Material, materialIdField, revisionNoteField } from "./schema.ts";
 import { requireStorage, storageRefusals } from "./storage.ts";
@@ -36,12 +36,12 @@ export const replaceMaterialFile = operation({
   prepare: ({ blob, services }) => checkedFile(uploadOf({ blob }), services),
   async handle(context) {
     const { input, tx, now, blob, facts } = context;
+    const { row } = context.found;
     const file = uploadOf({ blob });
-    const row = await materialRow(tx, input.materialId);
     requireThere(row);
     if (row.kind !== "file")
       throw new Refusal("not_a_file", `This material is a ${row.kind}. Add the file as a new material.`);
-    await requireVersion(tx, "the material", row, input.version);
+    await materialRows.requireVersion(tx, row, input.version);
     await requireStorage(tx, row.course_id, file.bytes);
     const content = {
       url: "",

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import { requireVersion, versionField } from "#slices/courses/api.ts";
-import { materialRow, requireThere, rowAtRevision } from "./materials.ts";
+import { versionField } from "#slices/courses/api.ts";
+import { requireThere, rowAtRevision } from "./materials.ts";
 import { pageText } from "./pages.ts";
-import { changesMaterial } from "./policy.ts";
+import { changesMaterial, materialRows } from "./policy.ts";
 import { reviseMaterial } from "./revise-material.ts";
 import { Material, materialIdField, revisionField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -29,9 +29,9 @@ export const restoreMaterialRevision = operation({
   },
   async handle(context) {
     const { input, tx, now } = context;
-    const row = await materialRow(tx, input.materialId);
+    const { row } = context.found;
     requireThere(row);
-    await requireVersion(tx, "the material", row, input.version);
+    await materialRows.requireVersion(tx, row, input.version);
     if (input.revision === row.revision)
       throw new Refusal("is_current", "This is already the current revision.");
     const { url, file_name, media_type, bytes, sha256, pages } = await rowAtRevision(

@@ -1,9 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import { changedBy } from "#slices/courses/api.ts";
 import { materialRestored } from "./events.ts";
-import { holderOf, materialRow } from "./materials.ts";
-import { changesMaterial } from "./policy.ts";
+import { holderOf } from "./materials.ts";
+import { changesMaterial, materialRows } from "./policy.ts";
 import { blobsOf } from "./revise-material.ts";
 import { Material, materialIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -27,19 +26,12 @@ export const restoreMaterial = operation({
         "This material was removed too long ago, and its file has been deleted. Upload it again.",
       );
   },
-  async handle({ input, actor, tx, now, emit, blobs }) {
-    const row = await materialRow(tx, input.materialId);
+  async handle({ found: { row }, actor, tx, now, emit, blobs }) {
     if (row.removed_at === null) return shownToStaff(tx, row, now);
-    const changes = {
-      removed_at: null,
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
     // Refuses if deletion of the file has started since `prepare` checked.
     for (const blob of await blobsOf(tx, row.id)) await blobs.hold(blob, holderOf(row.id));
-    await tx.updateTable("materials").set(changes).where("id", "=", row.id).execute();
+    const updated = await materialRows.update({ tx, actor, now }, row, { removed_at: null });
     emit(materialRestored, { materialId: row.id, courseId: row.course_id });
-    return shownToStaff(tx, { ...row, ...changes }, now);
+    return shownToStaff(tx, updated, now);
   },
 });

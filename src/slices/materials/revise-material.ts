@@ -4,6 +4,7 @@ import { changedBy } from "#slices/courses/api.ts";
 import { wantDocument } from "./documents.ts";
 import { materialUpdated } from "./events.ts";
 import { asPastRevision, holderOf } from "./materials.ts";
+import { materialRows } from "./policy.ts";
 import { revisionsMax } from "./schema.ts";
 import { shownSoFar } from "./shown-revisions.ts";
 import type { MaterialsTable, MaterialsTables, RevisionColumns } from "./tables.ts";
@@ -31,29 +32,24 @@ export async function reviseMaterial(
     .insertInto("material_revisions")
     .values({ ...asPastRevision(row), shown })
     .execute();
-  const by = changedBy(actor);
-  const changes = {
+  const updated = await materialRows.update({ tx, actor, now }, row, {
     ...content,
     revision: row.revision + 1,
     revision_note: note,
-    revised_by: by,
+    revised_by: changedBy(actor),
     revised_at: now,
-    revision_shown: 0 as const,
-    version: row.version + 1,
-    updated_by: by,
-    updated_at: now,
-  };
-  await tx.updateTable("materials").set(changes).where("id", "=", row.id).execute();
-  const { revision } = changes;
+    revision_shown: 0,
+  });
+  const { revision } = updated;
   if (text !== undefined)
     await tx.insertInto("material_page_texts").values({ material_id: row.id, revision, text }).execute();
   if (content.sha256 !== "") {
     await blobs.hold(content, holderOf(row.id));
     await wantDocument({ tx, now, enqueue }, content);
   }
-  await forgetOldest(tx, blobs, { ...row, ...changes });
+  await forgetOldest(tx, blobs, updated);
   emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
-  return { ...row, ...changes };
+  return updated;
 }
 
 /** All blobs of a material, for its revisions, images and captions. */

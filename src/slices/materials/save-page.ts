@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { materialRow, requireThere } from "./materials.ts";
+import { requireThere } from "./materials.ts";
 import { emptyRevision } from "./new-material.ts";
 import { pageText, requirePage } from "./pages.ts";
 import { changesMaterial } from "./policy.ts";
@@ -36,7 +36,7 @@ export const savePage = operation({
   },
   async handle(context) {
     const { input, actor, tx, now } = context;
-    const row = await materialRow(tx, input.materialId);
+    const { row } = context.found;
     requireThere(row);
     requirePage(row);
     if (input.baseRevision !== row.revision) {

@@ -2,10 +2,10 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField } from "#kernel/errors.ts";
 import { instantField } from "#kernel/instant-field.ts";
-import { changedBy, groupNamesOf, requireVersion, versionField } from "#slices/courses/api.ts";
+import { groupNamesOf, versionField } from "#slices/courses/api.ts";
 import { materialUpdated } from "./events.ts";
-import { datesOf, materialRow, requireThere } from "./materials.ts";
-import { changesMaterial } from "./policy.ts";
+import { datesOf, requireThere } from "./materials.ts";
+import { changesMaterial, materialRows } from "./policy.ts";
 import { publicationOf, sayPublication } from "./publication.ts";
 import { closesCircle, contradictionIn } from "./release.ts";
 import { Material, materialIdField, Prerequisite, prerequisitesMax, releaseGroupsMax } from "./schema.ts";
@@ -46,10 +46,9 @@ export const setMaterialRelease = operation({
   output: Material,
   policy: changesMaterial,
   refusals: { stale_version: "conflict", material_removed: "failed_precondition" },
-  async handle({ input: wish, actor, tx, now, emit }) {
-    const row = await materialRow(tx, wish.materialId);
+  async handle({ input: wish, found: { row }, actor, tx, now, emit }) {
     requireThere(row);
-    await requireVersion(tx, "the material", row, wish.version);
+    await materialRows.requireVersion(tx, row, wish.version);
     const { publishAt, availableFrom, availableUntil } = wish;
     if (publishAt !== null && row.published === 1)
       throw invalidField(
@@ -62,17 +61,13 @@ export const setMaterialRelease = operation({
     await setGroups(tx, row, wish.groupIds);
     const dates = { ...datesOf(row), publishAt, availableFrom, availableUntil };
     const publication = publicationOf(row, dates, now);
-    const changes = {
+    const updated = await materialRows.update({ tx, actor, now }, row, {
       ...publication.changes,
       revision_shown: await shownSoFar(tx, row, now),
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
-    await tx.updateTable("materials").set(changes).where("id", "=", row.id).execute();
+    });
     emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
     sayPublication(emit, row, publication);
-    return shownToStaff(tx, { ...row, ...changes }, now);
+    return shownToStaff(tx, updated, now);
   },
 });
 

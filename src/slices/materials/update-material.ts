@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { changedBy, requireVersion, versionField } from "#slices/courses/api.ts";
+import { versionField } from "#slices/courses/api.ts";
 import { materialUpdated } from "./events.ts";
-import { datesOf, materialRow, requireThere } from "./materials.ts";
-import { changesMaterial } from "./policy.ts";
+import { datesOf, requireThere } from "./materials.ts";
+import { changesMaterial, materialRows } from "./policy.ts";
 import { publicationOf, sayPublication } from "./publication.ts";
 import { descriptionField, Material, materialIdField, publishedField, titleField } from "./schema.ts";
 import { shownSoFar } from "./shown-revisions.ts";
@@ -25,26 +25,21 @@ export const updateMaterial = operation({
   output: Material,
   policy: changesMaterial,
   refusals: { stale_version: "conflict", material_removed: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await materialRow(tx, input.materialId);
+  async handle({ input, found: { row }, actor, tx, now, emit }) {
     requireThere(row);
-    await requireVersion(tx, "the material", row, input.version);
+    await materialRows.requireVersion(tx, row, input.version);
     const { published } = input;
     // Publishing or unpublishing by hand also removes the date for it.
     const dates = published === undefined ? datesOf(row) : { ...datesOf(row), published, publishAt: null };
     const publication = publicationOf(row, dates, now);
-    const changes = {
+    const updated = await materialRows.update({ tx, actor, now }, row, {
       title: cleanLine(input.title ?? row.title),
       description: input.description ?? row.description,
       ...publication.changes,
       revision_shown: await shownSoFar(tx, row, now),
-      version: row.version + 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
-    await tx.updateTable("materials").set(changes).where("id", "=", row.id).execute();
+    });
     emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
     sayPublication(emit, row, publication);
-    return shownToStaff(tx, { ...row, ...changes }, now);
+    return shownToStaff(tx, updated, now);
   },
 });

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { materialUpdated } from "./events.ts";
-import { materialRow } from "./materials.ts";
 import { changesMaterial } from "./policy.ts";
 import { accessOf } from "./release.ts";
 import { materialIdField, RevisionAccess, revisionField } from "./schema.ts";
@@ -23,9 +22,8 @@ export const withdrawMaterialRevision = operation({
   output: z.object({ materialId: z.string(), revision: z.int(), access: RevisionAccess }),
   policy: changesMaterial,
   refusals: { is_current: "failed_precondition" },
-  async handle({ input, tx, emit }) {
+  async handle({ input, found: { row }, tx, emit }) {
     const { materialId, revision } = input;
-    const row = await materialRow(tx, materialId);
     if (revision === row.revision)
       throw new Refusal(
         "is_current",

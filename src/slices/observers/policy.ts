@@ -2,18 +2,19 @@
  * Who observes whom, and what that allows: seeing how one student is doing in their courses, for as long as the link
  * exists. Other slices use these policies for their own data.
  */
-import type { Database } from "#engines/store/port.ts";
-import type { Actor } from "#kernel/actor.ts";
-import { noteFact, wantsDetail } from "#kernel/explain-policy.ts";
+import { withFact } from "#kernel/explain-policy.ts";
 import {
   allow,
-  denyForbidden,
+  allowIf,
+  both,
+  type Decision,
   denyNotFound,
-  denyUnauthenticated,
   hasRole,
   isAdministration,
   notByToken,
   type Policy,
+  type Question,
+  signedInPolicy,
 } from "#kernel/policy.ts";
 import { type Parameter, prepared } from "#kernel/prepared.ts";
 import { studiesAtPresent } from "#slices/courses/api.ts";
@@ -29,89 +30,85 @@ const linkOfPair = prepared<ObserversTables>()(
       .where("student_id", "=", p("studentId")),
 );
 
+const unknownStudent = denyNotFound("student");
+
 /**
  * Whether there is a link to the student. Sessions with only a student's or instructor's rights can't observe, and
  * neither can people who view a course as someone else.
  */
-async function observes(database: Database, actor: Actor, studentId: string): Promise<boolean> {
-  if (actor.kind !== "person" || actor.scope !== "full") return false;
-  if (actor.view !== undefined && actor.view.courseId !== null) return false;
+async function decideObserves({ actor, database }: Question<unknown>, studentId: string): Promise<Decision> {
+  if (actor.kind !== "person" || actor.scope !== "full") return unknownStudent;
+  if (actor.view !== undefined && actor.view.courseId !== null) return unknownStudent;
   const [row] = await linkOfPair(database, { observerId: actor.personId, studentId });
-  noteFact(database, "person", studentId, { observedByLink: row !== undefined });
-  if (row !== undefined && wantsDetail(database))
-    noteFact(database, "person", studentId, { observedSince: row.made_at, observedBy: row.origin });
-  return row !== undefined;
+  if (row === undefined) return withFact(unknownStudent, "person", studentId, { observedByLink: false });
+  return withFact(allow, "person", studentId, {
+    observedByLink: true,
+    observedSince: row.made_at,
+    observedBy: row.origin,
+  });
 }
 
 /** Observers of the student. */
-export const observesStudent: Policy<{ readonly studentId: string }> = {
-  claim: "observes the student",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    return (await observes(database, actor, input.studentId)) ? allow : denyNotFound("student");
-  },
-};
+export const observesStudent = signedInPolicy<{ readonly studentId: string }>(
+  "observes the student",
+  (question) => decideObserves(question, question.input.studentId),
+);
 
 /** The same, for the student's work in one course. Without a student it refuses, because no one observes themselves. */
-export const observesStudentInCourse: Policy<{
+export const observesStudentInCourse = signedInPolicy<{
   readonly courseId: string;
   readonly studentId?: string | undefined;
-}> = {
-  claim: "observes the student, who is in the course",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    const { courseId, studentId } = input;
-    if (studentId === undefined || !(await observes(database, actor, studentId)))
-      return denyNotFound("student");
-    const studies = await studiesAtPresent(database, courseId, studentId);
-    noteFact(database, "course", courseId, { observedStudentStudies: studies });
-    return studies ? allow : denyNotFound("course");
-  },
-};
+}>("observes the student, who is in the course", async (question) => {
+  const { courseId, studentId } = question.input;
+  if (studentId === undefined) return unknownStudent;
+  const observes = await decideObserves(question, studentId);
+  if (!observes.allowed) return observes;
+  const studies = await studiesAtPresent(question.database, courseId, studentId);
+  // Observers aren't in the course, so `decideInCourse` would turn them away. They only read.
+  const decision = studies ? { ...allow, courseIds: [courseId] } : denyNotFound("course");
+  return both(observes, withFact(decision, "course", courseId, { observedStudentStudies: studies }));
+});
 
 /** You for your own links, and admins for everyone's. */
-export const seesLinks: Policy<{ readonly personId?: string | undefined }> = {
-  claim: "asks about themselves, or is an admin",
-  decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    const isOwn = actor.kind === "person" && (input.personId ?? actor.personId) === actor.personId;
-    if (actor.kind === "person")
-      noteFact(database, "person", input.personId ?? actor.personId, { own: isOwn });
-    if (isOwn || (isAdministration(actor) && input.personId !== undefined)) return allow;
-    return denyForbidden("You can only see your own observers and students.");
+export const seesLinks = signedInPolicy<{ readonly personId?: string | undefined }>(
+  "asks about themselves, or is an admin",
+  ({ actor, input }) => {
+    const otherwise = "You can only see your own observers and students.";
+    if (actor.kind === "system") return allowIf(input.personId !== undefined, otherwise);
+    const personId = input.personId ?? actor.personId;
+    const own = personId === actor.personId;
+    return withFact(allowIf(own || isAdministration(actor), otherwise), "person", personId, { own });
   },
-};
+);
 
 const linkById = prepared<ObserversTables>()((db, p: Parameter<{ linkId: string }>) =>
   db.selectFrom("observer_links").select(["observer_id", "student_id"]).where("id", "=", p("linkId")),
 );
 
 /** The student, the observer, and admins. */
-export const endsLink: Policy<{ readonly linkId: string }> = {
-  claim: "is the student or the observer, or is an admin",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
+export const endsLink = signedInPolicy<{ readonly linkId: string }>(
+  "is the student or the observer, or is an admin",
+  async ({ actor, input, database }) => {
     const [row] = await linkById(database, { linkId: input.linkId });
     if (row === undefined) return denyNotFound("link");
     const isTheirs = actor.kind === "person" && [row.observer_id, row.student_id].includes(actor.personId);
     return isTheirs || isAdministration(actor) ? allow : denyNotFound("link");
   },
-};
+);
 
 const codeById = prepared<ObserversTables>()((db, p: Parameter<{ pairingCodeId: string }>) =>
   db.selectFrom("pairing_codes").select("student_id").where("id", "=", p("pairingCodeId")),
 );
 
 /** The student with the code, and admins. */
-export const withdrawsPairingCode: Policy<{ readonly pairingCodeId: string }> = {
-  claim: "created the pairing code, or is an admin",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
+export const withdrawsPairingCode = signedInPolicy<{ readonly pairingCodeId: string }>(
+  "created the pairing code, or is an admin",
+  async ({ actor, input, database }) => {
     const [row] = await codeById(database, { pairingCodeId: input.pairingCodeId });
     const isTheirs = actor.kind === "person" && row?.student_id === actor.personId;
     return row !== undefined && (isTheirs || isAdministration(actor)) ? allow : denyNotFound("pairing code");
   },
-};
+);
 
 /** Links give access to someone's data, so a stolen access token must not be enough. */
 export const pairsThemselves: Policy<unknown> = signedInThemselves;

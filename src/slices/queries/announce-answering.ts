@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
 import { teachesQuery } from "./policy.ts";
-import { queryRow } from "./queries.ts";
 import { QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -17,8 +16,7 @@ export const announceAnswering = operation({
   input: z.strictObject({ queryId: queryIdField, answering: z.boolean().default(true) }),
   output: QueryThread,
   policy: teachesQuery,
-  async handle({ input, actor, tx, now }) {
-    const row = await queryRow(tx, input.queryId);
+  async handle({ input, found: { row }, actor, tx, now }) {
     const key = { query_id: row.id, person_id: changedBy(actor) };
     if (input.answering)
       await tx

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
-import { changedBy, loadStanding, teaches } from "#slices/courses/api.ts";
+import { changedBy, teaches } from "#slices/courses/api.ts";
 import { queryFiles } from "./attachments.ts";
 import { queryAnswered } from "./events.ts";
 import { answersQuery } from "./policy.ts";
-import { askersOf, lifeOf, moveQuery, queryRow } from "./queries.ts";
+import { askersOf, lifeOf, moveQuery } from "./queries.ts";
 import { answer, answerAsClassmate } from "./query.ts";
 import { answersMax, attachmentIdsField, bodyField, QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -35,9 +35,8 @@ export const answerQuery = operation({
     too_many_answers: "failed_precondition",
     answered_meanwhile: "conflict",
   },
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const row = await queryRow(tx, input.queryId);
-    const isStaff = teaches(await loadStanding(tx, actor, row.course_id));
+  async handle({ input, found: { row, standing }, actor, tx, now, newId, emit }) {
+    const isStaff = teaches(standing);
     const life = (isStaff ? answer : answerAsClassmate)(lifeOf(row));
     if (row.merged_into !== null)
       throw new Refusal(

@@ -2,7 +2,6 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
 import { asksTheSame } from "./policy.ts";
-import { queryRow } from "./queries.ts";
 import { QueryThread, queryIdField, samesMax } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -16,8 +15,7 @@ export const askSameQuery = operation({
   output: QueryThread,
   policy: asksTheSame,
   refusals: { too_many_sames: "failed_precondition" },
-  async handle({ input, actor, tx, now }) {
-    const row = await queryRow(tx, input.queryId);
+  async handle({ input, found: { row }, actor, tx, now }) {
     const { personId } = personOf(actor);
     const known = await tx
       .selectFrom("query_sames")

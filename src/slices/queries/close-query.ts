@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { queryClosed } from "./events.ts";
 import { settlesQuery } from "./policy.ts";
-import { lifeOf, moveQuery, queryRow } from "./queries.ts";
+import { lifeOf, moveQuery } from "./queries.ts";
 import { close } from "./query.ts";
 import { QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -15,8 +15,7 @@ export const closeQuery = operation({
   input: z.strictObject({ queryId: queryIdField }),
   output: QueryThread,
   policy: settlesQuery,
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await queryRow(tx, input.queryId);
+  async handle({ found: { row }, actor, tx, now, emit }) {
     const life = close(lifeOf(row));
     if (life.state === row.state) return threadOf(tx, row, actor, now);
     const moved = await moveQuery(tx, row, { life, now });

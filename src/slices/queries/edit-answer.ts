@@ -4,7 +4,6 @@ import { versionField } from "#slices/courses/api.ts";
 import { editRefusals, keepRevision, requireEditable } from "./edits.ts";
 import { queryChanged } from "./events.ts";
 import { wroteAnswer } from "./policy.ts";
-import { queryRow } from "./queries.ts";
 import { answerIdField, bodyField, QueryThread } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -18,13 +17,7 @@ export const editAnswer = operation({
   output: QueryThread,
   policy: wroteAnswer,
   refusals: { ...editRefusals, query_closed: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const answer = await tx
-      .selectFrom("answers")
-      .selectAll()
-      .where("id", "=", input.answerId)
-      .executeTakeFirstOrThrow();
-    const row = await queryRow(tx, answer.query_id);
+  async handle({ input, found: { row: answer, parent: row }, actor, tx, now, newId, emit }) {
     requireEditable(answer.version, input.version);
     if (row.state === "closed")
       throw new Refusal("query_closed", "This question is closed. Reopen it first.");

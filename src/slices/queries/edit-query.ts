@@ -5,7 +5,6 @@ import { versionField } from "#slices/courses/api.ts";
 import { editRefusals, keepRevision, requireEditable } from "./edits.ts";
 import { queryChanged } from "./events.ts";
 import { asksOn } from "./policy.ts";
-import { queryRow } from "./queries.ts";
 import { bodyField, QueryThread, queryIdField, titleField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -24,8 +23,7 @@ export const editQuery = operation({
   output: QueryThread,
   policy: asksOn,
   refusals: { ...editRefusals, answered_already: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const row = await queryRow(tx, input.queryId);
+  async handle({ input, found: { row }, actor, tx, now, newId, emit }) {
     requireEditable(row.version, input.version);
     if (row.answer_count > 0 || row.merged_into !== null)
       throw new Refusal("answered_already", "This question already has answers. Add a follow-up instead.");

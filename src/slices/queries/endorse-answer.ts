@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { queryAnswered, queryChanged } from "./events.ts";
 import { teachesAnswer } from "./policy.ts";
-import { askersOf, lifeOf, moveQuery, queryRow } from "./queries.ts";
+import { askersOf, lifeOf, moveQuery } from "./queries.ts";
 import { endorse } from "./query.ts";
 import { answerIdField, QueryThread } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -21,13 +21,7 @@ export const endorseAnswer = operation({
   output: QueryThread,
   policy: teachesAnswer,
   refusals: { not_a_classmates_answer: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const answer = await tx
-      .selectFrom("answers")
-      .selectAll()
-      .where("id", "=", input.answerId)
-      .executeTakeFirstOrThrow();
-    const row = await queryRow(tx, answer.query_id);
+  async handle({ input, found: { row: answer, parent: row }, actor, tx, now, emit }) {
     if (answer.author_role !== "classmate")
       throw new Refusal("not_a_classmates_answer", "You can only mark students' answers as correct.");
     if ((answer.endorsed_by !== null) === input.endorsed) return threadOf(tx, row, actor, now);

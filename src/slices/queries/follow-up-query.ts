@@ -4,7 +4,7 @@ import { personOf } from "#kernel/policy.ts";
 import { queryFiles } from "./attachments.ts";
 import { queryFollowedUp } from "./events.ts";
 import { asksOn } from "./policy.ts";
-import { lifeOf, moveQuery, queryRow } from "./queries.ts";
+import { lifeOf, moveQuery } from "./queries.ts";
 import { followUp } from "./query.ts";
 import { answersMax, attachmentIdsField, bodyField, QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -22,8 +22,7 @@ export const followUpQuery = operation({
   output: QueryThread,
   policy: asksOn,
   refusals: { too_many_answers: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, emit }) {
-    const row = await queryRow(tx, input.queryId);
+  async handle({ input, found: { row }, actor, tx, now, newId, emit }) {
     const { personId } = personOf(actor);
     if (row.answer_count >= answersMax)
       throw new Refusal(

@@ -1,50 +1,55 @@
 import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
-import { noteFact } from "#kernel/explain-policy.ts";
+import { withFact, withReasons } from "#kernel/explain-policy.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
-import { denyNotFound, denyUnauthenticated, type Policy } from "#kernel/policy.ts";
-import { belongs, idField, loadStanding } from "#slices/courses/api.ts";
-import { queryFiles } from "./attachments.ts";
+import { allow, type Decision, denyNotFound, isPerson, type Question } from "#kernel/policy.ts";
+import { belongs, courseRow, idField } from "#slices/courses/api.ts";
 import { seesQuery } from "./policy.ts";
 import { operation, type QueriesTables } from "./tables.ts";
+
+const attachmentRows = courseRow<QueriesTables>()({
+  table: "query_attachments",
+  noun: "file",
+  idField: "attachmentId",
+});
 
 /**
  * Anyone who sees the question sees its files. Files of shared answers are also visible to students whose questions
  * were merged. Unsent files are private to their author.
  */
-const seesAttachment: Policy<{ readonly attachmentId: string }> = {
-  claim: "can see the question with the file; its author, before it's sent",
-  async decide({ actor, input, database, now }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    const db = tablesOf<QueriesTables>(database);
-    const row = await db
-      .selectFrom("query_attachments")
-      .selectAll()
-      .where("id", "=", input.attachmentId)
-      .executeTakeFirst();
+const seesAttachment = attachmentRows.policy(
+  "can see the question with the file; its author, before it's sent",
+  async ({ row, standing }, question) => {
+    const own = isPerson(question.actor, row.added_by);
     const unseen = denyNotFound("file");
-    if (row === undefined) return unseen;
-    const isAuthor = actor.kind === "person" && actor.personId === row.added_by;
-    noteFact(database, "attachment", row.id, { own: isAuthor, sent: row.query_id !== null });
-    if (row.query_id === null)
-      return isAuthor && belongs(await loadStanding(database, actor, row.course_id))
-        ? { allowed: true }
-        : unseen;
-    const sees = (queryId: string) => seesQuery.decide({ actor, input: { queryId }, database, now });
-    if ((await sees(row.query_id)).allowed) return { allowed: true };
-    if (row.answer_id === null || actor.kind !== "person") return unseen;
-    const shared = await db
-      .selectFrom("answers")
-      .innerJoin("queries", "queries.merged_into", "answers.query_id")
-      .select("queries.id as id")
-      .where("answers.id", "=", row.answer_id)
-      .where("answers.author_role", "=", "staff")
-      .where("queries.asker_id", "=", actor.personId)
-      .executeTakeFirst();
-    return shared !== undefined && (await sees(shared.id)).allowed ? { allowed: true } : unseen;
+    const ifUnsent = own && belongs(standing) ? allow : unseen;
+    const seen = row.query_id === null ? ifUnsent : await decideSent(question, row.query_id, row.answer_id);
+    const decision = seen.allowed ? seen : withReasons(unseen, seen);
+    return withFact(decision, "attachment", row.id, { own, sent: row.query_id !== null });
   },
-};
+);
+
+async function decideSent(
+  question: Question<unknown>,
+  queryId: string,
+  answerId: string | null,
+): Promise<Decision> {
+  const { actor, database } = question;
+  const seen = await seesQuery.decide({ ...question, input: { queryId } });
+  if (seen.allowed || answerId === null || actor.kind !== "person") return seen;
+  const merged = await tablesOf<QueriesTables>(database)
+    .selectFrom("answers")
+    .innerJoin("queries", "queries.merged_into", "answers.query_id")
+    .select("queries.id as queryId")
+    .where("answers.id", "=", answerId)
+    .where("answers.author_role", "=", "staff")
+    .where("queries.asker_id", "=", actor.personId)
+    .executeTakeFirst();
+  return merged === undefined
+    ? seen
+    : withReasons(await seesQuery.decide({ ...question, input: merged }), seen);
+}
 
 /** Returns a file of a question or answer. */
 export const getAttachment = operation({
@@ -55,5 +60,5 @@ export const getAttachment = operation({
   input: z.strictObject({ attachmentId: idField("the file") }),
   output: FileReference,
   policy: seesAttachment,
-  handle: async ({ input, db }) => fileOf(await queryFiles.get(db, { id: input.attachmentId })),
+  handle: async ({ found }) => fileOf(found.row),
 });

@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { seesQuery } from "./policy.ts";
-import { queryRow } from "./queries.ts";
 import { QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -13,5 +12,5 @@ export const getQuery = operation({
   input: z.strictObject({ queryId: queryIdField }),
   output: QueryThread,
   policy: seesQuery,
-  handle: async ({ input, actor, db, now }) => threadOf(db, await queryRow(db, input.queryId), actor, now),
+  handle: async ({ found, actor, db, now }) => threadOf(db, found.row, actor, now),
 });

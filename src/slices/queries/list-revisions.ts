@@ -1,7 +1,6 @@
 import { z } from "zod";
-import { loadStanding, teaches } from "#slices/courses/api.ts";
+import { teaches } from "#slices/courses/api.ts";
 import { seesQuery } from "./policy.ts";
-import { queryRow } from "./queries.ts";
 import { queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -27,14 +26,13 @@ export const listRevisions = operation({
     ),
   }),
   policy: seesQuery,
-  async handle({ input, actor, db }) {
-    const row = await queryRow(db, input.queryId);
+  async handle({ found: { row, standing }, actor, db }) {
     let select = db
       .selectFrom("query_revisions")
       .selectAll()
       .where("query_id", "=", row.id)
       .orderBy("id", "desc");
-    if (!teaches(await loadStanding(db, actor, row.course_id)))
+    if (!teaches(standing))
       select = select.where("written_by", "=", actor.kind === "person" ? actor.personId : "");
     const rows = await select.limit(500).execute();
     return {

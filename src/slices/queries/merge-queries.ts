@@ -2,7 +2,7 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/errors.ts";
 import { queryMerged } from "./events.ts";
 import { teachesQuery } from "./policy.ts";
-import { lifeOf, moveQuery, queryRow } from "./queries.ts";
+import { lifeOf, moveQuery } from "./queries.ts";
 import { merge } from "./query.ts";
 import { mergedMax, QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -23,8 +23,7 @@ export const mergeQueries = operation({
   output: QueryThread,
   policy: teachesQuery,
   refusals: { already_merged: "failed_precondition", too_many_merged: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const into = await queryRow(tx, input.queryId);
+  async handle({ input, found: { row: into }, actor, tx, now, emit }) {
     const ids = [...new Set(input.duplicateIds)];
     if (ids.includes(into.id)) throw invalidField("duplicateIds", "A question can't be merged into itself.");
     const rows = await tx

@@ -2,17 +2,18 @@
  * Who may ask, see and answer questions. A question is between the student who asked and the instructors. If the
  * student shares it with the class, other students can see and answer it. Observers see none.
  */
-import { noteFact, notePerson } from "#kernel/explain-policy.ts";
+import { withFact } from "#kernel/explain-policy.ts";
+import { allow, type Decision, denyForbidden, denyNotFound, isPerson } from "#kernel/policy.ts";
 import {
-  allow,
-  type Decision,
-  denyForbidden,
-  denyNotFound,
-  denyUnauthenticated,
-  type Policy,
-} from "#kernel/policy.ts";
-import { type Parameter, prepared } from "#kernel/prepared.ts";
-import { decide, loadStanding, type Standing, studies, teaches } from "#slices/courses/api.ts";
+  coursePolicy,
+  courseRow,
+  only,
+  optionalCoursePolicy,
+  type Standing,
+  studies,
+  takesPart,
+  teaches,
+} from "#slices/courses/api.ts";
 import type { Visibility } from "./schema.ts";
 import type { QueriesTables } from "./tables.ts";
 
@@ -26,7 +27,6 @@ const unseen = denyNotFound("query");
 
 /** Whether someone may see a query. */
 export function decideSee(standing: Standing, { isOwn, visibility }: QueryFacts): Decision {
-  if (standing.kind === "anonymous") return denyUnauthenticated;
   return teaches(standing) || (studies(standing) && (isOwn || visibility === "class")) ? allow : unseen;
 }
 
@@ -72,92 +72,51 @@ export function decideTeach(standing: Standing, facts: QueryFacts): Decision {
 }
 
 /** Students of the course. */
-export const asksInCourse: Policy<{ readonly courseId: string }> = {
-  claim: "is a student of the course",
-  async decide({ actor, input, database }) {
-    const standing = await loadStanding(database, actor, input.courseId);
-    const otherwise = "Only students of the course can ask questions.";
-    return decide(standing, studies, { thing: "course", otherwise });
-  },
-};
+export const asksInCourse = coursePolicy(
+  "is a student of the course",
+  only(studies, "Only students of the course can ask questions."),
+);
 
 /** Everyone who can ask or answer questions in the course. */
-export const writesInCourse: Policy<{ readonly courseId: string }> = {
-  claim: "is a student of the course or teaches it",
-  async decide({ actor, input, database }) {
-    const standing = await loadStanding(database, actor, input.courseId);
-    const otherwise = "Observers of a course can't ask or answer questions.";
-    return decide(standing, (each) => teaches(each) || studies(each), { thing: "course", otherwise });
-  },
-};
+export const writesInCourse = coursePolicy(
+  "is a student of the course or teaches it",
+  only(takesPart, "Observers of a course can't ask or answer questions."),
+);
 
 /** Everyone for the questions they may see. For one course, people who can ask or answer there. */
-export const listsQueries: Policy<{ readonly courseId?: string | undefined }> = {
-  claim: "is signed in; is in the course, if one is named",
-  async decide({ actor, input, database }) {
-    if (actor.kind === "anonymous") return denyUnauthenticated;
-    notePerson(database, actor, { signedIn: true });
-    if (input.courseId === undefined) return allow;
-    const standing = await loadStanding(database, actor, input.courseId);
-    const otherwise = "Observers of a course can't see its questions.";
-    return decide(standing, (each) => teaches(each) || studies(each), { thing: "course", otherwise });
-  },
-};
-
-const queryById = prepared<QueriesTables>()((db, p: Parameter<{ queryId: string }>) =>
-  db.selectFrom("queries").select(["course_id", "asker_id", "visibility"]).where("id", "=", p("queryId")),
-);
-const queryOfAnswer = prepared<QueriesTables>()((db, p: Parameter<{ answerId: string }>) =>
-  db
-    .selectFrom("answers")
-    .innerJoin("queries", "queries.id", "answers.query_id")
-    .select([
-      "queries.course_id as course_id",
-      "queries.asker_id as asker_id",
-      "queries.visibility as visibility",
-      "answers.author_id as author_id",
-    ])
-    .where("answers.id", "=", p("answerId")),
+export const listsQueries = optionalCoursePolicy(
+  only(takesPart, "Observers of a course can't see its questions."),
 );
 
-function ofQuery(
-  claim: string,
-  decision: (standing: Standing, facts: QueryFacts) => Decision,
-): Policy<{ readonly queryId: string }> {
-  return {
-    claim,
-    async decide({ actor, input, database }) {
-      if (actor.kind === "anonymous") return denyUnauthenticated;
-      const [row] = await queryById(database, { queryId: input.queryId });
-      if (row === undefined) return unseen;
-      const standing = await loadStanding(database, actor, row.course_id);
-      const isOwn = actor.kind === "person" && row.asker_id === actor.personId;
-      noteFact(database, "query", input.queryId, { own: isOwn, visibility: row.visibility });
-      return decision(standing, { isOwn, visibility: row.visibility });
-    },
-  };
+const queryRows = courseRow<QueriesTables>()({ table: "queries", noun: "query", idField: "queryId" });
+
+const answerRows = queryRows.child({
+  table: "answers",
+  noun: "answer",
+  idField: "answerId",
+  parentId: (row) => row.query_id,
+});
+
+function ofQuery(claim: string, decide: (standing: Standing, facts: QueryFacts) => Decision) {
+  return queryRows.policy(claim, ({ row, standing }, { actor }) => {
+    const { visibility } = row;
+    const isOwn = isPerson(actor, row.asker_id);
+    return withFact(decide(standing, { isOwn, visibility }), "query", row.id, { own: isOwn, visibility });
+  });
 }
 
 function ofAnswer(
   claim: string,
-  decision: (standing: Standing, facts: QueryFacts & { readonly isAuthor: boolean }) => Decision,
-): Policy<{ readonly answerId: string }> {
-  return {
-    claim,
-    async decide({ actor, input, database }) {
-      if (actor.kind === "anonymous") return denyUnauthenticated;
-      const [row] = await queryOfAnswer(database, { answerId: input.answerId });
-      if (row === undefined) return denyNotFound("answer");
-      const standing = await loadStanding(database, actor, row.course_id);
-      const personId = actor.kind === "person" ? actor.personId : "";
-      const isOwn = row.asker_id === personId;
-      const isAuthor = row.author_id === personId;
-      const { visibility } = row;
-      noteFact(database, "answer", input.answerId, { own: isAuthor, ownQuery: isOwn, visibility });
-      if (!decideSee(standing, { isOwn, visibility }).allowed) return denyNotFound("answer");
-      return decision(standing, { isOwn, isAuthor, visibility });
-    },
-  };
+  decide: (standing: Standing, facts: QueryFacts & { readonly isAuthor: boolean }) => Decision,
+) {
+  return answerRows.policy(claim, ({ row, parent, standing }, { actor }) => {
+    const { visibility } = parent;
+    const isOwn = isPerson(actor, parent.asker_id);
+    const isAuthor = isPerson(actor, row.author_id);
+    const seen = decideSee(standing, { isOwn, visibility });
+    const decision = seen.allowed ? decide(standing, { isOwn, isAuthor, visibility }) : seen;
+    return withFact(decision, "answer", row.id, { own: isAuthor, ownQuery: isOwn, visibility });
+  });
 }
 
 /** The student who asked, instructors, and classmates if it is shared with the class. */

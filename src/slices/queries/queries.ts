@@ -11,11 +11,6 @@ import type { QueriesTable, QueriesTables } from "./tables.ts";
 
 export type Db = Kysely<QueriesTables>;
 
-/** The row of a question. For operations whose policy has already found it. */
-export function queryRow(db: Db, queryId: string): Promise<QueriesTable> {
-  return db.selectFrom("queries").selectAll().where("id", "=", queryId).executeTakeFirstOrThrow();
-}
-
 /** The person who looks at questions, and what they may see. */
 export interface Viewer {
   readonly personId: string;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { queryReopened } from "./events.ts";
 import { settlesQuery } from "./policy.ts";
-import { lifeOf, moveQuery, queryRow } from "./queries.ts";
+import { lifeOf, moveQuery } from "./queries.ts";
 import { reopen } from "./query.ts";
 import { QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -17,8 +17,7 @@ export const reopenQuery = operation({
   output: QueryThread,
   policy: settlesQuery,
   refusals: { query_merged: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await queryRow(tx, input.queryId);
+  async handle({ found: { row }, actor, tx, now, emit }) {
     if (row.merged_into !== null)
       throw new Refusal(
         "query_merged",

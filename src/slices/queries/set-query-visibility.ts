@@ -2,7 +2,6 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { queryChanged } from "./events.ts";
 import { settlesQuery } from "./policy.ts";
-import { queryRow } from "./queries.ts";
 import { anonymousField, QueryThread, queryIdField, Visibility } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -24,8 +23,7 @@ export const setQueryVisibility = operation({
   output: QueryThread,
   policy: settlesQuery,
   refusals: { asker_decides: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await queryRow(tx, input.queryId);
+  async handle({ input, found: { row }, actor, tx, now, emit }) {
     const isOwn = actor.kind === "person" && actor.personId === row.asker_id;
     if (!isOwn && (input.visibility === "class" || input.anonymous !== undefined))
       throw new Refusal("asker_decides", "Only the person who asked a question can show it to the class.");

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { queryUnmerged } from "./events.ts";
 import { teachesQuery } from "./policy.ts";
-import { moveQuery, queryRow } from "./queries.ts";
+import { moveQuery } from "./queries.ts";
 import { QueryThread, queryIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadOf } from "./thread.ts";
@@ -16,8 +16,7 @@ export const unmergeQuery = operation({
   output: QueryThread,
   policy: teachesQuery,
   refusals: { not_merged: "failed_precondition" },
-  async handle({ input, actor, tx, now, emit }) {
-    const row = await queryRow(tx, input.queryId);
+  async handle({ found: { row }, actor, tx, now, emit }) {
     const { merged_into: from } = row;
     if (from === null) throw new Refusal("not_merged", "This question isn't merged into another one.");
     const life = { state: row.state_before_merge ?? "open", waitingSince: row.waiting_before_merge };
