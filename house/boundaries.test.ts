@@ -29,12 +29,12 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   observers: ["identity", "courses"],
   materials: ["identity", "courses"],
   assignments: ["identity", "courses", "observers"],
-  calendar: ["identity", "courses", "materials", "assignments"],
+  calendar: ["identity", "courses"],
   queries: ["identity", "courses", "materials", "assignments"],
-  grades: ["identity", "courses", "observers", "assignments"],
-  notices: ["identity", "courses", "materials", "assignments", "queries"],
-  search: ["courses", "materials", "assignments", "queries"],
-  progress: ["identity", "courses", "observers", "materials", "assignments", "queries", "grades"],
+  grades: ["identity", "courses", "observers"],
+  notices: ["identity", "courses"],
+  search: ["courses"],
+  progress: ["identity", "courses", "observers", "materials", "queries", "grades"],
   access: ["identity", "courses"],
 };
 
@@ -113,6 +113,74 @@ test("the table of slices has no circles and names every slice", () => {
     for (const used of sliceMayUse[slice] ?? []) reaches(used, [...seen, slice]);
   };
   for (const slice of Object.keys(sliceMayUse)) reaches(slice, []);
+});
+
+/** The code of the product under a folder, without comments. */
+function codeUnder(folder: string): { readonly file: string; readonly code: string }[] {
+  return sources
+    .filter((file) => file.startsWith(folder) && !isTest(file))
+    .map((file) => ({
+      file,
+      code: readFileSync(join(root, file), "utf8").replaceAll(/\/\*\*[\s\S]*?\*\/|^ *\/\/.*/gm, ""),
+    }));
+}
+
+const sliceCode = Object.keys(sliceMayUse).map((slice) => {
+  const code = codeUnder(`src/slices/${slice}/`)
+    .map((each) => each.code)
+    .join("\n");
+  const declared = [...code.matchAll(/const (\w+) = eventType\b[^"]*"([^"]+)"/g)];
+  return { slice, code, events: declared.map(([, value = "", type = ""]) => ({ value, type })) };
+});
+
+test("the kernel names no slice, and none of their kinds, acts, events or operations", () => {
+  // The kernel has its own idea of these.
+  const shared = ["system", "cluster", "person", "course", "answer", "open", "close"];
+  const declared =
+    /(?:\bact|(?:notification|actsOn|groupSetUses)\(\{\s*kind|copyChoice\(\{\s*name): "(\w+)"/g;
+  const words = sliceCode
+    .flatMap(({ slice, code, events }) => [
+      slice,
+      ...events.map(({ type }) => type),
+      ...[...code.matchAll(declared)].map(([, word = ""]) => word),
+    ])
+    .filter((word) => !shared.includes(word));
+  assert(words.includes("hand_in") && words.includes("outline") && words.includes("grade.released"));
+  const named = new RegExp(`"(?:${words.join("|")}|(?:${Object.keys(sliceMayUse).join("|")})\\.\\w+)"`, "g");
+  const wrong = codeUnder("src/kernel/").flatMap(({ file, code }) =>
+    (code.match(named) ?? []).map((word) => `${file} names ${word}`),
+  );
+  assert.deepEqual(wrong, [], "Let the slice declare it at a contribution point.");
+});
+
+test("a slice doesn't name the operations of a slice that it may not use", () => {
+  const wrong = sliceCode.flatMap(({ slice, code }) =>
+    [...code.matchAll(/"(\w+)\.[a-z]+[A-Z]\w*"/g)]
+      .filter(
+        ([, other = ""]) => other in sliceMayUse && other !== slice && !sliceMayUse[slice]?.includes(other),
+      )
+      .map(([name]) => `${slice} names ${name}`),
+  );
+  assert.deepEqual(wrong, [], "Let the owner of the operation contribute it.");
+});
+
+// Followers only compile with declared events. This closes the gap between declared and emitted.
+test("each event is declared once, and emitted by the slice that declares it", () => {
+  const types = sliceCode.flatMap(({ events }) => events.map(({ type }) => type));
+  assert.deepEqual(
+    types.filter((type, at) => types.indexOf(type) !== at),
+    [],
+    "Import the event from its slice.",
+  );
+  const silent = sliceCode.flatMap(({ code, events }) => {
+    // Directly, or by handing it to a declaration that emits it.
+    const uses = code.replaceAll(
+      /^(?:import|export) \{[^}]*\}|const \w+ = eventType|(?:\bon\(\s*|\bevents: [^[;]*)\[[^\]]*\]|\w+\.matches\b/gm,
+      "",
+    );
+    return events.filter(({ value }) => !new RegExp(`\\b${value}\\b`).test(uses)).map(({ type }) => type);
+  });
+  assert.deepEqual(silent, [], "Emit the event, or delete it and what follows it.");
 });
 
 /**

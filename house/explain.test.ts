@@ -3,15 +3,14 @@
  * operation that accepts its input, and the pages have words for each fact, kind and act.
  */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { Fact } from "#kernel/explain-policy.ts";
 import { parseInput } from "#kernel/problems.ts";
-import type { Slice } from "#kernel/slice.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
-import { acts } from "#kernel/things.ts";
+import { actsOn } from "#kernel/things.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
 
@@ -24,9 +23,11 @@ before(async () => {
 });
 after(() => kernel.close());
 
-const messages = JSON.parse(
-  readFileSync(join(import.meta.dirname, "../web/src/messages/en/access.json"), "utf8"),
-) as Record<string, string>;
+const catalogs = globSync(join(import.meta.dirname, "../web/src/{messages/en/access,*/en/labels}.json"));
+const messages: Record<string, string> = Object.assign(
+  {},
+  ...catalogs.map((file) => JSON.parse(readFileSync(file, "utf8"))),
+);
 
 /** The facts that the policy of `name` finds for one of the matrix's people, and the rules it consists of. */
 async function foundBy(name: string, actorName: string) {
@@ -62,27 +63,25 @@ test("the pages have words for every fact, and for what it is about", async () =
     for (const actor of ["admin", "teacher", "student"]) facts.push(...(await foundBy(name, actor)).facts);
   const wanted = new Set(
     facts.flatMap(({ about, found }) => [
-      `access.kind.${about}`,
+      `kind.${about}`,
       ...Object.keys(found).map((fact) => `access.fact.${fact}`),
     ]),
   );
   assert.deepEqual(
     [...wanted].filter((key) => messages[key] === undefined).toSorted(),
     [],
-    "add them to web/src/messages/en/access.json",
+    "add them to en/labels.json in the feature's folder",
   );
 });
 
 test("what may be done with a thing is an operation that takes its input, and has a word", () => {
   const id = "01890a5d-ac96-774b-bcce-b302099a8057";
-  for (const { things = [] } of slices as readonly Slice[])
-    for (const { kind, acts: actsOfKind } of things)
-      for (const { act, operation: name, input } of actsOfKind) {
-        const operation = kernel.kernel.registry.byName(name);
-        assert(operation, `${name}, of ${kind}, is an operation`);
-        assert.doesNotThrow(() => parseInput(operation.input, input({ id, personId: id })), name);
-        assert(messages[`access.kind.${kind}`] !== undefined, `access.kind.${kind}`);
-        assert(messages[`access.act.${act}`] !== undefined, `access.act.${act}`);
-      }
-  for (const act of acts) assert(messages[`access.act.${act}`] !== undefined, `access.act.${act}`);
+  for (const { kind, acts } of actsOn.of(slices))
+    for (const { act, operation, input } of acts) {
+      const { name } = operation;
+      assert(kernel.kernel.registry.byName(name), `${name}, of ${kind}, is in its slice's list`);
+      assert.doesNotThrow(() => parseInput(operation.input, input({ id, personId: id })), name);
+      assert(messages[`kind.${kind}`] !== undefined, `kind.${kind}`);
+      assert(messages[`access.act.${act}`] !== undefined, `access.act.${act}`);
+    }
 });

@@ -331,6 +331,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       moveMaterial: { materialId, moduleId: null },
       placeAssignment: { courseId, assignmentId },
       listPlacedAssignments: { courseId },
+      listActivities: { courseId },
       replaceMaterialFile: { materialId, version: 1, uploadId: "an-upload" },
       changeLink: { materialId: linkId, version: 1, url: "https://moons.example/" },
       listMaterialRevisions: { materialId },

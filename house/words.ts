@@ -13,7 +13,7 @@ export interface Text {
 
 /** What the web app says. */
 export function appTexts(): Text[] {
-  return filesOf("web/src/messages/en/*.json").flatMap(({ file, source }) =>
+  return filesOf("web/src/**/en/*.json").flatMap(({ file, source }) =>
     Object.entries(JSON.parse(source) as Record<string, string>).map(([key, text]) => ({
       place: `${file} ${key}`,
       text: text.replaceAll(/\{\{\w+\}\}/g, "…"),

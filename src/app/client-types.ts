@@ -18,6 +18,7 @@ type Typed = Known<(typeof slices)[number]["operations"][number]>;
 export type Operations = {
   readonly [Each in Typed as Each["name"]]: {
     readonly kind: Each["kind"];
+    readonly returns: Each["returns"];
     readonly input: z.input<Each["input"]>;
     readonly output: z.output<Each["output"]>;
   };

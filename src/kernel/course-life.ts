@@ -5,10 +5,6 @@
 import type { Kysely } from "kysely";
 import type { Step } from "./step.ts";
 
-/** What people can choose to copy. People and their work are never copied. */
-export const copyChoices = ["outline", "materials", "assignments", "announcements"] as const;
-export type CopyChoice = (typeof copyChoices)[number];
-
 /** The maximum number of rows that one step of a copy changes. */
 export const copiedRowsPerStepMax = 400;
 
@@ -22,23 +18,10 @@ export interface CourseDate {
   readonly at: number;
 }
 
-/**
- * Differences between the copy and the original:
- * - `groups_empty`: a group set has no members,
- * - `markers_dropped`: an assignment named its graders. Now anyone who teaches can grade it,
- * - `prerequisite_dropped`: a material required something that isn't copied, so it opens without it,
- * - `unpublished`: a material was hidden by its module, which isn't copied, so it becomes a draft.
- */
-export const copyNoteKinds = [
-  "groups_empty",
-  "markers_dropped",
-  "prerequisite_dropped",
-  "unpublished",
-] as const;
-
 /** Something that can't be copied as it is. People see this before and after the copy. */
 export interface CopyNote {
-  readonly kind: (typeof copyNoteKinds)[number];
+  /** One of the `notes` of a copy choice. */
+  readonly kind: string;
   /** The title of the item. */
   readonly title: string;
 }
@@ -65,9 +48,8 @@ export interface CopyStep<Tables> extends Step<Tables> {
  * in the order of the list.
  */
 export interface CoursePartSpec<Tables, Row> {
-  readonly choice: CopyChoice;
-  /** Other choices that also include these rows. */
-  readonly alsoFor?: readonly CopyChoice[];
+  /** The name of the copy choice that it belongs to, or a name in the `needs` of some. */
+  readonly choice: string;
   /** Whether a row is an item, such as an assignment, and not a detail of one. The preview only counts items. */
   readonly isItem?: boolean;
   /** The maximum number of rows that writing one item changes, including holds on files. Default: 4. */
@@ -95,35 +77,17 @@ export interface CourseBytes {
   readonly handedIn: number;
 }
 
-/** What can use a group set. */
-export const groupSetUses = ["assignment", "material"] as const;
-
-export interface GroupSetUse {
-  readonly kind: (typeof groupSetUses)[number];
-  readonly id: string;
-  readonly title: string;
-}
-
-export interface GroupSetParts {
-  readonly courseId: string;
-  readonly groupSetId: string;
-  /** Includes removed groups. */
-  readonly groupIds: readonly string[];
-}
-
 export interface CourseLifeSpec<Tables> {
   readonly parts?: readonly CoursePart[];
   /** Deletes up to 400 rows of a course and releases their files. Returns whether there is more. Safe to repeat. */
   purge(step: Step<Tables>, courseId: string): Promise<boolean>;
   /** The bytes of each course. Courses without files can be missing. */
   bytes?(db: Kysely<Tables>, courseIds: readonly string[]): Promise<ReadonlyMap<string, CourseBytes>>;
-  /** What uses a group set, to show before someone removes it. */
-  groupSetUses?(db: Kysely<Tables>, set: GroupSetParts): Promise<readonly GroupSetUse[]>;
 }
 
 /** A part without its types. */
 export interface CoursePart {
-  readonly choices: readonly CopyChoice[];
+  readonly choice: string;
   readonly isItem: boolean;
   readonly rowsEach: number;
   readonly read: (source: { readonly db: never; readonly courseId: string }) => Promise<readonly unknown[]>;
@@ -138,13 +102,12 @@ export interface CourseLife {
   readonly parts: readonly CoursePart[];
   readonly purge: (step: never, courseId: string) => Promise<boolean>;
   readonly bytes: (db: never, courseIds: readonly string[]) => Promise<ReadonlyMap<string, CourseBytes>>;
-  readonly groupSetUses: (db: never, set: GroupSetParts) => Promise<readonly GroupSetUse[]>;
 }
 
 /** Declares a part of a slice: `coursePartFor<MaterialsTables>()({ … })`. */
 export function coursePartFor<Tables>() {
   return <Row>(spec: CoursePartSpec<Tables, Row>): CoursePart => ({
-    choices: [spec.choice, ...(spec.alsoFor ?? [])],
+    choice: spec.choice,
     isItem: spec.isItem ?? false,
     rowsEach: spec.rowsEach ?? 4,
     read: spec.read.bind(spec),
@@ -161,6 +124,5 @@ export function courseLifeFor<Tables>() {
     parts: spec.parts ?? [],
     purge: spec.purge.bind(spec),
     bytes: spec.bytes?.bind(spec) ?? (async () => new Map<string, CourseBytes>()),
-    groupSetUses: spec.groupSetUses?.bind(spec) ?? (async () => []),
   });
 }

@@ -1,9 +1,13 @@
 /** Followers of the feed, which is how features learn about each other. There are two kinds. */
 import type { Database } from "#engines/store/port.ts";
-import type { FeedEvent } from "./event.ts";
+import type { Contributors } from "./contributions/point.ts";
+import type { EventType, FeedEvent } from "./event.ts";
 import type { Job } from "./job.ts";
 import type { Log } from "./kernel.ts";
 import type { Services } from "./services.ts";
+
+/** Types of events. A function, if they depend on what the slices contribute. */
+export type FollowedEvents = readonly EventType[] | ((slices: Contributors) => readonly EventType[]);
 
 /** What work on every node can use: reads, and the node's own files and indexes. */
 export interface NodeParts {
@@ -17,7 +21,7 @@ export interface LocalFollower {
   readonly where: "every-node";
   readonly name: string;
   /** The types of events to receive. */
-  readonly events: readonly string[];
+  readonly events: FollowedEvents;
   /** The position it has reached, stored with its data. -1 if nothing is built yet. */
   position(services: Services): Promise<number>;
   /** Processes the next events in order, and saves the position of the last one. */
@@ -40,9 +44,10 @@ export interface LocalFollower {
 export interface ClusterFollower {
   readonly where: "once";
   readonly name: string;
-  readonly events: readonly string[];
+  readonly events: FollowedEvents;
   take(step: {
     readonly database: Database;
+    readonly slices: Contributors;
     readonly event: FeedEvent;
     readonly now: number;
     readonly newId: () => string;

@@ -5,6 +5,7 @@ import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { type Migration, type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { eventType } from "./event.ts";
 import { appendEvents } from "./feed.ts";
 import { followerPosition, setFollowerPosition, trimmedMark } from "./feed-ends.ts";
 import type { ClusterFollower, Follower, LocalFollower } from "./follower.ts";
@@ -16,6 +17,8 @@ import { retryMsMax } from "./work-loop.ts";
 interface Tables {
   notes: { id: string; text: string };
 }
+
+const noteMade = eventType<{ text: string }>("note.made");
 
 const migrations: readonly Migration[] = [
   ...kernelMigrations,
@@ -52,7 +55,7 @@ function noteTaker(poison?: () => string): ClusterFollower {
   return {
     where: "once",
     name: "notes.take",
-    events: ["note.made"],
+    events: [noteMade],
     async take({ database, event }) {
       await tablesOf<Tables>(database)
         .insertInto("notes")
@@ -103,7 +106,7 @@ function localFollower(start: number) {
   const follower: LocalFollower = {
     where: "every-node",
     name: "notes.index",
-    events: ["note.made"],
+    events: [noteMade],
     position: async () => state.position,
     async take({ events, upTo }) {
       state.taken.push(...events.map((event) => String(event.data.text)));

@@ -86,10 +86,14 @@ export function createFollowers(options: FollowersOptions): Followers {
   };
 }
 
+function wantedBy({ events }: Follower, services: Services): ReadonlySet<string> {
+  return new Set((typeof events === "function" ? events(services.slices) : events).map(({ type }) => type));
+}
+
 function clusterStep(options: FollowersOptions, follower: ClusterFollower): () => Promise<number> {
-  const { store, clock } = options;
+  const { store, clock, services } = options;
   const nextId = createIdSource(options.random);
-  const wanted = new Set(follower.events);
+  const wanted = wantedBy(follower, services);
   /** Events up to here aren't wanted, although the stored position isn't there yet. */
   let scannedTo = 0;
   /** After a failure, one event at a time, so that those before the broken one get through. */
@@ -115,6 +119,7 @@ function clusterStep(options: FollowersOptions, follower: ClusterFollower): () =
         for (const event of mine) {
           await follower.take({
             database,
+            slices: services.slices,
             event,
             now,
             newId,
@@ -136,7 +141,7 @@ function localStep(
   { store, services, log }: FollowersOptions,
   follower: LocalFollower,
 ): () => Promise<number> {
-  const wanted = new Set(follower.events);
+  const wanted = wantedBy(follower, services);
   let scannedTo = 0;
   const read = async <Result>(work: (database: Database) => Promise<Result>) =>
     (await store.read(work)).value;

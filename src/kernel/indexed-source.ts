@@ -6,7 +6,8 @@ import { createHash } from "node:crypto";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SourceChange } from "#engines/text-index/port.ts";
 import type { Actor } from "./actor.ts";
-import type { FeedEvent } from "./event.ts";
+import { contributionPoint } from "./contributions/point.ts";
+import type { EventRule } from "./event.ts";
 
 export { plainText } from "#base/plain-text.ts";
 export type { IndexEntry, SourceChange } from "#engines/text-index/port.ts";
@@ -32,10 +33,10 @@ export function editionOf(...texts: readonly (string | number)[]): string {
 export interface IndexedKind {
   /** The name in results: `material`. */
   readonly kind: string;
-  /** The types of events after which to index again. */
-  readonly events: readonly string[];
-  /** The things that an event is about. */
-  sourceIds(event: FeedEvent): readonly string[];
+  /** The page of a result in the web app. */
+  path(thing: { readonly courseId: string; readonly id: string }): string;
+  /** The events after which to index a thing again, and its id. */
+  readonly changed: EventRule<string>;
   /** The new contents of the index for these things. Missing ones are removed from it. */
   changes(database: Database, sourceIds: readonly string[]): Promise<readonly SourceChange[]>;
   /** The next ids after `after`, of everything or of one course, in order. */
@@ -49,6 +50,9 @@ export interface IndexedKind {
     sourceIds: readonly string[],
   ): Promise<ReadonlyMap<string, ReadableSource>>;
 }
+
+/** Makes a kind of thing searchable. */
+export const searchable = contributionPoint<IndexedKind>();
 
 /**
  * `idsAfter` for the rows of one table: `idsOf<QueriesTables>()("queries")`. `course` is the column with the course,

@@ -56,6 +56,8 @@ export interface ReadContext<Tables, Input, Facts = undefined, Found = unknown>
 export interface ReadPrepareContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
   /** Reads on a new snapshot that includes everything the client has seen. */
   readonly read: <Result>(work: (db: Kysely<Tables>) => Promise<Result>) => Promise<Result>;
+  /** All slices, for what they contribute. */
+  readonly slices: readonly Slice[];
   /** This node's search index. */
   readonly textIndex: TextIndex;
   /** Uploads that aren't finished. */
@@ -82,6 +84,8 @@ export interface CommandContext<Tables, Input, Facts, Found = unknown>
   readonly facts: Facts;
   /** The finished upload, if the operation accepts one. */
   readonly blob: UploadedBlob | null;
+  /** All slices, for what they contribute. */
+  readonly slices: readonly Slice[];
   /** Tells the audit trail who is asking, if only the command itself finds that out. */
   readonly identified: (who: Identified) => void;
 }
@@ -217,7 +221,9 @@ export interface TypedOperation<
   Kind extends Operation["kind"],
   Input extends z.ZodObject,
   Output extends z.ZodType,
+  Returned extends Returns | null = Returns | null,
 > extends Operation {
+  readonly returns: Returned;
   readonly name: Name;
   readonly kind: Kind;
   readonly input: Input;
@@ -243,9 +249,13 @@ export function operationFor<Tables>() {
     Output extends z.ZodType,
     Facts = undefined,
     Found = unknown,
+    Returned extends Returns | null = null,
   >(
-    spec: ReadSpec<Tables, Input, Output, Facts, Found> & { readonly name: Name },
-  ): TypedOperation<Name, "read", Input, Output>;
+    spec: ReadSpec<Tables, Input, Output, Facts, Found> & {
+      readonly name: Name;
+      readonly returns?: Returned;
+    },
+  ): TypedOperation<Name, "read", Input, Output, NoInfer<Returned>>;
   function operation<
     const Name extends string,
     Input extends z.ZodObject,

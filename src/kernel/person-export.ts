@@ -170,7 +170,8 @@ async function rowsOf(
     ...(plan.theirs ?? []),
     ...(plan.authored ?? []),
   ]);
-  if (table === "people") hidden.delete("id");
+  // The row whose id is the person's own shows it.
+  if (plan.theirs?.includes("id")) hidden.delete("id");
   const rows = await select.execute();
   return {
     rows: rows.map(

@@ -108,6 +108,7 @@ async function factsOf(
     found,
     origin,
     now,
+    slices: parts.slices,
     textIndex: present(textIndex ?? null, `${operation.name} runs where there is an index`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
     read: async (work) => (await store.read((database) => work(tablesOf<never>(database)), options)).value,

@@ -5,6 +5,7 @@
 
 import { z } from "zod";
 import { assert } from "#base/assert.ts";
+import { createKindFiller } from "./contributions/declared-kinds.ts";
 import { type InputLimits, inputLimitsOf } from "./input-limits.ts";
 import type { Operation } from "./operation.ts";
 import { systemOnly } from "./policy.ts";
@@ -38,6 +39,7 @@ export interface Registry {
 export function createRegistry(slices: readonly Slice[]): Registry {
   const byName = new Map<string, RegisteredOperation>();
   const tableOwners = new Map<string, string>();
+  const withKinds = createKindFiller(slices);
   for (const slice of slices) {
     for (const table of Object.keys(slice.tables)) {
       const owner = tableOwners.get(table);
@@ -45,7 +47,11 @@ export function createRegistry(slices: readonly Slice[]): Registry {
       tableOwners.set(table, slice.name);
     }
     for (const operation of slice.operations) {
-      const registered = register(slice, operation);
+      const registered = register(slice, {
+        ...operation,
+        input: withKinds(operation.input),
+        output: withKinds(operation.output),
+      });
       assert(!byName.has(registered.name), `operation ${registered.name} is declared twice`);
       byName.set(registered.name, registered);
     }

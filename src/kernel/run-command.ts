@@ -152,6 +152,7 @@ async function runHandler(
     origin: request.origin,
     facts: prepared.facts,
     blob: prepared.blob,
+    slices: parts.slices,
     identified: (person) => {
       who = person;
     },

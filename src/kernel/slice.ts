@@ -1,5 +1,6 @@
 /** A slice is one area of the product, described in one table of contents. */
 import type { Database, Migration } from "#engines/store/port.ts";
+import type { Contribution } from "./contributions/point.ts";
 import type { CourseLife } from "./course-life.ts";
 import type { Follower } from "./follower.ts";
 import type { Job } from "./job.ts";
@@ -35,6 +36,8 @@ export interface Slice {
   readonly person: PersonLife;
   /** The time zone of a course, or of the school for null. Only one slice has this. */
   readonly timeZone?: (database: Database, courseId: string | null) => Promise<string>;
-  /** The names of its things, and what people can do with them. */
+  /** The names of its things. */
   readonly things?: readonly ThingKind[];
+  /** What it adds to the features of other slices. CONTRIBUTING.md lists the contribution points. */
+  readonly contributes?: readonly Contribution[];
 }

@@ -5,34 +5,26 @@
  */
 import type { JsonObject } from "#base/json.ts";
 import type { Database } from "#engines/store/port.ts";
+import { type Contributors, contributionPoint } from "./contributions/point.ts";
+import type { Operation } from "./operation.ts";
 import type { Slice } from "./slice.ts";
 
-/** What people can do with a thing. The app translates these. */
-export const acts = [
-  "see",
-  "observe",
-  "open",
-  "contents",
-  "people",
-  "hand_in",
-  "submissions",
-  "grade",
-  "own_grade",
-  "own_grades",
-  "gradebook",
-  "release",
-  "answer",
-  "close",
-  "change",
-] as const;
-export type ActName = (typeof acts)[number];
-
+/** Something that people can do with a thing. */
 export interface Act {
-  readonly act: ActName;
-  /** The operation whose policy decides: `materials.getMaterial`. */
-  readonly operation: string;
+  /** One word, which the app translates. The first act on each kind is `see`. */
+  readonly act: string;
+  /** The operation whose policy decides. */
+  readonly operation: Operation;
   /** The part of its input that the policy needs. */
   input(about: { readonly id: string; readonly personId: string }): JsonObject;
+}
+
+/** What a slice's operations do with a kind of thing. The thing can belong to a slice below it. */
+export const actsOn = contributionPoint<{ readonly kind: string; readonly acts: readonly Act[] }>();
+
+/** Everything that can be done with a kind of thing. */
+export function actsOfKind(slices: Contributors, kind: string): Act[] {
+  return actsOn.of(slices).flatMap((each) => (each.kind === kind ? each.acts : []));
 }
 
 export interface ThingName {
@@ -44,8 +36,6 @@ export interface ThingName {
 export interface ThingKind {
   /** One word, as in facts: `material`. */
   readonly kind: string;
-  /** What people can do with it. The first one is always to see it. */
-  readonly acts: readonly Act[];
   /** The `ids` that are of this kind, including removed ones. Called with at most `idsAtOnce`. */
   named(database: Database, ids: readonly string[]): Promise<ReadonlyMap<string, ThingName>>;
   /** Whether its owner is currently hidden from the people who teach. */

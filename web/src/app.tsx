@@ -6,6 +6,7 @@ import { StrictMode } from "react";
 import { I18nProvider } from "react-aria-components/I18nProvider";
 import { createRoot } from "react-dom/client";
 import { createQueryClient } from "./data.ts";
+import { labels } from "./features.ts";
 import { router } from "./frame/routes.tsx";
 import { openPagesWhereTheyAre } from "./late-pages.ts";
 import app from "./messages/en/app.json";
@@ -15,6 +16,7 @@ import { addMessages, locale, markPage } from "./ui/text.ts";
 applyScheme();
 markPage();
 addMessages(app);
+for (const catalog of labels) addMessages(catalog);
 openPagesWhereTheyAre();
 const root = document.getElementById("root");
 if (root === null) throw new Error("index.html has no element with the id root");
@@ -27,3 +29,9 @@ createRoot(root).render(
     </I18nProvider>
   </StrictMode>,
 );
+
+declare module "./ui/text.ts" {
+  interface Catalogs {
+    app: typeof app;
+  }
+}

@@ -5,6 +5,7 @@ import type {
   StreamName as AnyStreamName,
   FileLink,
   InputOf,
+  Operations,
   OutputOf,
 } from "../../src/app/client-types.ts";
 
@@ -17,20 +18,9 @@ export type StreamName = AnyStreamName;
 export type StreamInput<Name extends StreamName> = InputOf<Name>;
 export type StreamPiece<Name extends StreamName> = OutputOf<Name>;
 /** Over HTTP, a file is a link. */
-export type ReadOutput<Name extends ReadName> = Name extends
-  | "materials.getCourseMaterial"
-  | "materials.getCaptions"
-  | "assignments.downloadSubmission"
-  | "assignments.downloadAssignmentAttachment"
-  | "assignments.downloadFeedbackFile"
-  | "queries.getAttachment"
-  | "courses.getAnnouncementFile"
-  | "assignments.downloadDraftFile"
+export type ReadOutput<Name extends ReadName> = Operations[Name]["returns"] extends "blob"
   ? FileLink
-  : Name extends
-        | "assignments.downloadSubmissions"
-        | "materials.downloadMaterials"
-        | "identity.getPersonExport"
+  : Operations[Name]["returns"] extends "archive"
     ? OutputOf<Name> & { readonly url: string }
     : OutputOf<Name>;
 

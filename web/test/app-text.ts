@@ -3,8 +3,8 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInstance } from "i18next";
 
-const folder = join(import.meta.dirname, "../src/messages/en");
-const catalogues = globSync("*.json", { cwd: folder }).map(
+const folder = join(import.meta.dirname, "../src");
+const catalogues = globSync("**/en/*.json", { cwd: folder }).map(
   (file) => JSON.parse(readFileSync(join(folder, file), "utf8")) as Record<string, string>,
 );
 const i18n = createInstance();

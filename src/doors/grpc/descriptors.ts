@@ -217,6 +217,8 @@ class FileBuilder {
     made.value.push(value(unspecifiedName(enumeration), 0));
     for (const { name } of enumeration.values)
       made.value.push(value(name, numberIn(present(numbers[name], `number of ${name}`))));
+    // By number, so that the order of the slices that declare values changes nothing.
+    made.value.sort((one, other) => one.number - other.number);
     for (const [name, entry] of Object.entries(numbers)) {
       if (enumeration.values.some((one) => one.name === name)) continue;
       const start = numberIn(entry);

@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import type { Contributors } from "../contributions/point.ts";
 import { jobFor } from "../job.ts";
 import type { Step } from "../step.ts";
 import type { CountColumns, ImporterSpec, LineQuery } from "./spec.ts";
@@ -18,7 +19,7 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
   const { applier } = spec;
 
   /** Applies the next lines. Returns whether there may be more. */
-  async function applyNext(step: Step<Tables>, importId: string): Promise<boolean> {
+  async function applyNext(step: Step<Tables>, importId: string, slices: Contributors): Promise<boolean> {
     const { tx, now } = step;
     const row = await tables.find(tx, importId);
     if (row?.state !== "applying") return false;
@@ -35,7 +36,7 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
       return false;
     }
     const done: Line[] = [];
-    for (const changes of await applier.apply(step, row, lines)) {
+    for (const changes of await applier.apply(step, row, lines, slices)) {
       const line = present(lines[done.length], "each result belongs to a line");
       if (Object.keys(changes).length > 0) await tables.updateLine(tx, line, changes);
       done.push({ ...line, ...changes });
@@ -52,8 +53,8 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
     inputSchema: z.strictObject({ importId: z.string() }),
     leaseMs: 30 * 60_000,
     attemptsMax: 20,
-    async run({ input, write, signal }) {
-      while (await write((step) => applyNext(step, input.importId))) signal.throwIfAborted();
+    async run({ input, write, signal, services }) {
+      while (await write((step) => applyNext(step, input.importId, services.slices))) signal.throwIfAborted();
       return {};
     },
   });

@@ -52,6 +52,7 @@ export function readJobOf<Tables, Row extends ImportColumns, Line extends Import
     return spec.preview({
       row,
       now: run.now,
+      slices: run.services.slices,
       read: run.read,
       open: () => run.services.blobs.open(row.sha256),
       async *inChunks<Entry>(entries: AsyncIterable<Entry>) {

@@ -2,6 +2,7 @@
 import type { Readable } from "node:stream";
 import type { Kysely, SelectQueryBuilder } from "kysely";
 import type { Actor } from "../actor.ts";
+import type { Contributors } from "../contributions/point.ts";
 import type { TablesWith } from "../drop-rows.ts";
 import type { Step, Steps } from "../step.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
@@ -23,6 +24,7 @@ export interface PreviewContext<Tables, Row, Line extends ImportLineColumns>
   extends Pick<Steps<Tables>, "read"> {
   readonly row: Row;
   readonly now: number;
+  readonly slices: Contributors;
   /** Opens the file, as often as needed. */
   open(): Promise<Readable>;
   /** Counts the file's entries, refuses too many, and groups them so that few queries can compare them. */
@@ -44,7 +46,7 @@ export interface Applier<Tables, Row, Line> {
    * Applies lines in order, and returns what to save with each: `{}`, or `{ skipped }` if things have changed since the
    * preview. If the step gets too large, it can stop after any line.
    */
-  apply(step: Step<Tables>, row: Row, lines: readonly Line[]): Promise<Partial<Line>[]>;
+  apply(step: Step<Tables>, row: Row, lines: readonly Line[], slices: Contributors): Promise<Partial<Line>[]>;
   /** What to save with the import after these lines, so that `pending` continues after `position`. */
   advance(row: Row, position: number, done: readonly Line[]): Partial<OwnColumns<Row>>;
   /** Runs once, when all lines are applied. */

@@ -6,13 +6,13 @@ import type { Fact } from "#kernel/explain-policy.ts";
 import type { Operation } from "#kernel/operation.ts";
 import { type Decision, denyForbidden, denyNotFound, refusalOfDecision } from "#kernel/policy.ts";
 import type { Slice } from "#kernel/slice.ts";
-import { type ActName, nameThings, type ThingKind } from "#kernel/things.ts";
+import { actsOfKind, nameThings } from "#kernel/things.ts";
 import { actorOfPerson, type Person, personById } from "#slices/identity/api.ts";
 import type { DecidedAct, DecidedRule, Explanation, FoundFact } from "./schema.ts";
 
 /** One question: whether an operation's policy allows someone to run it. */
 export interface Asked {
-  readonly act: ActName | null;
+  readonly act: string | null;
   readonly operation: Operation;
   readonly input: JsonObject;
 }
@@ -107,14 +107,14 @@ export async function requirePerson(db: Database, personId: string): Promise<Per
 /** What can be done with this kind of thing, as questions about one person. */
 export function actsOf(
   slices: readonly Slice[],
-  { acts }: ThingKind,
+  kind: string,
   about: { readonly id: string; readonly personId: string },
 ): Asked[] {
-  const operations = slices.flatMap((slice) => slice.operations);
-  return acts.flatMap(({ act, operation: name, input }) => {
-    const operation = operations.find((each) => each.name === name);
-    return operation === undefined ? [] : [{ act, operation, input: input(about) }];
-  });
+  return actsOfKind(slices, kind).map(({ act, operation, input }) => ({
+    act,
+    operation,
+    input: input(about),
+  }));
 }
 
 export const namesHidden = {

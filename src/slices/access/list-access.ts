@@ -1,14 +1,12 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
-import { acts, type ThingKind } from "#kernel/things.ts";
-import { CourseRole, membersOfCourse, rolesIn } from "#slices/courses/api.ts";
+import type { ThingKind } from "#kernel/things.ts";
+import { CourseRole, membersOfCourse, rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { actorOfPerson, peopleByIds } from "#slices/identity/api.ts";
 import { actsOf, outcome } from "./explain.ts";
 import { findThing, hidesOwner, policiesOf } from "./policy.ts";
-import { idField, kindField, operation } from "./schema.ts";
-
-const staffRoles: readonly CourseRole[] = ["instructor", "teaching_assistant"];
+import { ActName, idField, kindField, operation } from "./schema.ts";
 
 const AccessLine = z
   .object({
@@ -17,7 +15,7 @@ const AccessLine = z
     role: CourseRole.nullable(),
     sees: z.boolean().meta({ description: "Whether the person can see that it exists." }),
     reason: z.string().nullable().meta({ description: "Why the person can't see it. Null if they can." }),
-    may: z.array(z.enum(acts)).meta({ description: "Everything the person can do with it." }),
+    may: z.array(ActName).meta({ description: "Everything the person can do with it." }),
   })
   .meta({ id: "AccessLine" });
 
@@ -37,10 +35,6 @@ export function listAccessWith(things: readonly ThingKind[]) {
       const thing = present(await findThing(things, db, input), "the policy has found it");
       if (thing.courseId === null) return { items: [], nextCursor: null };
       const { courseId } = thing;
-      const known = present(
-        things.find(({ kind }) => kind === input.kind),
-        "the policy knows the kind",
-      );
       const hides = await hidesOwner(things, db, input);
       const { personIds, next } = await membersOfCourse(db, {
         courseId,
@@ -57,7 +51,7 @@ export function listAccessWith(things: readonly ThingKind[]) {
         const asking = await actorOfPerson(db, personId);
         if (person === undefined || asking === null) continue;
         const decided = [];
-        for (const { act, operation: asked, input: about } of actsOf(slices, known, {
+        for (const { act, operation: asked, input: about } of actsOf(slices, input.kind, {
           id: input.id,
           personId,
         })) {

@@ -1,7 +1,8 @@
 /** The API's types for access. Times are milliseconds UTC. */
 import { z } from "zod";
+import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
 import { operationFor } from "#kernel/operation.ts";
-import { acts } from "#kernel/things.ts";
+import { actsOn } from "#kernel/things.ts";
 
 /** Operations without tables of their own. They ask the policies of other slices. */
 export const operation = operationFor<Record<never, never>>();
@@ -10,14 +11,16 @@ export const operationNameLengthMax = 200;
 export const inputLengthMax = 20_000;
 
 /** The kinds of things that people can ask about. */
-export const askedKinds = ["course", "material", "assignment", "submission", "query", "person"] as const;
-export const kindField = z
-  .enum(askedKinds)
-  .meta({ id: "ThingKind", description: "What it is. `submission` is a student's work." });
+export const kindField = declaredKinds((slices) => [
+  ...new Set(actsOn.of(slices).map(({ kind }) => kind)),
+]).meta({ id: "ThingKind", description: "What it is. `submission` is a student's work." });
 export const idField = z.uuid().meta({ description: "The id, as shown in its address." });
 export const personIdField = z.uuid().meta({ description: "The id of the person." });
 
-const actField = z.enum(acts).meta({ id: "Act", description: "An action." });
+export const ActName = declaredKinds((slices) => [
+  ...new Set(actsOn.of(slices).flatMap(({ acts }) => acts.map(({ act }) => act))),
+]);
+const actField = ActName.meta({ id: "Act", description: "An action." });
 
 export const Thing = z
   .object({

@@ -5,6 +5,7 @@
  * observers and reminders.
  */
 import type { Kysely } from "kysely";
+import { markKey } from "#slices/courses/api.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -19,11 +20,6 @@ export interface CountedWork {
   readonly receivedAt: number;
   /** It was withdrawn and nothing has replaced it. */
   readonly isWithdrawn: boolean;
-}
-
-/** The key for one student and one assignment in a map. */
-export function markKey(assignmentId: string, studentId: string): string {
-  return `${assignmentId} ${studentId}`;
 }
 
 /** The submission that counts for each student in each assignment, by `markKey`. Students without one are missing. */

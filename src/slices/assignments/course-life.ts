@@ -1,6 +1,9 @@
 /** Copies assignments with a course, with new dates and without submissions, and deletes them with it. */
+
+import { tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";
+import { groupSetUses } from "#slices/courses/api.ts";
 import { holderOfAttempt } from "./assignments.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachment-life.ts";
 import { gradingRows, purgeGrading, rubricRows } from "./grading-life.ts";
@@ -50,15 +53,6 @@ const attemptsPurgedAtOnce = 80;
 const rowsPurgedAtOnce = 300;
 
 export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
-  async groupSetUses(db, { groupSetId }) {
-    const rows = await db
-      .selectFrom("assignments")
-      .select(["id", "title"])
-      .where("group_set_id", "=", groupSetId)
-      .orderBy("id")
-      .execute();
-    return rows.map((row) => ({ kind: "assignment", ...row }));
-  },
   parts: [assignmentRows, attachmentRows, rubricRows, gradingRows],
   async purge(step, courseId) {
     if (await purgeGrading(step, courseId)) return true;
@@ -139,3 +133,15 @@ async function purgeWork({ tx, blobs }: Step<AssignmentsTables>, courseId: strin
     .execute();
   return true;
 }
+
+export const assignmentsOfGroupSet = groupSetUses({
+  kind: "assignment",
+  async using(database, { groupSetId }) {
+    return tablesOf<AssignmentsTables>(database)
+      .selectFrom("assignments")
+      .select(["id", "title"])
+      .where("group_set_id", "=", groupSetId)
+      .orderBy("id")
+      .execute();
+  },
+});

@@ -1,48 +1,22 @@
 /** The dates of assignments in a period, as they apply to one person. For calendars. */
-import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { AttendedCourse } from "#slices/courses/api.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { type CalendarQuestion, type DatedThing, groupsOfPersonAnywhere } from "#slices/courses/api.ts";
 import { datesOf, extensionKey, extensionsOf } from "./extensions.ts";
 import { sightOfRow } from "./seen-assignments.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
-export interface DatedAssignment {
-  readonly assignmentId: string;
-  readonly courseId: string;
-  readonly title: string;
-  readonly published: boolean;
-  readonly availableFrom: number | null;
-  readonly dueAt: number | null;
-  readonly untilAt: number | null;
-  readonly version: number;
-  readonly updatedAt: number;
-}
-
-/** Someone in a course. Instructors see drafts and everyone's dates. Students see the dates that apply to them. */
-export type Attending = Pick<AttendedCourse, "courseId" | "teaches" | "standing">;
-
 /** Assignments with a date between `from` and `to`, given the extensions of the person and their groups. */
-export async function datedAssignments(
-  database: Database,
-  {
-    courses,
-    personId,
-    groupIds,
-    from,
-    to,
-    limit,
-    now,
-  }: {
-    readonly courses: readonly Attending[];
-    readonly personId: string;
-    /** The person's groups, by group set. */
-    readonly groupIds: ReadonlyMap<string, string>;
-    readonly from: number;
-    readonly to: number;
-    readonly limit: number;
-    readonly now: number;
-  },
-): Promise<DatedAssignment[]> {
-  if (courses.length === 0) return [];
+export async function datedAssignments({
+  database,
+  actor,
+  courses,
+  from,
+  to,
+  limit,
+  now,
+}: CalendarQuestion): Promise<DatedThing[]> {
+  const personId = actor.kind === "person" ? actor.personId : "";
+  const groupIds = await groupsOfPersonAnywhere(database, personId);
   const db = tablesOf<AssignmentsTables>(database);
   const ownerKeys = [personId, ...groupIds.values()];
   const granted = await db
@@ -103,13 +77,12 @@ export async function datedAssignments(
         : extensions.get(extensionKey(row.id, owner));
     const { availableFrom, dueAt, untilAt } = datesOf(row, extension);
     return {
-      assignmentId: row.id,
+      id: row.id,
       courseId: row.course_id,
       title: row.title,
-      published: row.published === 1,
-      availableFrom,
-      dueAt,
-      untilAt,
+      isDraft: row.published === 0,
+      // The closing date only gets its own item if it isn't the due date.
+      dates: { available: availableFrom, due: dueAt, until: untilAt === dueAt ? null : untilAt },
       version: row.version,
       updatedAt: Math.max(row.updated_at, extension?.updated_at ?? 0),
     };

@@ -1,13 +1,8 @@
 /** Upcoming due dates, for reminders. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { type DueDate, markKey, unmarked } from "#slices/courses/api.ts";
+import { markedAssignments, marksOfStudents } from "./marks.ts";
 import type { AssignmentsTables } from "./tables.ts";
-
-export interface DueDate {
-  readonly assignmentId: string;
-  readonly courseId: string;
-  /** Milliseconds UTC. */
-  readonly dueAt: number;
-}
 
 /**
  * Due dates of published assignments after `from` and up to `to`, for everyone or from an extension. Earliest first, at
@@ -20,7 +15,7 @@ export async function datesDueBetween(
   const db = tablesOf<AssignmentsTables>(database);
   const common = await db
     .selectFrom("assignments")
-    .select(["id as assignmentId", "course_id as courseId", "due_at as dueAt"])
+    .select(["id", "course_id as courseId", "due_at as dueAt"])
     .where("published", "=", 1)
     .where("due_at", ">", from)
     .where("due_at", "<=", to)
@@ -31,7 +26,7 @@ export async function datesDueBetween(
     .selectFrom("assignment_extensions")
     .innerJoin("assignments", "assignments.id", "assignment_extensions.assignment_id")
     .select([
-      "assignments.id as assignmentId",
+      "assignments.id as id",
       "assignments.course_id as courseId",
       "assignment_extensions.due_at as dueAt",
     ])
@@ -45,4 +40,20 @@ export async function datesDueBetween(
     .limit(limit)
     .execute();
   return [...common, ...own].flatMap(({ dueAt, ...rest }) => (dueAt === null ? [] : [{ ...rest, dueAt }]));
+}
+
+/** The students with this due date who have no standing submission. */
+export async function studentsOwing(
+  database: Database,
+  { id, courseId, dueAt }: DueDate,
+  studentIds: readonly string[],
+): Promise<string[]> {
+  // The date may have changed since the reminder was planned.
+  const assignment = (await markedAssignments(database, courseId)).find((each) => each.id === id);
+  if (assignment === undefined) return [];
+  const marks = await marksOfStudents(database, { courseId, studentIds });
+  return studentIds.filter((studentId) => {
+    const { isHandedIn, isExpected, ownDueAt } = marks.get(markKey(id, studentId)) ?? unmarked;
+    return isExpected && !isHandedIn && (ownDueAt ?? assignment.dueAt) === dueAt;
+  });
 }

@@ -1,11 +1,12 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { personOf } from "#kernel/policy.ts";
+import { markKey } from "#slices/courses/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { appealsForStudent, mayAppeal } from "./appeal.ts";
 import { gradeOf, gradeParts } from "./assignments.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
-import { markKey, workThatCounts } from "./belonging.ts";
+import { workThatCounts } from "./belonging.ts";
 import { isLate, windowAt } from "./dates.ts";
 import { draftOf } from "./drafts.ts";
 import { datesOfWork } from "./extensions.ts";

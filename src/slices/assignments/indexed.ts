@@ -1,6 +1,7 @@
 /** What search can find of assignments: titles and instructions. */
 import { tablesOf } from "#engines/store/port.ts";
-import { editionOf, type IndexedKind, idsOf, plainText, type SourceChange } from "#kernel/indexed-source.ts";
+import { on } from "#kernel/event.ts";
+import { editionOf, idsOf, plainText, type SourceChange, searchable } from "#kernel/indexed-source.ts";
 import { audienceOfCourse } from "#slices/courses/api.ts";
 import {
   assignmentCreated,
@@ -9,16 +10,18 @@ import {
   assignmentUpdated,
 } from "./events.ts";
 import { assignmentsSeenBy } from "./seen-assignments.ts";
+import { assignmentSubject } from "./subjects.ts";
 import type { AssignmentsTable, AssignmentsTables } from "./tables.ts";
 
 const kind = "assignment";
 
-export const indexedAssignments: IndexedKind = {
+export const indexedAssignments = searchable({
   kind,
-  events: [assignmentCreated, assignmentUpdated, assignmentPublished, assignmentUnpublished].map(
-    ({ type }) => type,
+  path: assignmentSubject.path,
+  changed: on(
+    [assignmentCreated, assignmentUpdated, assignmentPublished, assignmentUnpublished],
+    ({ assignmentId }) => assignmentId,
   ),
-  sourceIds: ({ data }) => [String(data.assignmentId)],
   async changes(database, sourceIds) {
     const rows = await tablesOf<AssignmentsTables>(database)
       .selectFrom("assignments")
@@ -62,7 +65,7 @@ export const indexedAssignments: IndexedKind = {
       open.map(([id, { courseId, title }]) => [id, { courseId, title, edition: editions.get(id) ?? "" }]),
     );
   },
-};
+});
 
 function editionOfRow({ title, instructions }: Pick<AssignmentsTable, "title" | "instructions">): string {
   return editionOf(title, instructions);

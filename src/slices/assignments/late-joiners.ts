@@ -1,7 +1,7 @@
 /** Students who joined the course after work was due. It isn't missing, so counts of missing work leave them out. */
 import type { Kysely } from "kysely";
-import { studentsSince } from "#slices/courses/api.ts";
-import { markKey, workThatCounts } from "./belonging.ts";
+import { markKey, studentsSince } from "#slices/courses/api.ts";
+import { workThatCounts } from "./belonging.ts";
 import { isExpectedOf } from "./dates.ts";
 import { datesOf, extensionKey, extensionsOf } from "./extensions.ts";
 import type { AssignmentsTables } from "./tables.ts";

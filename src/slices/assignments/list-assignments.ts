@@ -1,10 +1,10 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
-import { courseIdField, courseTimeZone, studies, teaches } from "#slices/courses/api.ts";
+import { courseIdField, courseTimeZone, studies, teaches, type WorkState } from "#slices/courses/api.ts";
 import { assignmentOf } from "./assignments.ts";
 import { takesPartInCourse } from "./policy.ts";
-import { Assignment, AssignmentFilter, AssignmentSort, type WorkState } from "./schema.ts";
+import { Assignment, AssignmentFilter, AssignmentSort } from "./schema.ts";
 import { sightOfRow } from "./seen-assignments.ts";
 import { type AssignmentsTables, operation } from "./tables.ts";
 import { type AssignmentFacts, countsOf, factColumns, ownStatesOf } from "./work-states.ts";

@@ -1,8 +1,15 @@
 /** The grades of a course for the gradebook, by student and assignment. Includes group work. */
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { joinedAt, membersOfGroups } from "#slices/courses/api.ts";
-import { markKey, workThatCounts } from "./belonging.ts";
+import {
+  type GradedWork,
+  joinedAt,
+  markKey,
+  membersOfGroups,
+  type StudentMark,
+  unmarked,
+} from "#slices/courses/api.ts";
+import { workThatCounts } from "./belonging.ts";
 import { isExpectedOf, missingAfter } from "./dates.ts";
 import { datesOf } from "./extensions.ts";
 import { groupsOfStudents } from "./group-work.ts";
@@ -11,20 +18,8 @@ import type { AssignmentsTables } from "./tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
-export interface MarkedAssignment {
-  readonly assignmentId: string;
-  readonly title: string;
-  readonly hundredthsMax: number;
-  /** Milliseconds UTC, for everyone without an extension. */
-  readonly dueAt: number | null;
-  /** When missing work counts as missing, for everyone without an extension. */
-  readonly missingAfter: number | null;
-  /** Whether graders don't see names. Then nothing may appear next to one. */
-  readonly hidesNames: boolean;
-}
-
 /** The published assignments of a course, earliest due date first. */
-export async function markedAssignments(database: Database, courseId: string): Promise<MarkedAssignment[]> {
+export async function markedAssignments(database: Database, courseId: string): Promise<GradedWork[]> {
   const db = tablesOf<AssignmentsTables>(database);
   const hidden = new Set((await hiddenAssignments(db, courseId).execute()).map((row) => row.assignment_id));
   const rows = await db
@@ -42,28 +37,11 @@ export async function markedAssignments(database: Database, courseId: string): P
     .orderBy("id")
     .execute();
   return rows.map(({ id, untilAt, ...rest }) => ({
-    ...{ ...rest, assignmentId: id, hidesNames: hidden.has(id) },
+    ...rest,
+    id,
+    hidesNames: hidden.has(id),
     missingAfter: missingAfter({ dueAt: rest.dueAt, untilAt }),
   }));
-}
-
-/** What we know about one student and one assignment. */
-export interface StudentMark {
-  readonly assignmentId: string;
-  readonly studentId: string;
-  /** Null if not graded. */
-  readonly hundredths: number | null;
-  /** Who graded it last, and when. Null if not graded. */
-  readonly gradedBy: string | null;
-  readonly gradedAt: number | null;
-  readonly isReleased: boolean;
-  readonly isHandedIn: boolean;
-  /** Whether the student could have submitted in time. Otherwise nothing is missing. */
-  readonly isExpected: boolean;
-  /** The student's or group's later due date, or null. */
-  readonly ownDueAt: number | null;
-  /** When missing work of this student counts as missing, if later than for everyone. */
-  readonly ownMissingAfter: number | null;
 }
 
 /**
@@ -79,7 +57,7 @@ export async function marksOfStudents(
   const db = tablesOf<AssignmentsTables>(database);
   const note = (assignmentId: string, studentId: string, news: Partial<StudentMark>) => {
     const key = markKey(assignmentId, studentId);
-    const known = marks.get(key) ?? nothing(assignmentId, studentId);
+    const known = marks.get(key) ?? unmarked;
     marks.set(key, { ...known, ...news });
   };
   const counted = await workThatCounts(db, { assignments: { courseId }, studentIds });
@@ -137,18 +115,13 @@ export async function marksOfStudents(
   return marks;
 }
 
-function nothing(assignmentId: string, studentId: string): StudentMark {
-  const unmarked = { hundredths: null, gradedBy: null, gradedAt: null, isReleased: false };
-  const dates = { isExpected: true, ownDueAt: null, ownMissingAfter: null };
-  return { assignmentId, studentId, ...unmarked, isHandedIn: false, ...dates };
-}
-
 /** Starts from the assignment, because the indexes do. */
 function ofCourse(db: Db, courseId: string) {
   return db.selectFrom("assignments").select("assignments.id").where("assignments.course_id", "=", courseId);
 }
 
-interface OwnDates extends Pick<StudentMark, "assignmentId" | "ownDueAt" | "ownMissingAfter"> {
+interface OwnDates extends Pick<StudentMark, "ownDueAt" | "ownMissingAfter"> {
+  readonly assignmentId: string;
   readonly ownerKey: string;
   readonly isOfGroup: boolean;
 }

@@ -4,7 +4,7 @@ import { type FileKindName, fileKinds } from "#kernel/file-kinds.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
 import { instantField } from "#kernel/instant-field.ts";
 import { lineField } from "#kernel/line-field.ts";
-import { idField, PersonName } from "#slices/courses/api.ts";
+import { idField, PersonName, WorkState } from "#slices/courses/api.ts";
 import { Appeal, ChosenLevel, FeedbackFile } from "./grading-schema.ts";
 import { hasTwoDecimals } from "./points.ts";
 
@@ -201,15 +201,6 @@ export type SettingsInput = z.output<z.ZodObject<typeof settingsFields>>;
 
 export const AssignmentState = z.enum(["draft", "published"]).meta({ id: "AssignmentState" });
 export type AssignmentState = z.output<typeof AssignmentState>;
-
-/** The state of a student in an assignment. */
-export const WorkState = z
-  .enum(["upcoming", "to_do", "draft", "handed_in", "late", "graded", "missing", "closed"])
-  .meta({
-    id: "WorkState",
-    description: "`closed` is for work that the student couldn't submit in time, so it isn't missing.",
-  });
-export type WorkState = z.output<typeof WorkState>;
 
 /** Filters for the list of assignments: by the student's state, or for instructors by what there is to do. */
 export const AssignmentFilter = z

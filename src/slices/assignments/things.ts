@@ -1,8 +1,16 @@
 /** What assignments and submissions are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import { actsOn, type ThingKind } from "#kernel/things.ts";
+import { downloadSubmission } from "./download-submission.ts";
+import { getAssignment } from "./get-assignment.ts";
+import { gradeSubmission } from "./grade-submission.ts";
+import { listSubmissions } from "./list-submissions.ts";
+import { openAppeal } from "./open-appeal.ts";
 import { pseudonymKeyOf } from "./pseudonyms.ts";
+import { releaseGrades } from "./release-grades.ts";
+import { submitDraft } from "./submit-draft.ts";
 import type { AssignmentsTables } from "./tables.ts";
+import { updateAssignment } from "./update-assignment.ts";
 
 const ofAssignment = ({ id }: { readonly id: string }) => ({ assignmentId: id });
 const ofSubmission = ({ id }: { readonly id: string }) => ({ submissionId: id });
@@ -10,21 +18,6 @@ const ofSubmission = ({ id }: { readonly id: string }) => ({ submissionId: id })
 export const assignmentsThings: readonly ThingKind[] = [
   {
     kind: "assignment",
-    acts: [
-      { act: "see", operation: "assignments.getAssignment", input: ofAssignment },
-      {
-        act: "hand_in",
-        operation: "assignments.submitDraft",
-        input: ({ id }) => ({ assignmentId: id, version: 0 }),
-      },
-      { act: "submissions", operation: "assignments.listSubmissions", input: ofAssignment },
-      { act: "release", operation: "assignments.releaseGrades", input: ofAssignment },
-      {
-        act: "change",
-        operation: "assignments.updateAssignment",
-        input: ({ id }) => ({ assignmentId: id, version: 1 }),
-      },
-    ],
     async named(database, ids) {
       const rows = await tablesOf<AssignmentsTables>(database)
         .selectFrom("assignments")
@@ -36,19 +29,6 @@ export const assignmentsThings: readonly ThingKind[] = [
   },
   {
     kind: "submission",
-    acts: [
-      { act: "see", operation: "assignments.downloadSubmission", input: ofSubmission },
-      {
-        act: "own_grade",
-        operation: "assignments.openAppeal",
-        input: ({ id }) => ({ submissionId: id, reason: "-" }),
-      },
-      {
-        act: "grade",
-        operation: "assignments.gradeSubmission",
-        input: ({ id }) => ({ submissionId: id, version: 1 }),
-      },
-    ],
     /** By its assignment, because the student may be hidden. */
     async named(database, ids) {
       const rows = await tablesOf<AssignmentsTables>(database)
@@ -69,4 +49,41 @@ export const assignmentsThings: readonly ThingKind[] = [
       return row !== undefined && (await pseudonymKeyOf(db, row.assignment_id)) !== null;
     },
   },
+];
+
+export const assignmentsActs = [
+  actsOn({
+    kind: "assignment",
+    acts: [
+      { act: "see", operation: getAssignment, input: ofAssignment },
+      {
+        act: "hand_in",
+        operation: submitDraft,
+        input: ({ id }) => ({ assignmentId: id, version: 0 }),
+      },
+      { act: "submissions", operation: listSubmissions, input: ofAssignment },
+      { act: "release", operation: releaseGrades, input: ofAssignment },
+      {
+        act: "change",
+        operation: updateAssignment,
+        input: ({ id }) => ({ assignmentId: id, version: 1 }),
+      },
+    ],
+  }),
+  actsOn({
+    kind: "submission",
+    acts: [
+      { act: "see", operation: downloadSubmission, input: ofSubmission },
+      {
+        act: "own_grade",
+        operation: openAppeal,
+        input: ({ id }) => ({ submissionId: id, reason: "-" }),
+      },
+      {
+        act: "grade",
+        operation: gradeSubmission,
+        input: ({ id }) => ({ submissionId: id, version: 1 }),
+      },
+    ],
+  }),
 ];

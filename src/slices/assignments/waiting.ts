@@ -1,37 +1,21 @@
 /** What is left to do in courses: submissions to grade, grades to release, and grades that someone hasn't seen yet. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { markKey, workThatCounts } from "./belonging.ts";
+import {
+  type GraderQuestion,
+  markKey,
+  type NewGrade,
+  type NewGradesQuestion,
+  type WaitingWork,
+} from "#slices/courses/api.ts";
+import { workThatCounts } from "./belonging.ts";
 import { pseudonymKeys } from "./pseudonyms.ts";
 import type { AssignmentsTables } from "./tables.ts";
-
-export interface WaitingWork {
-  readonly assignmentId: string;
-  readonly courseId: string;
-  readonly title: string;
-  /** Submissions whose latest attempt isn't graded. */
-  readonly toGrade: number;
-  /** Grades that students can't see yet. */
-  readonly toRelease: number;
-  /** Since when the oldest of them has been waiting. */
-  readonly waitingSince: number;
-}
 
 /** The assignments with something to do, longest waiting first. */
 export async function waitingWork(
   database: Database,
-  {
-    taught,
-    managed,
-    limit,
-  }: {
-    /** Courses in which the person can grade. */
-    readonly taught: readonly string[];
-    /** The ones where the person can also release grades. */
-    readonly managed: readonly string[];
-    readonly limit: number;
-  },
+  { taught, managed, limit }: GraderQuestion,
 ): Promise<WaitingWork[]> {
-  if (taught.length === 0) return [];
   const rows = await tablesOf<AssignmentsTables>(database)
     .selectFrom("assignments")
     .innerJoin("submissions", "submissions.assignment_id", "assignments.id")
@@ -42,7 +26,7 @@ export async function waitingWork(
         .onRef("grades.attempt", "=", "submissions.attempt"),
     )
     .select((each) => [
-      "assignments.id as assignmentId",
+      "assignments.id as id",
       "assignments.course_id as courseId",
       "assignments.title as title",
       each.fn.countAll<number>().as("all"),
@@ -74,28 +58,8 @@ export async function waitingWork(
 /** The person's grades released after `since` in these courses, latest first. */
 export async function gradesReleasedSince(
   database: Database,
-  {
-    personId,
-    courseIds,
-    since,
-    limit,
-  }: {
-    readonly personId: string;
-    readonly courseIds: readonly string[];
-    readonly since: number;
-    readonly limit: number;
-  },
-): Promise<
-  {
-    readonly assignmentId: string;
-    readonly courseId: string;
-    readonly title: string;
-    readonly releasedAt: number;
-    /** Whether names are hidden from graders. */
-    readonly hidesNames: boolean;
-  }[]
-> {
-  if (courseIds.length === 0) return [];
+  { personId, courseIds, since, limit }: NewGradesQuestion,
+): Promise<NewGrade[]> {
   const db = tablesOf<AssignmentsTables>(database);
   const rows = await db
     .selectFrom("grades")
@@ -126,7 +90,7 @@ export async function gradesReleasedSince(
     counted.get(markKey(assignmentId, personId))?.submissionId === submissionId;
   return rows
     .filter(isCounted)
-    .flatMap(({ releasedAt, submissionId: _, ...row }) =>
-      releasedAt === null ? [] : [{ ...row, releasedAt, hidesNames: hidden.has(row.assignmentId) }],
+    .flatMap(({ assignmentId: id, courseId, title, releasedAt }) =>
+      releasedAt === null ? [] : [{ id, courseId, title, at: releasedAt, hidesNames: hidden.has(id) }],
     );
 }

@@ -4,8 +4,16 @@
  */
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { groupsOfPersonAnywhere, joinedAt } from "#slices/courses/api.ts";
-import { markKey, workThatCounts } from "./belonging.ts";
+import {
+  type ClassQuestion,
+  type CourseWork,
+  groupsOfPersonAnywhere,
+  joinedAt,
+  markKey,
+  type OwnWork,
+  type PersonQuestion,
+} from "#slices/courses/api.ts";
+import { workThatCounts } from "./belonging.ts";
 import { isExpectedOf, isLate, windowAt } from "./dates.ts";
 import { datesOf, extensionKey } from "./extensions.ts";
 import { groupsOfStudents } from "./group-work.ts";
@@ -19,24 +27,11 @@ type Db = Kysely<AssignmentsTables>;
 /** More than anyone has in a term. If there are more, the earliest due ones count. */
 const assignmentsMax = 1_000;
 
-export interface OwnWork extends MyState {
-  readonly assignmentId: string;
-  readonly courseId: string;
-  readonly title: string;
-  /** Whether names are hidden from graders. */
-  readonly hidesNames: boolean;
-}
-
 /** The published assignments of these courses, earliest due first, with the state of `personId`. */
 export async function workOfPerson(
   database: Database,
-  {
-    personId,
-    courseIds,
-    now,
-  }: { readonly personId: string; readonly courseIds: readonly string[]; readonly now: number },
-): Promise<OwnWork[]> {
-  if (courseIds.length === 0) return [];
+  { personId, courseIds, now }: PersonQuestion,
+): Promise<(OwnWork & MyState)[]> {
   const db = tablesOf<AssignmentsTables>(database);
   const rows = await db
     .selectFrom("assignments")
@@ -54,7 +49,7 @@ export async function workOfPerson(
   return rows.flatMap(({ id, course_id, title }) => {
     const state = states.get(id);
     if (state === undefined) return [];
-    return [{ assignmentId: id, courseId: course_id, title, hidesNames: hidden.has(id), ...state }];
+    return [{ id, courseId: course_id, title, hidesNames: hidden.has(id), ...state }];
   });
 }
 
@@ -65,41 +60,13 @@ async function hiddenOf(db: Db, rows: readonly AssignmentFacts[]): Promise<Reado
   return hidden;
 }
 
-/** A student's work, without anonymous assignments. */
-export interface StudentWork {
-  /** Assignments for this student, without excused ones. */
-  readonly expected: number;
-  readonly handedIn: number;
-  readonly late: number;
-  readonly missing: number;
-  /** How many are past the student's due date. */
-  readonly due: number;
-  readonly lastHandedInAt: number | null;
-}
-
-export interface CourseWork {
-  readonly students: ReadonlyMap<string, StudentWork>;
-  /** Anonymous assignments that are left out. */
-  readonly unnamed: number;
-}
-
 /**
  * The progress of these students with the published assignments of a course. `excused` contains keys from `markKey`.
  * Takes a fixed number of queries and one row per submission.
  */
 export async function workOfCourse(
   database: Database,
-  {
-    courseId,
-    studentIds,
-    excused,
-    now,
-  }: {
-    readonly courseId: string;
-    readonly studentIds: readonly string[];
-    readonly excused: ReadonlySet<string>;
-    readonly now: number;
-  },
+  { courseId, studentIds, excused, now }: ClassQuestion,
 ): Promise<CourseWork> {
   const db = tablesOf<AssignmentsTables>(database);
   const hidden = new Set((await hiddenAssignments(db, courseId).execute()).map((row) => row.assignment_id));

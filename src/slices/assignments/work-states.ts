@@ -3,13 +3,20 @@ import type { Kysely } from "kysely";
 import type { Actor } from "#kernel/actor.ts";
 import { personOf } from "#kernel/policy.ts";
 import { isLookedAs } from "#kernel/view.ts";
-import { groupsOfPerson, joinedAt, membersBySet, membersOfCourse } from "#slices/courses/api.ts";
-import { type CountedWork, markKey, workThatCounts } from "./belonging.ts";
+import {
+  groupsOfPerson,
+  joinedAt,
+  markKey,
+  membersBySet,
+  membersOfCourse,
+  type WorkState,
+} from "#slices/courses/api.ts";
+import { type CountedWork, workThatCounts } from "./belonging.ts";
 import { type AssignmentDates, isExpectedOf, isLate, windowAt } from "./dates.ts";
 import { datesOf, dueAtInQuery, extensionKey, extensionsOf } from "./extensions.ts";
 import { joinedTooLate } from "./late-joiners.ts";
 import { hiddenAssignments } from "./pseudonyms.ts";
-import type { MyState, WorkCounts, WorkState } from "./schema.ts";
+import type { MyState, WorkCounts } from "./schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "./tables.ts";
 
 type Db = Kysely<AssignmentsTables>;

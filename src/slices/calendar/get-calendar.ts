@@ -26,13 +26,12 @@ export const getCalendar = operation({
   }),
   policy: seesCalendar,
   examples: [{ summary: "A month", input: { from: 1_793_487_600_000, to: 1_796_079_600_000 } }],
-  async handle({ input, actor, db, now }) {
+  async handle({ input, actor, db, now, slices }) {
     const { from, to, courseId } = input;
     if (to <= from) throw invalidField("to", "The end must be after the start.");
     if (to - from > stretchMsMax) throw invalidField("to", "Ask for at most 100 days at a time.");
     const { items, courses, isComplete } = await gatherItems(
-      db,
-      actor,
+      { db, actor, slices },
       { from, to, limit: itemsMax, now },
       courseId,
     );

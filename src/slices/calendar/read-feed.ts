@@ -24,7 +24,7 @@ export const readFeed = operation({
   output: TextFile,
   policy: anyone,
   refusals: { unknown_feed: "not_found" },
-  async handle({ input, db, now }) {
+  async handle({ input, db, now, slices }) {
     const feed = await db
       .selectFrom("calendar_feeds")
       .select("person_id")
@@ -43,12 +43,15 @@ export const readFeed = operation({
     const actor = { kind: "person", personId, sessionId: "", roles, scope: "full" } as const;
     // Rounded to whole days, so that an unchanged calendar keeps its text and ETag for a day.
     const today = now - (now % 86_400_000);
-    const { items, courses } = await gatherItems(db, actor, {
-      from: today - feedMsBefore,
-      to: today + feedMsAfter,
-      limit: itemsMax,
-      now,
-    });
+    const { items, courses } = await gatherItems(
+      { db, actor, slices },
+      {
+        from: today - feedMsBefore,
+        to: today + feedMsAfter,
+        limit: itemsMax,
+        now,
+      },
+    );
     return {
       fileName: "lyceum.ics",
       mediaType: "text/calendar",

@@ -1,7 +1,7 @@
 /** The API's types for the calendar, and all limits. */
 import { z } from "zod";
 import { lineField } from "#kernel/line-field.ts";
-import { idField } from "#slices/courses/api.ts";
+import { dateKinds, idField, pathField, subjectKindField } from "#slices/courses/api.ts";
 
 export const eventTitleLengthMax = 200;
 export const eventPlaceLengthMax = 200;
@@ -31,22 +31,13 @@ export const eventNoteField = z
   .max(eventNoteLengthMax)
   .meta({ description: "Details, in plain text." });
 
-export const calendarItemKinds = [
-  "event",
-  "due",
-  "until",
-  "available",
-  "announcement",
-  "material_available",
-  "material_until",
-] as const;
-export const CalendarItemKind = z.enum(calendarItemKinds).meta({ id: "CalendarItemKind" });
+export const CalendarItemKind = z.enum(["event", ...dateKinds]).meta({ id: "CalendarItemKind" });
 export type CalendarItemKind = z.output<typeof CalendarItemKind>;
 
 export const CalendarItem = z
   .object({
     kind: CalendarItemKind,
-    subjectId: z.string().meta({ description: "The id of the event, assignment, announcement or material." }),
+    subjectId: z.string().meta({ description: "The id of the event, or of the thing that has this date." }),
     courseId: z.string(),
     title: z.string(),
     place: z.string(),
@@ -57,6 +48,10 @@ export const CalendarItem = z
     inSeries: z.boolean().meta({ description: "Whether it repeats in other weeks." }),
     version: z.int().meta({ description: "The current version. Send it when you change the event." }),
     updatedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    subjectKind: subjectKindField,
+    path: pathField
+      .nullable()
+      .meta({ description: "The path of its page in the web app. Null for an event." }),
   })
   .meta({ id: "CalendarItem" });
 export type CalendarItem = z.output<typeof CalendarItem>;

@@ -6,7 +6,6 @@ import type { CalendarTables } from "./tables.ts";
 export const calendarThings: readonly ThingKind[] = [
   {
     kind: "event",
-    acts: [],
     async named(database, ids) {
       const rows = await tablesOf<CalendarTables>(database)
         .selectFrom("calendar_events")

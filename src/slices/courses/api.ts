@@ -10,12 +10,54 @@ import type { CoursesTables } from "./tables.ts";
 
 export {
   type AttendedCourse,
-  announcementsBetween,
   attendedCourses,
   coursesStudiedBy,
-  type DatedAnnouncement,
 } from "./attended.ts";
 export { audienceOfCourse, audienceOfPerson, audienceOfStaff, standingsIn } from "./audiences.ts";
+export {
+  type CalendarQuestion,
+  calendarDates,
+  type DatedThing,
+  dateKinds,
+} from "./contributions/calendar.ts";
+export { type ActivityChange, courseContents } from "./contributions/contents.ts";
+export { copyChoice, groupSetUses } from "./contributions/course-setup.ts";
+export {
+  type GradedWork,
+  type GraderQuestion,
+  type GradeSource,
+  gradeColumns,
+  markKey,
+  type NewGrade,
+  type NewGradesQuestion,
+  type StudentMark,
+  unmarked,
+  type WaitingWork,
+} from "./contributions/grades.ts";
+export { type NewsQuestion, type NewThing, news } from "./contributions/news.ts";
+export {
+  type DueDate,
+  type NotificationKind,
+  notification,
+  type Occasion,
+} from "./contributions/notifications.ts";
+export {
+  pathField,
+  type SeenSubject,
+  type Subject,
+  subjectKindField,
+  type Viewing,
+} from "./contributions/subject.ts";
+export {
+  type ClassQuestion,
+  type CourseWork,
+  dueWork,
+  lastActive,
+  type OwnWork,
+  type PersonQuestion,
+  type StudentWork,
+  WorkState,
+} from "./contributions/work.ts";
 export {
   belongs,
   decideResults,
@@ -36,7 +78,7 @@ export {
   onlyStaff,
   optionalCoursePolicy,
 } from "./decide-in-course.ts";
-export { announcementPosted, courseCopied, courseDeleted, enrolmentStarted } from "./events.ts";
+export { courseCopied, courseDeleted } from "./events.ts";
 export { GroupName } from "./group-schema.ts";
 export {
   type GroupFacts,
@@ -51,7 +93,6 @@ export {
   membersOfGroup,
   membersOfGroups,
 } from "./groups-of-people.ts";
-export { indexedAnnouncements, indexedCourses } from "./indexed.ts";
 export { loadStanding } from "./load-course-access.ts";
 export { type ModulePlace, moduleOf, outlineOf, studentsSeeModule } from "./outline.ts";
 export { belongsToCourse, managesCourse, teachesCourse } from "./policy.ts";
@@ -63,9 +104,9 @@ export {
   courseIdField,
   idField,
   PersonName,
+  staffRoles,
   versionField,
 } from "./schema.ts";
-export { announcementsSeenBy } from "./seen-announcements.ts";
 export { requireCourseRoom, requireRoom } from "./storage.ts";
 export {
   enrolmentIn,

@@ -1,7 +1,6 @@
-/** Someone's courses and announcements, for calendars. */
+/** Someone's courses, for calendars and the home page. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
-import { decideAnnouncement } from "./announcement-policy.ts";
 import {
   belongs,
   manages,
@@ -97,42 +96,4 @@ function attendedOf(
     studies: studies(standing),
     standing,
   };
-}
-
-export interface DatedAnnouncement {
-  readonly announcementId: string;
-  readonly courseId: string;
-  readonly title: string;
-  readonly postedAt: number;
-  /** Whether only instructors can see it yet. */
-  readonly isScheduled: boolean;
-}
-
-/**
- * Announcements of these courses between `from` and `to`, including scheduled ones, as far as the person may read them.
- */
-export async function announcementsBetween(
-  database: Database,
-  courses: readonly AttendedCourse[],
-  { from, to, limit }: { readonly from: number; readonly to: number; readonly limit: number },
-): Promise<DatedAnnouncement[]> {
-  if (courses.length === 0) return [];
-  const standings = new Map(courses.map(({ courseId, standing }) => [courseId, standing]));
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("announcements")
-    .select(["id as announcementId", "course_id as courseId", "title", "posted_at as postedAt", "posted"])
-    .where("course_id", "in", [...standings.keys()])
-    .where("removed_at", "is", null)
-    .where("posted_at", ">=", from)
-    .where("posted_at", "<", to)
-    .orderBy("posted_at")
-    .limit(limit)
-    .execute();
-  return rows.flatMap(({ posted, ...row }) => {
-    const standing = standings.get(row.courseId) ?? { kind: "outsider" };
-    const isSeen = posted === 1;
-    return decideAnnouncement(standing, { isSeen, changes: false }).allowed
-      ? [{ ...row, isScheduled: !isSeen }]
-      : [];
-  });
 }

@@ -1,6 +1,6 @@
 /** The records of copies: what was requested, the progress and the result. */
 import type { Kysely } from "kysely";
-import type { CopyChoice, CopyNote } from "#kernel/course-life.ts";
+import type { CopyNote } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";
 import { courseNameOf } from "./courses.ts";
 import type { CourseCopy } from "./schema.ts";
@@ -19,8 +19,8 @@ export async function endCopy(
     .execute();
 }
 
-export function choicesOf({ choices }: Pick<CourseCopiesTable, "choices">): readonly CopyChoice[] {
-  return JSON.parse(choices) as CopyChoice[];
+export function choicesOf({ choices }: Pick<CourseCopiesTable, "choices">): readonly string[] {
+  return JSON.parse(choices) as string[];
 }
 
 /** The records for the API, in the given order. */

@@ -41,7 +41,6 @@ const troublesome: Slice = {
       }),
     ],
     purge: async () => false,
-    groupSetUses: async () => [],
     bytes: async () => new Map(),
   },
 };

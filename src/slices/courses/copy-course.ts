@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/errors.ts";
+import { chosenOf } from "./contributions/course-setup.ts";
 import { copiesOf } from "./copies.ts";
 import { freshLife, timed } from "./courses.ts";
 import { codeTaken } from "./create-course.ts";
@@ -29,7 +30,7 @@ export const copyCourse = operation({
   output: CourseCopy,
   policy: copiesCourse,
   refusals: { course_code_taken: "conflict", too_many_copies: "failed_precondition" },
-  async handle({ input, actor, tx, now, newId, random, enqueue }) {
+  async handle({ input, actor, tx, now, newId, random, enqueue, slices }) {
     const by = changedBy(actor);
     const { open } = await tx
       .selectFrom("course_copies")
@@ -78,7 +79,7 @@ export const copyCourse = operation({
       course_id: course.id,
       asked_by: by,
       asked_at: now,
-      choices: JSON.stringify([...new Set(input.choices)]),
+      choices: JSON.stringify(chosenOf(slices, input.choices)),
       shift_days: input.keepWeekdays ? wholeWeeks(input.shiftDays) : input.shiftDays,
       state: "waiting",
       done: 0,

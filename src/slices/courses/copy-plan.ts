@@ -1,6 +1,7 @@
 /** Plans the copy of a course: reads everything that was chosen on one snapshot. */
-import type { CopyChoice, CopyNote, CourseDate, CoursePart } from "#kernel/course-life.ts";
+import type { CopyNote, CourseDate, CoursePart } from "#kernel/course-life.ts";
 import type { Slice } from "#kernel/slice.ts";
+import { copyChoice } from "./contributions/course-setup.ts";
 
 /** One part of one slice, with the rows to copy. */
 export interface PlannedPart {
@@ -14,13 +15,17 @@ export async function planCopy(
   source: {
     readonly slices: readonly Slice[];
     readonly courseId: string;
-    readonly choices: readonly CopyChoice[];
+    readonly choices: readonly string[];
   },
 ): Promise<PlannedPart[]> {
+  const wanted = copyChoice
+    .of(source.slices)
+    .filter(({ name }) => source.choices.includes(name))
+    .flatMap(({ name, needs = [] }) => [name, ...needs]);
   const planned: PlannedPart[] = [];
   for (const { course } of source.slices)
     for (const part of course?.parts ?? [])
-      if (part.choices.some((choice) => source.choices.includes(choice)))
+      if (wanted.includes(part.choice))
         planned.push({ part, rows: await part.read({ db: db as never, courseId: source.courseId }) });
   return planned;
 }

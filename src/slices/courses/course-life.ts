@@ -67,8 +67,7 @@ const moduleRows = coursePartFor<CoursesTables>()({
  * or material may still use them and must not open to everyone in the copy.
  */
 const groupSetRows = coursePartFor<CoursesTables>()({
-  choice: "assignments",
-  alsoFor: ["materials"],
+  choice: "groups",
   rowsEach: 1,
   read: ({ db, courseId }) =>
     db.selectFrom("group_sets").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
@@ -93,8 +92,7 @@ const groupSetRows = coursePartFor<CoursesTables>()({
 });
 
 const groupRows = coursePartFor<CoursesTables>()({
-  choice: "assignments",
-  alsoFor: ["materials"],
+  choice: "groups",
   rowsEach: 1,
   read: ({ db, courseId }) =>
     db

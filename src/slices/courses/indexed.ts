@@ -1,8 +1,8 @@
 /** What search can find of courses: names, descriptions and announcements. */
 import { tablesOf } from "#engines/store/port.ts";
-import { editionOf, type IndexedKind, idsOf, plainText, type SourceChange } from "#kernel/indexed-source.ts";
-import { audienceOfCourse, audienceOfStaff, standingsIn } from "./audiences.ts";
-import { belongs } from "./course-access.ts";
+import { on } from "#kernel/event.ts";
+import { editionOf, idsOf, plainText, type SourceChange, searchable } from "#kernel/indexed-source.ts";
+import { audienceOfCourse, audienceOfStaff } from "./audiences.ts";
 import {
   announcementPosted,
   announcementRemoved,
@@ -12,13 +12,13 @@ import {
   courseCreated,
   courseUpdated,
 } from "./events.ts";
-import { announcementsSeenBy } from "./seen-announcements.ts";
+import { announcementSubject, courseSubject } from "./subjects.ts";
 import type { CoursesTables } from "./tables.ts";
 
-export const indexedCourses: IndexedKind = {
+export const indexedCourses = searchable({
   kind: "course",
-  events: [courseCreated.type, courseUpdated.type],
-  sourceIds: ({ data }) => [String(data.courseId)],
+  path: courseSubject.path,
+  changed: on([courseCreated, courseUpdated], ({ courseId }) => courseId),
   async changes(database, sourceIds) {
     const rows = await tablesOf<CoursesTables>(database)
       .selectFrom("courses")
@@ -37,32 +37,22 @@ export const indexedCourses: IndexedKind = {
     });
   },
   idsAfter: idsOf<CoursesTables>()("courses", { course: "id" }),
-  async readable({ database, actor }, sourceIds) {
-    const standings = await standingsIn(database, actor, sourceIds);
-    const mine = sourceIds.filter((id) => {
-      const standing = standings.get(id);
-      return standing !== undefined && belongs(standing);
-    });
-    if (mine.length === 0) return new Map();
-    const rows = await tablesOf<CoursesTables>(database)
-      .selectFrom("courses")
-      .select(["id", "title"])
-      .where("id", "in", mine)
-      .execute();
-    return new Map(rows.map(({ id, title }) => [id, { courseId: id, title }]));
-  },
-};
+  readable: courseSubject.seenBy,
+});
 
-export const indexedAnnouncements: IndexedKind = {
+export const indexedAnnouncements = searchable({
   kind: "announcement",
-  events: [
-    announcementPosted,
-    announcementScheduled,
-    announcementUpdated,
-    announcementRemoved,
-    announcementRestored,
-  ].map(({ type }) => type),
-  sourceIds: ({ data }) => [String(data.announcementId)],
+  path: announcementSubject.path,
+  changed: on(
+    [
+      announcementPosted,
+      announcementScheduled,
+      announcementUpdated,
+      announcementRemoved,
+      announcementRestored,
+    ],
+    ({ announcementId }) => announcementId,
+  ),
   async changes(database, sourceIds) {
     const rows = await tablesOf<CoursesTables>(database)
       .selectFrom("announcements")
@@ -83,5 +73,5 @@ export const indexedAnnouncements: IndexedKind = {
     });
   },
   idsAfter: idsOf<CoursesTables>()("announcements", { kept: true }),
-  readable: ({ database, actor }, sourceIds) => announcementsSeenBy(database, actor, sourceIds),
-};
+  readable: announcementSubject.seenBy,
+});

@@ -1,6 +1,7 @@
 import { z } from "zod";
-import { tablesOf } from "#engines/store/port.ts";
-import { type GroupSetUse, groupSetUses } from "#kernel/course-life.ts";
+import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { groupSetUses } from "./contributions/course-setup.ts";
 import { teachesCourseOfAnySet } from "./group-policy.ts";
 import { groupSetIdField } from "./group-schema.ts";
 import { operation } from "./tables.ts";
@@ -14,7 +15,9 @@ export const listGroupSetUses = operation({
     items: z.array(
       z
         .object({
-          kind: z.enum(groupSetUses).meta({ id: "GroupSetUseKind" }),
+          kind: declaredKinds((slices) => groupSetUses.of(slices).map(({ kind }) => kind)).meta({
+            id: "GroupSetUseKind",
+          }),
           id: z.string(),
           title: z.string(),
         })
@@ -30,9 +33,9 @@ export const listGroupSetUses = operation({
       .execute();
     const { id: groupSetId, course_id: courseId } = row;
     const set = { courseId, groupSetId, groupIds: groups.map(({ id }) => id) };
-    const items: GroupSetUse[] = [];
-    for (const { course } of slices)
-      if (course !== undefined) items.push(...(await course.groupSetUses(tablesOf(db) as never, set)));
+    const items = await gather(groupSetUses.of(slices), async ({ kind, using }) =>
+      (await using(db, set)).map(({ id, title }) => ({ kind, id, title })),
+    );
     return { items };
   },
 });

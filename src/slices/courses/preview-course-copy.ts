@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { copyChoices } from "#kernel/course-life.ts";
+import { chosenOf } from "./contributions/course-setup.ts";
 import { datesOf, notesOf, planCopy } from "./copy-plan.ts";
 import { timed } from "./courses.ts";
 import { copiesCourse } from "./policy.ts";
@@ -16,7 +16,8 @@ export const previewCourseCopy = operation({
   output: CourseCopyPreview,
   policy: copiesCourse,
   async handle({ input, db, slices }) {
-    const { courseId, choices, keepWeekdays } = input;
+    const { courseId, keepWeekdays } = input;
+    const choices = chosenOf(slices, input.choices);
     const shiftDays = keepWeekdays ? wholeWeeks(input.shiftDays) : input.shiftDays;
     const row = await db
       .selectFrom("courses")
@@ -30,15 +31,13 @@ export const previewCourseCopy = operation({
     return {
       timeZone,
       shiftDays,
-      counts: copyChoices
-        .filter((choice) => choices.includes(choice))
-        .map((choice) => ({
-          choice,
-          items: plan.reduce(
-            (sum, { part, rows }) => sum + (part.isItem && part.choices[0] === choice ? rows.length : 0),
-            0,
-          ),
-        })),
+      counts: choices.map((choice) => ({
+        choice,
+        items: plan.reduce(
+          (sum, { part, rows }) => sum + (part.isItem && part.choice === choice ? rows.length : 0),
+          0,
+        ),
+      })),
       dates: dates.slice(0, datesShownMax).map(({ title, field, at }) => ({
         title,
         field,

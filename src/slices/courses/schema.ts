@@ -1,7 +1,8 @@
 /** The API's types for courses, and all limits. */
 import { z } from "zod";
-import { copyChoices, copyNoteKinds } from "#kernel/course-life.ts";
+import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts";
 import { lineField } from "#kernel/line-field.ts";
+import { copyChoicesOf } from "./contributions/course-setup.ts";
 
 export const codeLengthMax = 32;
 export const termLengthMax = 40;
@@ -43,6 +44,8 @@ export const courseRoles = ["instructor", "teaching_assistant", "student", "obse
 /** Someone's role in a course. Observers see its contents, but no submissions or questions. */
 export const CourseRole = z.enum(courseRoles).meta({ id: "CourseRole" });
 export type CourseRole = z.output<typeof CourseRole>;
+/** The roles that teach. */
+export const staffRoles: readonly CourseRole[] = ["instructor", "teaching_assistant"];
 
 /** How someone joined. */
 export const EnrolmentOrigin = z
@@ -156,6 +159,10 @@ export const CourseName = z
   .meta({ id: "CourseName" });
 export type CourseName = z.output<typeof CourseName>;
 
+const CopyChoice = declaredKinds((slices) => copyChoicesOf(slices).map(({ name }) => name)).meta({
+  id: "CopyChoice",
+});
+
 /** The source and options of a copy, for its preview and itself. */
 export const copyFields = {
   courseId: courseIdField,
@@ -169,11 +176,10 @@ export const copyFields = {
     .boolean()
     .default(true)
     .meta({ description: "Rounds to whole weeks, so that a Friday stays a Friday." }),
-  choices: z
-    .array(z.enum(copyChoices).meta({ id: "CopyChoice" }))
-    .max(copyChoices.length)
-    .default(["outline", "materials", "assignments"])
-    .meta({ description: "What to copy. People and their work are never copied." }),
+  choices: z.array(CopyChoice).max(kindsMax).optional().meta({
+    description:
+      "What to copy. Default: the outline and contents, without announcements. People and their work are never copied.",
+  }),
 };
 
 /** Notes per copy. */
@@ -182,7 +188,9 @@ const copyNotesField = z
   .array(
     z
       .object({
-        kind: z.enum(copyNoteKinds).meta({ id: "CopyNoteKind" }),
+        kind: declaredKinds((slices) => copyChoicesOf(slices).flatMap(({ notes = [] }) => notes)).meta({
+          id: "CopyNoteKind",
+        }),
         title: z.string().meta({ description: "What the note is about." }),
       })
       .meta({ id: "CopyNote" }),
@@ -196,7 +204,7 @@ export const CourseCopy = z
     copyId: z.string(),
     source: CourseName.nullable().meta({ description: "Null if the course was permanently deleted." }),
     course: CourseName.nullable().meta({ description: "The new course. Null if it couldn't be created." }),
-    choices: z.array(z.enum(copyChoices).meta({ id: "CopyChoice" })),
+    choices: z.array(CopyChoice),
     shiftDays: z.int(),
     state: CopyState,
     done: z.int().meta({ description: "The number of items copied so far." }),
@@ -218,11 +226,7 @@ export const CourseCopyPreview = z
     shiftDays: z
       .int()
       .meta({ description: "The number of days that dates would move, after rounding to weeks." }),
-    counts: z.array(
-      z
-        .object({ choice: z.enum(copyChoices).meta({ id: "CopyChoice" }), items: z.int() })
-        .meta({ id: "CopyCount" }),
-    ),
+    counts: z.array(z.object({ choice: CopyChoice, items: z.int() }).meta({ id: "CopyCount" })),
     dates: z.array(
       z
         .object({

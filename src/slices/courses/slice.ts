@@ -4,6 +4,9 @@ import { addAnnouncementFile } from "./add-announcement-file.ts";
 import { addGroups } from "./add-groups.ts";
 import { dropUnsentFiles } from "./announcement-files.ts";
 import { archiveCourse } from "./archive-course.ts";
+import { calendarDates } from "./contributions/calendar.ts";
+import { copyChoice } from "./contributions/course-setup.ts";
+import { news } from "./contributions/news.ts";
 import { copyCourse } from "./copy-course.ts";
 import { countUnreadAnnouncements } from "./count-unread-announcements.ts";
 import { coursesLife } from "./course-life.ts";
@@ -14,6 +17,7 @@ import { createGroupSet } from "./create-group-set.ts";
 import { createModule } from "./create-module.ts";
 import { createSection } from "./create-section.ts";
 import { createTerm } from "./create-term.ts";
+import { announcementsBetween, announcementsSince } from "./dated.ts";
 import { distributeGroupMembers } from "./distribute-group-members.ts";
 import { emptyTrash } from "./empty-trash.ts";
 import { endEnrolment } from "./end-enrolment.ts";
@@ -33,6 +37,7 @@ import { issueMemberImportInvitations } from "./imports/issue-member-import-invi
 import { listMemberImportRows } from "./imports/list-member-import-rows.ts";
 import { listMemberImports } from "./imports/list-member-imports.ts";
 import { uploadMemberImport } from "./imports/upload-member-import.ts";
+import { indexedAnnouncements, indexedCourses } from "./indexed.ts";
 import { joinByLink } from "./join-by-link.ts";
 import { joinCourse } from "./join-course.ts";
 import { leaveMyGroup } from "./leave-my-group.ts";
@@ -61,6 +66,7 @@ import { waysIn } from "./migrations/0008-ways-in.ts";
 import { copyNotes } from "./migrations/0009-copy-notes.ts";
 import { moveModule } from "./move-module.ts";
 import { moveSection } from "./move-section.ts";
+import { coursesNotifications } from "./notifications.ts";
 import { openCourseLink } from "./open-course-link.ts";
 import { coursesPerson } from "./person-life.ts";
 import { postAnnouncement } from "./post-announcement.ts";
@@ -86,8 +92,9 @@ import { setJoinCode } from "./set-join-code.ts";
 import { setStorageLimit } from "./set-storage-limit.ts";
 import { showCourseLink } from "./show-course-link.ts";
 import { signUpForGroup } from "./sign-up-for-group.ts";
+import { announcementSubject } from "./subjects.ts";
 import { coursesTables } from "./tables.ts";
-import { coursesThings } from "./things.ts";
+import { coursesActs, coursesThings } from "./things.ts";
 import { trashCourse } from "./trash-course.ts";
 import { unpublishCourse } from "./unpublish-course.ts";
 import { updateAnnouncement } from "./update-announcement.ts";
@@ -200,4 +207,14 @@ export const coursesSlice = {
   course: coursesLife,
   timeZone: timeZoneFor,
   person: coursesPerson,
+  contributes: [
+    ...coursesActs,
+    ...coursesNotifications,
+    indexedCourses,
+    indexedAnnouncements,
+    calendarDates({ about: announcementSubject, between: announcementsBetween }),
+    news({ kind: "announcement", about: announcementSubject, since: announcementsSince }),
+    copyChoice({ name: "outline", isDefault: true, notes: ["groups_empty"] }),
+    copyChoice({ name: "announcements", isDefault: false }),
+  ],
 } as const satisfies Slice;

@@ -1,25 +1,16 @@
 /** What courses and their parts are called, and what can be done with a course. */
 import { tablesOf } from "#engines/store/port.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import { actsOn, type ThingKind } from "#kernel/things.ts";
+import { getCourse } from "./get-course.ts";
+import { listEnrolments } from "./list-enrolments.ts";
 import type { CoursesTables } from "./tables.ts";
+import { updateCourse } from "./update-course.ts";
 
 const ofCourse = ({ id }: { readonly id: string }) => ({ courseId: id });
 
 export const coursesThings: readonly ThingKind[] = [
   {
     kind: "course",
-    acts: [
-      { act: "see", operation: "courses.getCourse", input: ofCourse },
-      { act: "contents", operation: "materials.getCourseContents", input: ofCourse },
-      { act: "people", operation: "courses.listEnrolments", input: ofCourse },
-      {
-        act: "own_grades",
-        operation: "grades.getStudentGrades",
-        input: ({ id, personId }) => ({ courseId: id, studentId: personId }),
-      },
-      { act: "gradebook", operation: "grades.getGradebook", input: ofCourse },
-      { act: "change", operation: "courses.updateCourse", input: ({ id }) => ({ courseId: id, version: 1 }) },
-    ],
     async named(database, ids) {
       const rows = await tablesOf<CoursesTables>(database)
         .selectFrom("courses")
@@ -31,7 +22,6 @@ export const coursesThings: readonly ThingKind[] = [
   },
   {
     kind: "announcement",
-    acts: [],
     async named(database, ids) {
       const rows = await tablesOf<CoursesTables>(database)
         .selectFrom("announcements")
@@ -43,7 +33,6 @@ export const coursesThings: readonly ThingKind[] = [
   },
   {
     kind: "group_set",
-    acts: [],
     async named(database, ids) {
       const rows = await tablesOf<CoursesTables>(database)
         .selectFrom("group_sets")
@@ -53,4 +42,15 @@ export const coursesThings: readonly ThingKind[] = [
       return new Map(rows.map(({ id, name, course_id }) => [id, { title: name, courseId: course_id }]));
     },
   },
+];
+
+export const coursesActs = [
+  actsOn({
+    kind: "course",
+    acts: [
+      { act: "see", operation: getCourse, input: ofCourse },
+      { act: "people", operation: listEnrolments, input: ofCourse },
+      { act: "change", operation: updateCourse, input: ({ id }) => ({ courseId: id, version: 1 }) },
+    ],
+  }),
 ];

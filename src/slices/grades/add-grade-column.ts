@@ -30,7 +30,7 @@ export const addGradeColumn = operation({
   output: GradeColumn,
   policy: keepsGradebook,
   refusals: { too_many_columns: "failed_precondition" },
-  async handle({ input, tx, now, newId, emit }) {
+  async handle({ input, tx, now, newId, emit, slices }) {
     const { courseId, categoryId } = input;
     await requireCategory(tx, courseId, categoryId);
     const { count } = await tx
@@ -60,7 +60,7 @@ export const addGradeColumn = operation({
       })
       .execute();
     emit(columnAdded, { columnId, courseId });
-    const { columns } = await loadBook(tx, courseId);
+    const { columns } = await loadBook(tx, courseId, slices);
     return present(
       columns.find((column) => column.columnId === columnId),
       "the column was just added",

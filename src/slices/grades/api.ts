@@ -1,6 +1,7 @@
 /** What other slices may use from grades. Everything else in this folder is private. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { markKey } from "#slices/assignments/api.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { markKey } from "#slices/courses/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import type { GradesTables } from "./tables.ts";
 
@@ -47,12 +48,18 @@ export async function totalsOfStudents(
     courseId,
     studentIds,
     now,
-  }: { readonly courseId: string; readonly studentIds: readonly string[]; readonly now: number },
+    slices,
+  }: {
+    readonly courseId: string;
+    readonly studentIds: readonly string[];
+    readonly now: number;
+    readonly slices: Contributors;
+  },
 ): Promise<ReadonlyMap<string, number | null>> {
   const db = tablesOf<GradesTables>(database);
   const totals = new Map<string, number | null>();
   if (studentIds.length === 0) return totals;
-  const book = await loadBook(db, courseId);
+  const book = await loadBook(db, courseId, slices);
   for (let start = 0; start < studentIds.length; start += linesAtOnce) {
     const some = studentIds.slice(start, start + linesAtOnce);
     const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now });

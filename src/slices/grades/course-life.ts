@@ -6,7 +6,7 @@ import { courseLife, coursePart } from "./tables.ts";
 const rowsPurgedAtOnce = 300;
 
 const schemes = coursePart({
-  choice: "assignments",
+  choice: "gradebook",
   read: ({ db, courseId }) =>
     db.selectFrom("grading_schemes").selectAll().where("course_id", "=", courseId).execute(),
   idOf: () => null,
@@ -20,7 +20,7 @@ const schemes = coursePart({
 });
 
 const categories = coursePart({
-  choice: "assignments",
+  choice: "gradebook",
   read: ({ db, courseId }) =>
     db
       .selectFrom("grade_categories")
@@ -39,7 +39,7 @@ const categories = coursePart({
 });
 
 const columns = coursePart({
-  choice: "assignments",
+  choice: "gradebook",
   read: ({ db, courseId }) =>
     db.selectFrom("grade_columns").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
   // The column of an assignment has the assignment's id, which is new in the copy.

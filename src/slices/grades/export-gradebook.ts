@@ -35,10 +35,10 @@ export const exportGradebook = operation({
   }),
   output: TextFile,
   policy: keepsGradebook,
-  async handle({ input, db, now }) {
+  async handle({ input, db, now, slices }) {
     const { courseId } = input;
     const decimal = input.decimal === "comma" ? "," : ".";
-    const book = await loadBook(db, courseId);
+    const book = await loadBook(db, courseId, slices);
     const columns = book.columns.filter(({ hidesNames }) => !hidesNames);
     const separator = signs[input.separator];
     const pieces = [csvText([titleLine(columns)], { separator, bom: input.bom })];

@@ -13,8 +13,8 @@ export const getGradebook = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: Gradebook,
   policy: keepsGradebook,
-  async handle({ input: { courseId }, db }) {
-    const { scheme, columns } = await loadBook(db, courseId);
+  async handle({ input: { courseId }, db, slices }) {
+    const { scheme, columns } = await loadBook(db, courseId, slices);
     return { course: await courseName(db, courseId), scheme, columns: [...columns] };
   },
 });

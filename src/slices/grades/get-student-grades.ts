@@ -27,7 +27,7 @@ export const getStudentGrades = operation({
     total: GradeTotal.nullable().meta({ description: "Null if the course doesn't show totals." }),
   }),
   policy: seesGrades,
-  async handle({ input, actor, db, now }) {
+  async handle({ input, actor, db, now, slices }) {
     const { courseId } = input;
     const { personId } = personOf(actor);
     const studentId = input.studentId ?? personId;
@@ -35,7 +35,7 @@ export const getStudentGrades = operation({
     const isStaff = studentId !== personId && teaches(await loadStanding(db, actor, courseId));
     const reader = isStaff || isLookedAs(actor) ? "staff_as_student" : "own";
     if (input.studentId !== undefined) await requireStudent(db, courseId, studentId);
-    const book = await loadBook(db, courseId);
+    const book = await loadBook(db, courseId, slices);
     const line = (await loadLines(db, book, { studentIds: [studentId], reader, now })).get(studentId);
     const people = await peopleByIds(db, [studentId]);
     return {

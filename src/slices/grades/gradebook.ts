@@ -1,7 +1,8 @@
 /** Builds a gradebook from a few queries: its scheme, its columns, and a row for each student. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { markedAssignments, markKey, marksOfStudents, type StudentMark } from "#slices/assignments/api.ts";
+import { type Contributors, gather } from "#kernel/contributions/point.ts";
+import { type GradeSource, gradeColumns, markKey, type StudentMark } from "#slices/courses/api.ts";
 import type { GradeCell, GradeColumn, GradeTotal, GradingScheme } from "./schema.ts";
 import type { GradeCellsTable, GradeColumnsTable, GradesTables, GradingSchemesTable } from "./tables.ts";
 import { type Cell, letterOf, type Rules, totalOf } from "./total.ts";
@@ -19,11 +20,13 @@ export interface Book {
   readonly courseId: string;
   readonly scheme: GradingScheme;
   readonly columns: readonly GradeColumn[];
+  /** The slices that grade work of their own. */
+  readonly sources: readonly GradeSource[];
   /** When missing work counts as missing, by column. Milliseconds UTC. */
   readonly missingAfter: ReadonlyMap<string, number | null>;
 }
 
-export async function loadBook(db: Db, courseId: string): Promise<Book> {
+export async function loadBook(db: Db, courseId: string, slices: Contributors): Promise<Book> {
   const row = await db
     .selectFrom("grading_schemes")
     .selectAll()
@@ -41,7 +44,10 @@ export async function loadBook(db: Db, courseId: string): Promise<Book> {
     .where("course_id", "=", courseId)
     .orderBy("id")
     .execute();
-  const assignments = await markedAssignments(db, courseId);
+  const sources = gradeColumns.of(slices);
+  const work = await gather(sources, async (source) =>
+    (await source.columns(db, courseId)).map((column) => ({ ...column, source })),
+  );
   const scheme = row ?? usualScheme;
   const saidOf = new Map(said.map((column) => [column.id, column]));
   return {
@@ -59,16 +65,22 @@ export async function loadBook(db: Db, courseId: string): Promise<Book> {
       })),
       version: row?.version ?? 1,
     },
-    missingAfter: new Map(assignments.map((each) => [each.assignmentId, each.missingAfter])),
+    sources,
+    missingAfter: new Map(work.map((each) => [each.id, each.missingAfter])),
     columns: [
-      ...assignments.map(({ assignmentId, title, hundredthsMax, dueAt, hidesNames }) => ({
-        ...settingsOf(saidOf.get(assignmentId)),
-        columnId: assignmentId,
-        assignmentId,
+      ...work.map(({ id, title, hundredthsMax, dueAt, hidesNames, source }) => ({
+        ...settingsOf(saidOf.get(id)),
+        columnId: id,
+        assignmentId: id,
         title,
         pointsMax: hundredthsMax / 100,
         dueAt,
         hidesNames,
+        work: {
+          kind: source.about.kind,
+          path: source.about.path({ courseId, id }),
+          gradingPath: source.gradingPath({ courseId, id }),
+        },
       })),
       ...said
         .filter(({ assignment_id }) => assignment_id === null)
@@ -80,6 +92,7 @@ export async function loadBook(db: Db, courseId: string): Promise<Book> {
           pointsMax: column.hundredths_max / 100,
           dueAt: null,
           hidesNames: false,
+          work: null,
         })),
     ],
   };
@@ -126,7 +139,7 @@ export async function loadLines(
           .where("course_id", "=", courseId)
           .where("student_id", "in", studentIds)
           .execute();
-  const marks = await marksOfStudents(db, { courseId, studentIds });
+  const marks = await gradesIn(db, book, studentIds);
   const setOf = new Map(set.map((cell) => [markKey(cell.column_id, cell.student_id), cell]));
   return new Map(
     studentIds.map((studentId) => {
@@ -146,6 +159,16 @@ export async function loadLines(
       return [studentId, withTotal(book, columns, cells)];
     }),
   );
+}
+
+/** What other slices know of these students' work, by `markKey`. Includes unreleased and anonymous grades. */
+export async function gradesIn(
+  db: Db,
+  { courseId, sources }: Book,
+  studentIds: readonly string[],
+): Promise<ReadonlyMap<string, StudentMark>> {
+  if (studentIds.length === 0) return new Map();
+  return new Map(await gather(sources, ({ marks }) => marks(db, { courseId, studentIds })));
 }
 
 type Unfated = Omit<GradeCell, "fate">;

@@ -20,11 +20,11 @@ export const listGradebookRows = operation({
   }),
   output: pageOf(GradebookRow),
   policy: keepsGradebook,
-  async handle({ input, db, now }) {
+  async handle({ input, db, now, slices }) {
     const { courseId, groupId } = input;
     const among = groupId === undefined ? undefined : (await membersOfGroups(db, [groupId])).get(groupId);
     const page = await studentsByName(db, courseId, { ...input, among });
-    const book = await loadBook(db, courseId);
+    const book = await loadBook(db, courseId, slices);
     const studentIds = page.items.map(({ personId }) => personId);
     const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
     return {

@@ -1,7 +1,7 @@
 /** The API's types for grades, and all limits. */
 import { z } from "zod";
 import { lineField } from "#kernel/line-field.ts";
-import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
+import { CourseName, idField, PersonName, pathField, subjectKindField } from "#slices/courses/api.ts";
 
 export const categoriesMax = 20;
 export const manualColumnsMax = 100;
@@ -70,6 +70,15 @@ export const GradeColumn = z
     hidesNames: z.boolean().meta({
       description: "Whether the assignment is currently graded anonymously. If so, its grades aren't shown.",
     }),
+    work: z
+      .object({
+        kind: subjectKindField,
+        path: pathField,
+        gradingPath: z.string().meta({ description: "The path of the page where it's graded." }),
+      })
+      .meta({ id: "ColumnWork" })
+      .nullable()
+      .meta({ description: "The work that `assignmentId` names. It isn't always an assignment." }),
   })
   .meta({ id: "GradeColumn" });
 export type GradeColumn = z.output<typeof GradeColumn>;

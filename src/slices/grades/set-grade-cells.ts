@@ -47,9 +47,9 @@ export const setGradeCells = operation({
   }),
   policy: keepsGradebook,
   refusals: { stale_version: "conflict" },
-  async handle({ input, actor, tx, now, newId, emit }) {
+  async handle({ input, actor, tx, now, newId, emit, slices }) {
     const { courseId, cells, reason } = input;
-    const book = await loadBook(tx, courseId);
+    const book = await loadBook(tx, courseId, slices);
     requireDistinct(cells);
     for (const studentId of new Set(cells.map((cell) => cell.studentId)))
       await requireStudent(tx, courseId, studentId);

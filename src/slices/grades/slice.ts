@@ -1,5 +1,6 @@
 /** Everything that belongs to the grades slice. */
 import type { Slice } from "#kernel/slice.ts";
+import { actsOn } from "#kernel/things.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
 import { gradesLife } from "./course-life.ts";
 import { exportGradebook } from "./export-gradebook.ts";
@@ -55,4 +56,17 @@ export const gradesSlice = {
   tables: gradesTables,
   course: gradesLife,
   person: gradesPerson,
+  contributes: [
+    actsOn({
+      kind: "course",
+      acts: [
+        {
+          act: "own_grades",
+          operation: getStudentGrades,
+          input: ({ id, personId }) => ({ courseId: id, studentId: personId }),
+        },
+        { act: "gradebook", operation: getGradebook, input: ({ id }) => ({ courseId: id }) },
+      ],
+    }),
+  ],
 } as const satisfies Slice;

@@ -33,9 +33,9 @@ export const updateGradeColumn = operation({
   output: GradeColumn,
   policy: keepsGradebook,
   refusals: { points_below_mark: "failed_precondition" },
-  async handle({ input, tx, now, emit }) {
+  async handle({ input, tx, now, emit, slices }) {
     const { courseId, columnId } = input;
-    const column = (await loadBook(tx, courseId)).columns.find((each) => each.columnId === columnId);
+    const column = (await loadBook(tx, courseId, slices)).columns.find((each) => each.columnId === columnId);
     if (column === undefined) throw new Refusal("not_found", "This gradebook doesn't have this column.");
     if (column.assignmentId !== null)
       for (const field of ["title", "pointsMax"] as const)
@@ -63,7 +63,7 @@ export const updateGradeColumn = operation({
       .onConflict((conflict) => conflict.column("id").doUpdateSet(settings))
       .execute();
     emit(columnUpdated, { columnId, courseId });
-    const { columns } = await loadBook(tx, courseId);
+    const { columns } = await loadBook(tx, courseId, slices);
     return present(
       columns.find((each) => each.columnId === columnId),
       "a column that was changed is still there",

@@ -51,7 +51,7 @@ export const updateGradingScheme = operation({
   output: GradingScheme,
   policy: keepsGradebook,
   refusals: { stale_version: "conflict" },
-  async handle({ input, actor, tx, now, newId, emit }) {
+  async handle({ input, actor, tx, now, newId, emit, slices }) {
     const { courseId } = input;
     const row = await tx
       .selectFrom("grading_schemes")
@@ -77,7 +77,7 @@ export const updateGradingScheme = operation({
       .execute();
     await replaceCategories(tx, courseId, input.categories, newId);
     emit(schemeUpdated, { courseId });
-    return (await loadBook(tx, courseId)).scheme;
+    return (await loadBook(tx, courseId, slices)).scheme;
   },
 });
 

@@ -4,6 +4,7 @@ import type { TokenLimits } from "#kernel/actor.ts";
 import { invalidField } from "#kernel/errors.ts";
 import type { PrepareContext } from "#kernel/operation.ts";
 import type { Slice } from "#kernel/slice.ts";
+import { actsOfKind } from "#kernel/things.ts";
 import { decideOperation } from "#kernel/view.ts";
 import type { IdentityTables } from "./tables.ts";
 
@@ -35,14 +36,8 @@ async function seesCourse(
   slices: readonly Slice[],
   { id, actor, now }: Pick<Context, "actor" | "now"> & { readonly id: string },
 ): Promise<boolean> {
-  const see = slices
-    .flatMap(({ things }) => things ?? [])
-    .find(({ kind }) => kind === "course")
-    ?.acts.find(({ act }) => act === "see");
-  const operation = slices
-    .flatMap(({ operations }) => operations)
-    .find(({ name }) => name === see?.operation);
-  if (see === undefined || operation === undefined) return false;
+  const see = actsOfKind(slices, "course").find(({ act }) => act === "see");
+  if (see === undefined) return false;
   const input = see.input({ id, personId: "" });
-  return (await decideOperation(operation, { actor, input, database, now })).allowed;
+  return (await decideOperation(see.operation, { actor, input, database, now })).allowed;
 }

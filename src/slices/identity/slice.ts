@@ -90,7 +90,7 @@ import { setUpSchool } from "./set-up-school.ts";
 import { signInWith } from "./sign-in.ts";
 import { studentLoginWith } from "./student-login.ts";
 import { identityTables } from "./tables.ts";
-import { identityThings } from "./things.ts";
+import { identityActs, identityThings } from "./things.ts";
 import { updatePerson } from "./update-person.ts";
 import { updateSchool } from "./update-school.ts";
 import { viewAs } from "./view-as.ts";
@@ -200,5 +200,6 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
     schedules: [forgetMails, peopleImporter.forget, noteLastUse, forgetErasures, refoldPeople()],
     nodeSchedules: [leaveNoTrace],
     person: identityPerson,
+    contributes: identityActs,
   } as const satisfies Slice;
 }

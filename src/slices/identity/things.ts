@@ -1,15 +1,12 @@
 /** What people are called, for slices that only have their ids. */
 import { tablesOf } from "#engines/store/port.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import { actsOn, type ThingKind } from "#kernel/things.ts";
+import { getPerson } from "./get-person.ts";
 import type { IdentityTables } from "./tables.ts";
 
 export const identityThings: readonly ThingKind[] = [
   {
     kind: "person",
-    acts: [
-      { act: "see", operation: "identity.getPerson", input: ({ id }) => ({ personId: id }) },
-      { act: "observe", operation: "progress.getObservedStudent", input: ({ id }) => ({ studentId: id }) },
-    ],
     async named(database, ids) {
       const rows = await tablesOf<IdentityTables>(database)
         .selectFrom("people")
@@ -19,4 +16,11 @@ export const identityThings: readonly ThingKind[] = [
       return new Map(rows.map(({ id, name }) => [id, { title: name, courseId: null }]));
     },
   },
+];
+
+export const identityActs = [
+  actsOn({
+    kind: "person",
+    acts: [{ act: "see", operation: getPerson, input: ({ id }) => ({ personId: id }) }],
+  }),
 ];

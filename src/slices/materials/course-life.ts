@@ -2,9 +2,11 @@
  * Copies materials with a course as they are now, and releases their files when the course is deleted. Reading activity
  * and earlier revisions aren't copied.
  */
+
+import { tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
 import type { Step } from "#kernel/step.ts";
-import { outlineOf } from "#slices/courses/api.ts";
+import { groupSetUses, outlineOf } from "#slices/courses/api.ts";
 import { holderOf } from "./materials.ts";
 import { pageImages } from "./page-images.ts";
 import { releaseDueAt } from "./release.ts";
@@ -189,7 +191,7 @@ const groupsOfMaterials = part({
 });
 
 const placedAssignments = part({
-  choice: "assignments",
+  choice: "places",
   rowsEach: 1,
   read: ({ db, courseId }) =>
     db
@@ -216,20 +218,6 @@ const placedAssignments = part({
 const purgedAtOnce = 200;
 
 export const materialsLife = courseLifeFor<MaterialsTables>()({
-  async groupSetUses(db, { courseId, groupIds }) {
-    if (groupIds.length === 0) return [];
-    const rows = await db
-      .selectFrom("material_groups")
-      .innerJoin("materials", "materials.id", "material_groups.material_id")
-      .select(["materials.id as id", "materials.title as title"])
-      .distinct()
-      .where("material_groups.course_id", "=", courseId)
-      .where("material_groups.group_id", "in", groupIds)
-      .where("materials.removed_at", "is", null)
-      .orderBy("materials.id")
-      .execute();
-    return rows.map((row) => ({ kind: "material", ...row }));
-  },
   parts: [materialRows, images, captions, prerequisites, groupsOfMaterials, placedAssignments],
   async purge({ tx, blobs }, courseId) {
     if ((await purgeReadings(tx, courseId)) || (await purgeAssignments(tx, courseId))) return true;
@@ -307,3 +295,20 @@ async function purgeAssignments(tx: Tx, courseId: string): Promise<boolean> {
     await tx.deleteFrom("course_assignments").where("assignment_id", "=", assignment.assignment_id).execute();
   return true;
 }
+
+export const materialsOfGroupSet = groupSetUses({
+  kind: "material",
+  async using(database, { courseId, groupIds }) {
+    if (groupIds.length === 0) return [];
+    return tablesOf<MaterialsTables>(database)
+      .selectFrom("material_groups")
+      .innerJoin("materials", "materials.id", "material_groups.material_id")
+      .select(["materials.id as id", "materials.title as title"])
+      .distinct()
+      .where("material_groups.course_id", "=", courseId)
+      .where("material_groups.group_id", "in", groupIds)
+      .where("materials.removed_at", "is", null)
+      .orderBy("materials.id")
+      .execute();
+  },
+});

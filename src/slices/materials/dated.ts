@@ -1,39 +1,20 @@
 /** The dates of materials in a period, as someone sees them. For calendars. */
-import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { Actor } from "#kernel/actor.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { CalendarQuestion, DatedThing } from "#slices/courses/api.ts";
 import { seenOf } from "./open-materials.ts";
 import type { MaterialsTable, MaterialsTables } from "./tables.ts";
 
-export interface DatedMaterial {
-  readonly materialId: string;
-  readonly courseId: string;
-  readonly title: string;
-  readonly isDraft: boolean;
-  readonly opensAt: number | null;
-  readonly closesAt: number | null;
-  readonly version: number;
-  readonly updatedAt: number;
-}
-
 /** Materials of these courses that open or close between `from` and `to`. Drafts without a date never do. */
-export async function datedMaterials(
-  database: Database,
-  actor: Actor,
-  {
-    courseIds,
-    from,
-    to,
-    limit,
-    now,
-  }: {
-    readonly courseIds: readonly string[];
-    readonly from: number;
-    readonly to: number;
-    readonly limit: number;
-    readonly now: number;
-  },
-): Promise<DatedMaterial[]> {
-  if (courseIds.length === 0) return [];
+export async function datedMaterials({
+  database,
+  actor,
+  courses,
+  from,
+  to,
+  limit,
+  now,
+}: CalendarQuestion): Promise<DatedThing[]> {
+  const courseIds = courses.map(({ courseId }) => courseId);
   const rows = await tablesOf<MaterialsTables>(database)
     .selectFrom("materials")
     .selectAll()
@@ -49,7 +30,7 @@ export async function datedMaterials(
     .orderBy("id")
     .limit(limit)
     .execute();
-  const dated: DatedMaterial[] = [];
+  const dated: DatedThing[] = [];
   for (const [courseId, ofCourse] of Map.groupBy(rows, (row) => row.course_id)) {
     const byId = new Map(ofCourse.map((row) => [row.id, row]));
     for (const material of await seenOf(database, actor, courseId, ofCourse, now)) {
@@ -57,12 +38,11 @@ export async function datedMaterials(
       // Materials for other groups don't open or close for this person.
       if (row === undefined || material.locks.some(({ kind }) => kind === "group")) continue;
       dated.push({
-        materialId: row.id,
+        id: row.id,
         courseId,
         title: row.title,
         isDraft: material.state !== "published",
-        opensAt: opensAt(row),
-        closesAt: row.available_until,
+        dates: { material_available: opensAt(row), material_until: row.available_until },
         version: row.version,
         updatedAt: row.updated_at,
       });

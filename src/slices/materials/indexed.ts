@@ -1,7 +1,8 @@
 /** What search can find of materials: titles, descriptions, and the text of pages and files. */
 import { mediaTypeOfDocument } from "#engines/inspector/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { editionOf, type IndexedKind, idsOf, plainText, type SourceChange } from "#kernel/indexed-source.ts";
+import { on } from "#kernel/event.ts";
+import { editionOf, idsOf, plainText, type SourceChange, searchable } from "#kernel/indexed-source.ts";
 import { audienceOfCourse } from "#slices/courses/api.ts";
 import { formatOf } from "./documents.ts";
 import {
@@ -13,21 +14,25 @@ import {
   materialUpdated,
 } from "./events.ts";
 import { openMaterials } from "./open-materials.ts";
+import { materialSubject } from "./subjects.ts";
 import type { MaterialsTable, MaterialsTables } from "./tables.ts";
 
 const kind = "material";
 
-export const indexedMaterials: IndexedKind = {
+export const indexedMaterials = searchable({
   kind,
-  events: [
-    materialAdded,
-    materialUpdated,
-    materialPublished,
-    materialUnpublished,
-    materialRemoved,
-    materialRestored,
-  ].map(({ type }) => type),
-  sourceIds: ({ data }) => [String(data.materialId)],
+  path: materialSubject.path,
+  changed: on(
+    [
+      materialAdded,
+      materialUpdated,
+      materialPublished,
+      materialUnpublished,
+      materialRemoved,
+      materialRestored,
+    ],
+    ({ materialId }) => materialId,
+  ),
   async changes(database, sourceIds) {
     const rows = await tablesOf<MaterialsTables>(database)
       .selectFrom("materials")
@@ -55,7 +60,7 @@ export const indexedMaterials: IndexedKind = {
       ]),
     );
   },
-};
+});
 
 /** Drafts are indexed for everyone too, because they can be published automatically. */
 function changesOf(row: MaterialsTable & { readonly page_text: string | null }): SourceChange[] {

@@ -1,93 +1,56 @@
-/**
- * Follows the feed to know which assignments there are and who has submitted. Assignments can require materials and the
- * other way around, so neither slice imports the other. We only keep ids.
- */
+/** Follows the feed to know which activities there are and who has completed them. We only keep ids. */
+import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
-import type { FeedEvent } from "#kernel/event.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { ClusterFollower } from "#kernel/follower.ts";
+import { type ActivityChange, courseContents } from "#slices/courses/api.ts";
 import type { MaterialsTables } from "./tables.ts";
 
-const published: Readonly<Record<string, 0 | 1>> = {
-  "assignment.created": 0,
-  "assignment.published": 1,
-  "assignment.unpublished": 0,
-};
+const rulesOf = (slices: Contributors) => courseContents.of(slices).flatMap(({ changes }) => changes);
 
+/** Its stored name and its tables say "assignment", because those were the first activities. */
 export const onAssignments: ClusterFollower = {
   where: "once",
   name: "materials.onAssignments",
-  events: [
-    ...Object.keys(published),
-    "assignment.removed",
-    "assignment.restored",
-    "assignment.names-hidden",
-    "assignment.names-shown",
-    "submission.received",
-    "submission.withdrawn",
-  ],
-  async take({ database, event }) {
-    const tx = tablesOf<MaterialsTables>(database);
-    const assignmentId = String(event.data.assignmentId);
-    const courseId = String(event.data.courseId);
-    const students = studentsIn(event.data);
-    if (event.type === "submission.received") {
-      await tx
-        .insertInto("assignments_handed_in")
-        .values(
-          students.map((person_id) => ({
-            ...{ person_id, course_id: courseId, assignment_id: assignmentId },
-            names_hidden: event.data.hidesNames === true ? 1 : 0,
-          })),
-        )
-        .onConflict((conflict) => conflict.doNothing())
-        .execute();
-      return;
-    }
-    if (event.type === "assignment.names-hidden" || event.type === "assignment.names-shown") {
-      await tx
-        .updateTable("assignments_handed_in")
-        .set({ names_hidden: event.type === "assignment.names-hidden" ? 1 : 0 })
-        .where("course_id", "=", courseId)
-        .where("assignment_id", "=", assignmentId)
-        .execute();
-      return;
-    }
-    if (event.type === "submission.withdrawn") {
-      await tx
-        .deleteFrom("assignments_handed_in")
-        .where("course_id", "=", courseId)
-        .where("assignment_id", "=", assignmentId)
-        .where("person_id", "in", students)
-        .execute();
-      return;
-    }
-    if (event.type === "assignment.removed") {
-      await tx.deleteFrom("course_assignments").where("assignment_id", "=", assignmentId).execute();
-      await tx
-        .deleteFrom("material_prerequisites")
-        .where("course_id", "=", courseId)
-        .where("kind", "=", "assignment")
-        .where("required_id", "=", assignmentId)
-        .execute();
-      return;
-    }
-    const state = published[event.type] ?? 0;
-    await tx
-      .insertInto("course_assignments")
-      .values({
-        assignment_id: assignmentId,
-        course_id: courseId,
-        published: state,
-        placed: 0,
-        module_id: "",
-        place: 0,
-      })
-      .onConflict((conflict) => conflict.column("assignment_id").doUpdateSet({ published: state }))
-      .execute();
+  events: (slices) => rulesOf(slices).flatMap(({ events }) => events),
+  async take({ database, slices, event }) {
+    for (const change of rulesOf(slices).flatMap((rule) => rule.read(event) ?? []))
+      await queryFor(tablesOf<MaterialsTables>(database), change).execute();
   },
 };
 
-/** All students of the submission. Older events only name the one who submitted it. */
-function studentsIn({ studentIds, studentId }: FeedEvent["data"]): string[] {
-  return Array.isArray(studentIds) && studentIds.length > 0 ? studentIds.map(String) : [String(studentId)];
+function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { execute(): Promise<unknown> } {
+  const { id: assignment_id, courseId: course_id } = activity;
+  switch (activity.change) {
+    case "drafted":
+    case "published": {
+      const published = activity.change === "published" ? 1 : 0;
+      return tx
+        .insertInto("course_assignments")
+        .values({ assignment_id, course_id, published, placed: 0, module_id: "", place: 0 })
+        .onConflict((conflict) => conflict.column("assignment_id").doUpdateSet({ published }));
+    }
+    case "completed": {
+      const names_hidden = activity.hidesNames ? 1 : 0;
+      return tx
+        .insertInto("assignments_handed_in")
+        .values(
+          activity.studentIds.map((person_id) => ({ person_id, course_id, assignment_id, names_hidden })),
+        )
+        .onConflict((conflict) => conflict.doNothing());
+    }
+    case "withdrawn":
+      return tx
+        .deleteFrom("assignments_handed_in")
+        .where("course_id", "=", course_id)
+        .where("assignment_id", "=", assignment_id)
+        .where("person_id", "in", activity.studentIds);
+    case "names_hidden":
+    case "names_shown":
+      return tx
+        .updateTable("assignments_handed_in")
+        .set({ names_hidden: activity.change === "names_hidden" ? 1 : 0 })
+        .where("course_id", "=", course_id)
+        .where("assignment_id", "=", assignment_id);
+  }
 }

@@ -1,8 +1,7 @@
 /** Reading activity for progress reports: of one student, of a whole course by student, and what is new. */
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { Actor } from "#kernel/actor.ts";
-import { membersOfGroups } from "#slices/courses/api.ts";
+import { membersOfGroups, type NewsQuestion, type NewThing } from "#slices/courses/api.ts";
 import { openMaterials } from "./open-materials.ts";
 import type { Material } from "./schema.ts";
 import type { MaterialsTables } from "./tables.ts";
@@ -157,28 +156,16 @@ async function readPairs(db: Db, materialIds: readonly string[]): Promise<Readon
   return new Set(rows.map((row) => `${row.material_id} ${row.person_id}`));
 }
 
-export interface NewMaterial {
-  readonly material: Material;
-  readonly releasedAt: number;
-}
-
 /** What was released in these courses after `since` and is open to the actor, latest first. */
-export async function materialsReleasedSince(
-  database: Database,
-  actor: Actor,
-  {
-    courseIds,
-    since,
-    limit,
-    now,
-  }: {
-    readonly courseIds: readonly string[];
-    readonly since: number;
-    readonly limit: number;
-    readonly now: number;
-  },
-): Promise<NewMaterial[]> {
-  if (courseIds.length === 0) return [];
+export async function materialsReleasedSince({
+  database,
+  actor,
+  courses,
+  since,
+  limit,
+  now,
+}: NewsQuestion): Promise<NewThing[]> {
+  const courseIds = courses.map(({ courseId }) => courseId);
   const rows = await tablesOf<MaterialsTables>(database)
     .selectFrom("materials")
     .select(["id", "released_at as releasedAt"])
@@ -191,7 +178,9 @@ export async function materialsReleasedSince(
   const open = await openMaterials(database, actor, { materialIds: rows.map(({ id }) => id), now });
   return rows.flatMap(({ id, releasedAt }) => {
     const material = open.get(id);
-    return material === undefined || releasedAt === null ? [] : [{ material, releasedAt }];
+    return material === undefined || releasedAt === null
+      ? []
+      : [{ id, courseId: material.courseId, title: material.title, at: releasedAt }];
   });
 }
 

@@ -1,22 +1,17 @@
 /** What materials are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import { actsOn, type ThingKind } from "#kernel/things.ts";
+import { getCourseContents } from "./get-course-contents.ts";
+import { getCourseMaterial } from "./get-course-material.ts";
+import { getMaterial } from "./get-material.ts";
 import type { MaterialsTables } from "./tables.ts";
+import { updateMaterial } from "./update-material.ts";
 
 const ofMaterial = ({ id }: { readonly id: string }) => ({ materialId: id });
 
 export const materialsThings: readonly ThingKind[] = [
   {
     kind: "material",
-    acts: [
-      { act: "see", operation: "materials.getMaterial", input: ofMaterial },
-      { act: "open", operation: "materials.getCourseMaterial", input: ofMaterial },
-      {
-        act: "change",
-        operation: "materials.updateMaterial",
-        input: ({ id }) => ({ materialId: id, version: 1 }),
-      },
-    ],
     async named(database, ids) {
       const rows = await tablesOf<MaterialsTables>(database)
         .selectFrom("materials")
@@ -26,4 +21,23 @@ export const materialsThings: readonly ThingKind[] = [
       return new Map(rows.map(({ id, title, course_id }) => [id, { title, courseId: course_id }]));
     },
   },
+];
+
+export const materialsActs = [
+  actsOn({
+    kind: "course",
+    acts: [{ act: "contents", operation: getCourseContents, input: ({ id }) => ({ courseId: id }) }],
+  }),
+  actsOn({
+    kind: "material",
+    acts: [
+      { act: "see", operation: getMaterial, input: ofMaterial },
+      { act: "open", operation: getCourseMaterial, input: ofMaterial },
+      {
+        act: "change",
+        operation: updateMaterial,
+        input: ({ id }) => ({ materialId: id, version: 1 }),
+      },
+    ],
+  }),
 ];

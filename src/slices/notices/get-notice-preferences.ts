@@ -13,5 +13,5 @@ export const getNoticePreferences = operation({
   output: NoticePreferences,
   policy: signedIn,
   underView: "closed",
-  handle: ({ actor, db }) => preferencesOf(db, personOf(actor).personId),
+  handle: ({ actor, db, slices }) => preferencesOf(db, slices, personOf(actor).personId),
 });

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/paging.ts";
 import { personOf, signedIn } from "#kernel/policy.ts";
 import { describe } from "./describe.ts";
+import { kindNames } from "./kinds.ts";
 import { Notice } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -16,10 +17,17 @@ export const listNotices = operation({
   }),
   output: pageOf(Notice),
   policy: signedIn,
-  async handle({ input, actor, db, now }) {
-    let select = db.selectFrom("notices").selectAll().where("person_id", "=", personOf(actor).personId);
+  async handle({ input, actor, db, now, slices }) {
+    let select = db
+      .selectFrom("notices")
+      .selectAll()
+      .where("person_id", "=", personOf(actor).personId)
+      .where("kind", "in", kindNames(slices));
     if (input.unread) select = select.where("read_at", "is", null);
     const page = await pageById(select, input, "newest first");
-    return { items: await describe(db, actor, page.items, now), nextCursor: page.nextCursor };
+    return {
+      items: await describe({ database: db, actor, now }, slices, page.items),
+      nextCursor: page.nextCursor,
+    };
   },
 });

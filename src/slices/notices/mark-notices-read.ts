@@ -1,7 +1,8 @@
 import { z } from "zod";
+import { kindsMax } from "#kernel/contributions/declared-kinds.ts";
 import { personOf, signedIn } from "#kernel/policy.ts";
 import { courseIdField, idField } from "#slices/courses/api.ts";
-import { markMax, NoticeKind, noticeIdField, noticeKinds, subjectsMax } from "./schema.ts";
+import { markMax, NoticeKind, noticeIdField, subjectsMax } from "./schema.ts";
 import { operation } from "./tables.ts";
 
 /**
@@ -22,7 +23,7 @@ export const markNoticesRead = operation({
     kinds: z
       .array(NoticeKind)
       .min(1)
-      .max(noticeKinds.length)
+      .max(kindsMax)
       .optional()
       .meta({ description: "Mark only notifications of these kinds." }),
   }),

@@ -1,6 +1,8 @@
 /** The API's types for notifications, and all limits. */
 import { z } from "zod";
-import { CourseName, idField } from "#slices/courses/api.ts";
+import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
+import { CourseName, idField, pathField, subjectKindField } from "#slices/courses/api.ts";
+import { kindNames } from "./kinds.ts";
 
 /** How long notifications are kept, read or unread. */
 export const noticeRetentionMs = 180 * 24 * 3_600_000;
@@ -16,26 +18,9 @@ const minutesPerDay = 24 * 60;
 
 export const noticeIdField = idField("the notification");
 
-export const noticeKinds = [
-  "announcement_posted",
-  "material_published",
-  "assignment_published",
-  "assignment_due_soon",
-  "grade_released",
-  "query_asked",
-  "query_answered",
-  "enrolment_started",
-  "submission_received",
-  "extension_granted",
-  "grade_changed",
-  "appeal_opened",
-  "appeal_answered",
-  "query_followed_up",
-  "query_merged",
-] as const;
-export const NoticeKind = z.enum(noticeKinds).meta({
+export const NoticeKind = declaredKinds(kindNames).meta({
   id: "NoticeKind",
-  description: "What happened. This also determines who is notified: see the README of this area.",
+  description: "What happened. This also determines who is notified.",
 });
 export type NoticeKind = z.output<typeof NoticeKind>;
 
@@ -45,7 +30,7 @@ export const MailMode = z
   .meta({ id: "MailMode", description: "When to send an email: soon, in the daily digest, or never." });
 export type MailMode = z.output<typeof MailMode>;
 
-/** What a notification is about. The client decides which page to open. */
+/** What a notification is about. Newer kinds of things aren't added here: see `subjectId`. */
 export const NoticeSubject = z
   .object({
     announcementId: z.string().nullable(),
@@ -74,6 +59,11 @@ export const Notice = z
     }),
     createdAt: z.int().meta({ description: "Milliseconds UTC." }),
     readAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null if unread." }),
+    subjectKind: subjectKindField,
+    subjectId: z.string(),
+    path: pathField
+      .nullable()
+      .meta({ description: "The path of its page in the web app. Null if you can no longer see it." }),
   })
   .meta({ id: "Notice" });
 export type Notice = z.output<typeof Notice>;

@@ -1,10 +1,11 @@
 /** Sends notification emails. The text is written at the last moment, with what the reader may see then. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { type Person, personById, schoolSettings, sendToPerson, timeZonesOf } from "#slices/identity/api.ts";
 import { describe } from "./describe.ts";
-import { mailText } from "./mail-text.ts";
-import type { Notice } from "./schema.ts";
+import { kindNamed } from "./kinds.ts";
+import { mailText, type WordedNotice } from "./mail-text.ts";
 import { job, type NoticesTables } from "./tables.ts";
 import { sealUnsubscribe } from "./unsubscribe-token.ts";
 
@@ -16,7 +17,7 @@ export const sendNotices = job({
   attemptsMax: 8,
   async run({ input: { mailId }, read, services, now }) {
     const { tokens } = services;
-    const content = await read((db) => contentOf(db, mailId, now));
+    const content = await read((db) => contentOf(db, services.slices, mailId, now));
     if (content === null) return { mailId, told: 0 };
     const { person, timeZone, notices, isDigest, schoolName } = content;
     const kinds = [...new Set(notices.map(({ kind }) => kind))];
@@ -43,13 +44,18 @@ export const sendNotices = job({
 interface Content {
   readonly person: Person;
   readonly timeZone: string;
-  readonly notices: readonly Notice[];
+  readonly notices: readonly WordedNotice[];
   readonly isDigest: boolean;
   readonly schoolName: string;
 }
 
 /** The content, or null if the reader is gone, has read everything, or may no longer see any of it. */
-async function contentOf(db: Kysely<NoticesTables>, mailId: string, now: number): Promise<Content | null> {
+async function contentOf(
+  db: Kysely<NoticesTables>,
+  slices: Contributors,
+  mailId: string,
+  now: number,
+): Promise<Content | null> {
   const mail = await db.selectFrom("notice_mails").selectAll().where("id", "=", mailId).executeTakeFirst();
   if (mail === undefined || mail.ended_at !== null) return null;
   const person = await personById(db, mail.person_id);
@@ -68,7 +74,10 @@ async function contentOf(db: Kysely<NoticesTables>, mailId: string, now: number)
     roles: person.roles,
     scope: "full",
   } as const;
-  const notices = (await describe(db, reader, rows, now)).filter(({ title }) => title !== null);
+  const notices = (await describe({ database: db, actor: reader, now }, slices, rows)).flatMap((notice) => {
+    const { line, because } = kindNamed(slices, notice.kind);
+    return notice.title === null ? [] : [{ ...notice, line: line(notice.title), because }];
+  });
   if (notices.length === 0) return null;
   const school = await schoolSettings(db);
   const timeZone = (await timeZonesOf(db, [person.id])).get(person.id) ?? "UTC";

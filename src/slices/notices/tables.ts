@@ -13,7 +13,7 @@ export interface NoticesTable {
   event_key: string;
   kind: NoticeKind;
   course_id: string;
-  /** The announcement, material, assignment or question, depending on the kind. For an enrollment, the course. */
+  /** What it is about. The kind says which slice owns that. */
   subject_id: string;
   created_at: number;
   read_at: number | null;
@@ -51,6 +51,7 @@ export interface NoticeSettingsTable {
 
 /** A due date with reminders sent. */
 export interface RemindersTable {
+  /** The id of any kind of work. */
   assignment_id: string;
   due_at: number;
   reminded_at: number;

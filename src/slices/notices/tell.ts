@@ -1,11 +1,11 @@
 /** Turns events from the feed into notifications, once per person, even if it is repeated. */
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { ClusterFollower } from "#kernel/follower.ts";
-import { CourseRole, membersOfCourse } from "#slices/courses/api.ts";
-import { type News, readings } from "./kinds.ts";
+import { CourseRole, membersOfCourse, notification } from "#slices/courses/api.ts";
+import { kindNamed, type News, newsOf } from "./kinds.ts";
 import { mailTime } from "./mail-time.ts";
-import { NoticeKind } from "./schema.ts";
 import { job, type NoticesTable, type NoticesTables } from "./tables.ts";
 import { wishesOf } from "./wishes.ts";
 
@@ -15,21 +15,23 @@ const peoplePerStep = 200;
 /** What it takes from the transaction. */
 export interface Telling {
   readonly database: Database;
+  readonly slices: Contributors;
   readonly now: number;
   readonly newId: () => string;
 }
 
 /** Creates the notification for everyone in `personIds` who doesn't have it yet. */
 export async function tell(
-  { database, now, newId }: Telling,
-  { kind, courseId, subjectId, eventKey }: Omit<News, "audience">,
+  { database, slices, now, newId }: Telling,
+  { kind, courseId, subjectId, eventKey }: News,
   personIds: readonly string[],
 ): Promise<void> {
   if (personIds.length === 0) return;
+  const declared = kindNamed(slices, kind);
   const wishes = await wishesOf(database, personIds);
   const rows: NoticesTable[] = personIds.map((personId) => {
     const wish = wishes.get(personId);
-    const mode = wish?.mail(kind) ?? "off";
+    const mode = wish?.mail(declared) ?? "off";
     return {
       id: newId(),
       person_id: personId,
@@ -52,7 +54,7 @@ export async function tell(
 }
 
 const SpreadInput = z.strictObject({
-  kind: NoticeKind,
+  kind: z.string(),
   courseId: z.string(),
   subjectId: z.string(),
   eventKey: z.string(),
@@ -65,7 +67,7 @@ export const spreadNotice = job({
   name: "notices.spreadNotice",
   summary: "Notifies the people in a course.",
   inputSchema: SpreadInput,
-  async run({ input, read, write }) {
+  async run({ input, read, write, services: { slices } }) {
     const { roles, except, ...news } = input;
     let told = 0;
     for (let after: string | null = ""; after !== null; ) {
@@ -74,7 +76,7 @@ export const spreadNotice = job({
         membersOfCourse(db, { courseId: news.courseId, roles, after: from, limit: peoplePerStep }),
       );
       const meant = personIds.filter((personId) => personId !== except);
-      await write(({ tx, now, newId }) => tell({ database: tx, now, newId }, news, meant));
+      await write(({ tx, now, newId }) => tell({ database: tx, slices, now, newId }, news, meant));
       told += meant.length;
       after = next;
     }
@@ -82,18 +84,25 @@ export const spreadNotice = job({
   },
 });
 
+/** The kinds that events trigger. */
+function rulesOf(slices: Contributors) {
+  return notification.of(slices).flatMap(({ kind, when }) => ("events" in when ? [{ kind, when }] : []));
+}
+
 /** Follows events in courses. */
 export const tellOfEvents: ClusterFollower = {
   where: "once",
   name: "notices.tellOfEvents",
-  events: Object.keys(readings),
-  async take({ database, event, now, newId, enqueue }) {
-    const news = readings[event.type]?.(event.data, event.position) ?? null;
-    if (news === null) return;
-    const { audience, ...what } = news;
-    if ("personId" in audience) await tell({ database, now, newId }, what, [audience.personId]);
-    else if ("people" in audience)
-      await tell({ database, now, newId }, what, await audience.people(database));
-    else await enqueue(spreadNotice, { ...what, roles: [...audience.roles], except: audience.except });
+  events: (slices) => rulesOf(slices).flatMap(({ when }) => when.events),
+  async take(step) {
+    for (const { kind, when } of rulesOf(step.slices)) {
+      const occasion = when.read(step.event);
+      if (occasion === null) continue;
+      const { to } = occasion;
+      const news = newsOf(kind, occasion);
+      if ("personId" in to) await tell(step, news, [to.personId]);
+      else if ("people" in to) await tell(step, news, await to.people(step.database));
+      else await step.enqueue(spreadNotice, { ...news, roles: [...to.roles], except: to.except ?? null });
+    }
   },
 };

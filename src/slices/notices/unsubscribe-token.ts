@@ -1,13 +1,12 @@
 /** The unsubscribe link in each email. It can only stop emails of the same kind. */
 import { z } from "zod";
 import type { TokenSealer } from "#kernel/services.ts";
-import { NoticeKind } from "./schema.ts";
 
 const purpose = "notices.unsubscribe";
 /** People find old emails. */
 const validMs = 365 * 24 * 3_600_000;
 
-const Claims = z.strictObject({ personId: z.string(), kinds: z.array(NoticeKind) });
+const Claims = z.strictObject({ personId: z.string(), kinds: z.array(z.string()) });
 export type UnsubscribeClaims = z.output<typeof Claims>;
 
 export function sealUnsubscribe(

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { anyone } from "#kernel/policy.ts";
-import { NoticeKind, noticeKinds } from "./schema.ts";
+import { kindNames } from "./kinds.ts";
+import { NoticeKind } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { openUnsubscribe } from "./unsubscribe-token.ts";
 
@@ -31,7 +32,7 @@ export const unsubscribe = operation({
   async prepare({ input, services, now }) {
     return { claims: await openUnsubscribe(services.tokens, input.token, now) };
   },
-  async handle({ input, facts, tx }) {
+  async handle({ input, facts, tx, slices }) {
     if (facts.claims === null)
       throw new Refusal(
         "link_invalid",
@@ -39,7 +40,8 @@ export const unsubscribe = operation({
         { kind: "invalid_input" },
       );
     const { personId } = facts.claims;
-    const kinds = input.everything ? [...noticeKinds] : facts.claims.kinds;
+    const known = kindNames(slices);
+    const kinds = input.everything ? known : facts.claims.kinds;
     for (const kind of kinds)
       await tx
         .insertInto("notice_preferences")
@@ -54,6 +56,7 @@ export const unsubscribe = operation({
       .where("kind", "in", kinds)
       .where("mail_at", "is not", null)
       .execute();
-    return { kinds };
+    // During an upgrade, the link can be from a node that knows more kinds.
+    return { kinds: kinds.filter((kind) => known.includes(kind)) };
   },
 });

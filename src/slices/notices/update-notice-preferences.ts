@@ -1,9 +1,10 @@
 import { z } from "zod";
+import { kindsMax } from "#kernel/contributions/declared-kinds.ts";
 import { invalidField, Refusal } from "#kernel/errors.ts";
 import { personOf, signedIn } from "#kernel/policy.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { usualMail } from "./kinds.ts";
-import { minuteOfDayField, NoticePreference, NoticePreferences, noticeKinds } from "./schema.ts";
+import { kindNamed } from "./kinds.ts";
+import { minuteOfDayField, NoticePreference, NoticePreferences } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { preferencesOf, settingsOf } from "./wishes.ts";
 
@@ -14,7 +15,7 @@ export const updateNoticePreferences = operation({
   kind: "command",
   input: z.strictObject({
     version: versionField("your settings"),
-    kinds: z.array(NoticePreference).max(noticeKinds.length).default([]),
+    kinds: z.array(NoticePreference).max(kindsMax).default([]),
     digestMinute: minuteOfDayField.optional(),
     quietFrom: minuteOfDayField.nullable().optional(),
     quietTo: minuteOfDayField.nullable().optional(),
@@ -22,9 +23,9 @@ export const updateNoticePreferences = operation({
   output: NoticePreferences,
   policy: signedIn,
   refusals: { stale_version: "conflict" },
-  async handle({ input, actor, tx }) {
+  async handle({ input, actor, tx, slices }) {
     const { personId } = personOf(actor);
-    const [before, row] = [await preferencesOf(tx, personId), await settingsOf(tx, personId)];
+    const [before, row] = [await preferencesOf(tx, slices, personId), await settingsOf(tx, personId)];
     if (input.version !== before.version)
       throw new Refusal(
         "stale_version",
@@ -49,7 +50,7 @@ export const updateNoticePreferences = operation({
           .execute()
       : tx.updateTable("notice_settings").set(settings).where("person_id", "=", personId).execute());
     for (const { kind, mail } of input.kinds) {
-      if (mail === usualMail[kind])
+      if (mail === kindNamed(slices, kind).mail)
         await tx
           .deleteFrom("notice_preferences")
           .where("person_id", "=", personId)
@@ -62,6 +63,6 @@ export const updateNoticePreferences = operation({
           .onConflict((conflict) => conflict.columns(["person_id", "kind"]).doUpdateSet({ mail }))
           .execute();
     }
-    return preferencesOf(tx, personId);
+    return preferencesOf(tx, slices, personId);
   },
 });

@@ -1,13 +1,14 @@
 /** People's notification settings, with defaults for the rest. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { type NotificationKind, notification } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
-import { usualMail } from "./kinds.ts";
 import { type MailWishes, usualWishes } from "./mail-time.ts";
-import { type MailMode, type NoticeKind, type NoticePreferences, noticeKinds } from "./schema.ts";
+import type { MailMode, NoticePreferences } from "./schema.ts";
 import type { NoticeSettingsTable, NoticesTables } from "./tables.ts";
 
 export interface Wishes extends MailWishes {
-  readonly mail: (kind: NoticeKind) => MailMode;
+  readonly mail: (kind: NotificationKind) => MailMode;
 }
 
 /** The settings of each person. */
@@ -34,19 +35,25 @@ export async function wishesOf(
       id,
       {
         ...mailWishes(settingsBy.get(id), zones.get(id) ?? "UTC"),
-        mail: (kind) => modeBy.get(`${id} ${kind}`) ?? usualMail[kind],
+        mail: ({ kind, mail }) => modeBy.get(`${id} ${kind}`) ?? mail,
       },
     ]),
   );
 }
 
 /** The settings of one person for the API. */
-export async function preferencesOf(database: Database, personId: string): Promise<NoticePreferences> {
+export async function preferencesOf(
+  database: Database,
+  slices: Contributors,
+  personId: string,
+): Promise<NoticePreferences> {
   const wishes = (await wishesOf(database, [personId])).get(personId);
   const row = await settingsOf(database, personId);
   const { digestMinute, quiet, timeZone } = wishes ?? { ...usualWishes, timeZone: "UTC" };
   return {
-    kinds: noticeKinds.map((kind) => ({ kind, mail: wishes?.mail(kind) ?? usualMail[kind] })),
+    kinds: notification
+      .of(slices)
+      .map((each) => ({ kind: each.kind, mail: wishes?.mail(each) ?? each.mail })),
     digestMinute,
     quietFrom: quiet?.from ?? null,
     quietTo: quiet?.to ?? null,

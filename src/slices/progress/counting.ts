@@ -3,7 +3,7 @@ import type { NextStep, ProgressCount, ProgressItem } from "./schema.ts";
 
 type Parts = Pick<ProgressCount, "read" | "materials" | "handedIn" | "assignments">;
 
-/** Each material and assignment counts as one. Rounded down, so that 100% means everything. */
+/** Each material and piece of work counts as one. Rounded down, so that 100% means everything. */
 export function withPercent(parts: Parts): ProgressCount {
   const all = parts.materials + parts.assignments;
   const done = parts.read + parts.handedIn;
@@ -12,13 +12,13 @@ export function withPercent(parts: Parts): ProgressCount {
 
 export function countOf(items: readonly ProgressItem[]): ProgressCount {
   const counted = items.filter(({ isCounted }) => isCounted);
-  const of = (kind: ProgressItem["kind"]) => counted.filter((item) => item.kind === kind);
-  const done = (kind: ProgressItem["kind"]) => of(kind).filter(({ isDone }) => isDone).length;
+  const materials = counted.filter(({ kind }) => kind === "material");
+  const work = counted.filter(({ kind }) => kind !== "material");
   return withPercent({
-    read: done("material"),
-    materials: of("material").length,
-    handedIn: done("assignment"),
-    assignments: of("assignment").length,
+    read: materials.filter(({ isDone }) => isDone).length,
+    materials: materials.length,
+    handedIn: work.filter(({ isDone }) => isDone).length,
+    assignments: work.length,
   });
 }
 
@@ -40,7 +40,7 @@ export function nextStepOf(
       : item.state !== "upcoming" && (until === null || now <= until);
   });
   const assignments = open
-    .filter(({ kind, dueAt }) => kind === "assignment" && dueAt !== null)
+    .filter(({ kind, dueAt }) => kind !== "material" && dueAt !== null)
     .sort((one, other) => (one.dueAt ?? 0) - (other.dueAt ?? 0));
   const overdue = assignments.find(({ state }) => state === "missing");
   if (overdue !== undefined) return { why: "overdue", item: overdue };

@@ -1,9 +1,9 @@
 /** What is due for one person, most urgent first. */
-import type { Database } from "#engines/store/port.ts";
-import { type OwnWork, workOfPerson } from "#slices/assignments/api.ts";
-import type { AttendedCourse } from "#slices/courses/api.ts";
+
+import type { AttendedCourse, NewThing } from "#slices/courses/api.ts";
 import { bucketOf } from "./due.ts";
-import { DueBucket, type DueItem, dueMax } from "./schema.ts";
+import { DueBucket, type DueItem, dueMax, type NewsItem } from "./schema.ts";
+import { type Sources, type Work, workOfPerson } from "./sources.ts";
 
 export type Courses = ReadonlyMap<string, AttendedCourse>;
 
@@ -11,9 +11,16 @@ export function markOf(courses: Courses, courseId: string) {
   return { courseId, courseCode: courses.get(courseId)?.code ?? "" };
 }
 
+export function newsItemOf(
+  courses: Courses,
+  { kind, id, courseId, title, at, path }: NewThing & Pick<NewsItem, "kind" | "path">,
+): NewsItem {
+  return { ...markOf(courses, courseId), kind, subjectId: id, title, at, path };
+}
+
 /** A person's work in these courses that belongs in a list by date. Days are those of `timeZone`. */
 export async function dueItems(
-  database: Database,
+  sources: Sources,
   courses: Courses,
   {
     timeZone,
@@ -24,18 +31,18 @@ export async function dueItems(
     readonly courseIds: readonly string[];
     readonly now: number;
     readonly timeZone: string;
-    readonly isShown?: (work: OwnWork) => boolean;
+    readonly isShown?: (work: Work) => boolean;
   },
 ): Promise<DueItem[]> {
   const { now } = whose;
-  const items = (await workOfPerson(database, whose)).filter(isShown).flatMap((work): DueItem[] => {
+  const items = (await workOfPerson(sources, whose)).filter(isShown).flatMap((work): DueItem[] => {
     const isDone = work.receivedAt !== null || work.state === "graded";
     const bucket = work.state === "upcoming" ? null : bucketOf({ ...work, isDone }, { now, timeZone });
     if (bucket === null || (bucket === "overdue" && work.state !== "missing")) return [];
-    const { assignmentId, title, state, dueAt, untilAt, isOwnDate, courseId } = work;
+    const { id: assignmentId, kind, path, title, state, dueAt, untilAt, isOwnDate, courseId } = work;
     const zone = courses.get(courseId)?.timeZone ?? "UTC";
     const facts = { assignmentId, title, bucket, state, isDone, dueAt, untilAt, isOwnDate, timeZone: zone };
-    return [{ ...markOf(courses, courseId), ...facts }];
+    return [{ ...markOf(courses, courseId), ...facts, kind, path }];
   });
   const order = DueBucket.options;
   const last = Number.MAX_SAFE_INTEGER;

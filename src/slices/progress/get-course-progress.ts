@@ -3,12 +3,12 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
 import { isLookedAs } from "#kernel/view.ts";
-import { markKey, type OwnWork, workOfPerson } from "#slices/assignments/api.ts";
 import {
   courseIdField,
   courseName,
   courseTimeZone,
   loadStanding,
+  markKey,
   outlineOf,
   roleOf,
   teaches,
@@ -18,12 +18,14 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import {
   countsForStudent,
   type Material,
+  materialSubject,
   materialsOfStudent,
   placesOfAssignments,
 } from "#slices/materials/api.ts";
 import { countOf, nextStepOf } from "./counting.ts";
 import { seesProgress } from "./policy.ts";
 import { CourseProgress, type ProgressItem, type ProgressModule, studentIdField } from "./schema.ts";
+import { type Work, workOfPerson } from "./sources.ts";
 import { operation, type ProgressTables } from "./tables.ts";
 
 type Db = Kysely<ProgressTables>;
@@ -43,14 +45,15 @@ export const getCourseProgress = operation({
   }),
   output: CourseProgress,
   policy: seesProgress,
-  async handle({ input, actor, db, now }) {
+  async handle({ input, actor, db, now, slices }) {
     const { courseId } = input;
     const { personId } = personOf(actor);
     const studentId = input.studentId ?? personId;
     if ((await roleOf(db, courseId, studentId)) !== "student")
       throw new Refusal("not_found", "This course doesn't have this student.");
     const people = await peopleByIds(db, [studentId]);
-    const work = await workOfPerson(db, { personId: studentId, courseIds: [courseId], now });
+    const due = await workOfPerson({ db, slices }, { personId: studentId, courseIds: [courseId], now });
+    const work = due.filter(({ isProgress }) => isProgress);
     // Graders must not see anonymous work next to a name.
     const isStaff = studentId !== personId && teaches(await loadStanding(db, actor, courseId));
     const isForGraders = isStaff || isLookedAs(actor);
@@ -73,7 +76,7 @@ export const getCourseProgress = operation({
       count: countOf(items),
       next: nextStepOf(items, {
         now,
-        untilOf: new Map(work.map((each) => [each.assignmentId, each.untilAt])),
+        untilOf: new Map(work.map((each) => [each.id, each.untilAt])),
       }),
       modules,
       unnamed: work.length - named.length,
@@ -95,7 +98,10 @@ function placedMaterial(material: Material): Placed {
     moduleId: material.moduleId ?? "",
     place: material.order,
     item: {
-      ...{ kind: "material", id, title },
+      kind: "material",
+      id,
+      title,
+      path: materialSubject.path({ courseId: material.courseId, id }),
       state: isRead ? "read" : locks.length > 0 ? "locked" : open,
       isDone: isRead,
       isCounted: countsForStudent(material),
@@ -115,13 +121,13 @@ async function placedWork(
   }: {
     readonly courseId: string;
     readonly studentId: string;
-    readonly work: readonly OwnWork[];
+    readonly work: readonly Work[];
     readonly excused: ReadonlySet<string>;
   },
 ): Promise<Placed[]> {
   const places = await placesOfAssignments(db, courseId);
   return work.map((each) => {
-    const { assignmentId: id, title, dueAt } = each;
+    const { kind, id, path, title, dueAt } = each;
     const isExcused = excused.has(markKey(id, studentId));
     const isDone = each.receivedAt !== null;
     const found = places.get(id);
@@ -129,7 +135,10 @@ async function placedWork(
       moduleId: found?.moduleId ?? "",
       place: found?.place ?? Number.MAX_SAFE_INTEGER,
       item: {
-        ...{ kind: "assignment", id, title },
+        kind,
+        id,
+        title,
+        path,
         state: isExcused && !isDone ? "excused" : each.state,
         isDone,
         isCounted: !isExcused,

@@ -14,11 +14,11 @@ export const getObservedStudent = operation({
   input: z.strictObject({ studentId: studentIdField }),
   output: ObservedStudentNow,
   policy: observesStudent,
-  async handle({ input: { studentId }, actor, db, now }) {
+  async handle({ input: { studentId }, actor, db, now, slices }) {
     const observer = personOf(actor);
     const timeZone = (await timeZonesOf(db, [observer.personId])).get(observer.personId) ?? "UTC";
     const people = await peopleByIds(db, [studentId]);
-    const found = await observedNow(db, observer, { studentId, now, timeZone });
+    const found = await observedNow({ db, slices }, observer, { studentId, now, timeZone });
     return {
       student: { personId: studentId, name: people.get(studentId)?.name ?? "" },
       timeZone,

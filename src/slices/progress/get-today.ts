@@ -1,16 +1,14 @@
 import { z } from "zod";
-import type { Database } from "#engines/store/port.ts";
 import type { Actor, Person } from "#kernel/actor.ts";
 import { personOf, signedIn } from "#kernel/policy.ts";
 import { isLookedAs } from "#kernel/view.ts";
-import { gradesReleasedSince, waitingWork } from "#slices/assignments/api.ts";
-import { type AttendedCourse, announcementsBetween, attendedCourses } from "#slices/courses/api.ts";
-import { hiddenColumns } from "#slices/grades/api.ts";
+import { type AttendedCourse, attendedCourses } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
-import { materialsReleasedSince, recentReading } from "#slices/materials/api.ts";
-import { answersSince, waitingQueries } from "#slices/queries/api.ts";
-import { type Courses, dueItems, markOf } from "./due-items.ts";
+import { recentReading } from "#slices/materials/api.ts";
+import { waitingQueries } from "#slices/queries/api.ts";
+import { type Courses, dueItems, markOf, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
+import { newGrades, newThings, type Sources, waitingWork } from "./sources.ts";
 import { operation } from "./tables.ts";
 import { isNewVisit, newsSince } from "./visits.ts";
 
@@ -28,7 +26,8 @@ export const getToday = operation({
   output: Today,
   policy: signedIn,
   underView: "narrowed",
-  async handle({ actor, db, now }) {
+  async handle({ actor, db, now, slices }) {
+    const sources = { db, slices };
     const person = personOf(actor);
     const all = (await attendedCourses(db, actor)).filter(
       (course) => !course.isArchived && isShown(actor, course),
@@ -45,18 +44,18 @@ export const getToday = operation({
       .executeTakeFirst();
     const since = newsSince(visit, now);
     const reading = await recentReading(db, person, { courseIds: studied, limit: recentMax, now });
-    const grading = await waitingWork(db, { taught, managed, limit: waitingMax });
+    const grading = await waitingWork(sources, { taught, managed, limit: waitingMax });
     const queries = await waitingQueries(db, taught, waitingMax);
     return {
       studies: studied.length > 0,
       teaches: taught.length > 0,
       timeZone,
       now,
-      due: await dueItems(db, courses, {
+      due: await dueItems(sources, courses, {
         ...{ personId: person.personId, courseIds: studied, now, timeZone },
         isShown: ({ hidesNames }) => !hidesNames || !isLookedAs(actor),
       }),
-      news: await newsItems(db, person, courses, { studied, since, now }),
+      news: await newsItems(sources, person, courses, { studied, since, now }),
       newsSince: since,
       recordsVisit: person.view === undefined && isNewVisit(visit, now),
       reading: reading.map((material) => ({
@@ -67,7 +66,11 @@ export const getToday = operation({
         pages: material.pages,
         openedAt: material.myReading?.openedAt ?? now,
       })),
-      grading: grading.map((one) => ({ ...one, ...markOf(courses, one.courseId) })),
+      grading: grading.map(({ id, ...one }) => ({
+        ...one,
+        assignmentId: id,
+        ...markOf(courses, one.courseId),
+      })),
       queries: queries.map((one) => ({ ...one, ...markOf(courses, one.courseId) })),
     };
   },
@@ -80,7 +83,7 @@ function isShown(actor: Actor, { courseId }: AttendedCourse): boolean {
 }
 
 async function newsItems(
-  database: Database,
+  sources: Sources,
   person: Person,
   courses: Courses,
   {
@@ -91,31 +94,18 @@ async function newsItems(
 ): Promise<NewsItem[]> {
   const { personId } = person;
   const limit = newsMax;
-  const materials = await materialsReleasedSince(database, person, { courseIds, since, limit, now });
-  // One more, so that announcements at exactly `now` are included.
   const attended = [...courses.values()].filter(({ courseId }) => courseIds.includes(courseId));
-  const announced = await announcementsBetween(database, attended, { from: since + 1, to: now + 1, limit });
-  const grades = await gradesReleasedSince(database, { personId, courseIds, since, limit });
-  const hidden = await hiddenColumns(database, courseIds);
-  const answers = await answersSince(database, { personId, courseIds, since, limit });
-  const item = (kind: NewsItem["kind"], courseId: string, subjectId: string, title: string, at: number) => ({
-    ...markOf(courses, courseId),
-    ...{ kind, subjectId, title, at },
+  const things = await newThings(sources.slices, {
+    database: sources.db,
+    actor: person,
+    courses: attended,
+    since,
+    limit,
+    now,
   });
-  return [
-    ...materials.map(({ material, releasedAt }) =>
-      item("material", material.courseId, material.materialId, material.title, releasedAt),
-    ),
-    ...announced
-      .filter(({ isScheduled }) => !isScheduled)
-      .map((one) => item("announcement", one.courseId, one.announcementId, one.title, one.postedAt)),
-    ...grades
-      .filter(
-        ({ assignmentId, hidesNames }) => !hidden.has(assignmentId) && !(hidesNames && isLookedAs(person)),
-      )
-      .map((one) => item("grade", one.courseId, one.assignmentId, one.title, one.releasedAt)),
-    ...answers.map((one) => item("answer", one.courseId, one.queryId, one.title, one.answeredAt)),
-  ]
+  const grades = await newGrades(sources, { personId, courseIds, since, limit });
+  return [...things, ...grades.filter(({ hidesNames }) => !hidesNames || !isLookedAs(person))]
+    .map((thing) => newsItemOf(courses, thing))
     .sort((one, other) => other.at - one.at || (one.subjectId < other.subjectId ? -1 : 1))
     .slice(0, newsMax);
 }

@@ -26,7 +26,7 @@ export const listObservedStudents = operation({
   output: pageOf(ObservedStudent),
   policy: signedIn,
   underView: "narrowed",
-  async handle({ input, actor, db, now }) {
+  async handle({ input, actor, db, now, slices }) {
     const person = personOf(actor);
     // Sessions with limited rights can't observe, and neither can people who view a course as someone else.
     const isNarrowed =
@@ -39,7 +39,7 @@ export const listObservedStudents = operation({
     const timeZone = (await timeZonesOf(db, [personId])).get(personId) ?? "UTC";
     const items: z.input<typeof ObservedStudent>[] = [];
     for (const { linkId, student } of page) {
-      const found = await observedNow(db, person, { studentId: student.personId, now, timeZone });
+      const found = await observedNow({ db, slices }, person, { studentId: student.personId, now, timeZone });
       const waiting = found.due.filter(({ isDone }) => !isDone);
       items.push({
         ...{ linkId, student },

@@ -1,20 +1,24 @@
-import type { Kysely } from "kysely";
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
-import { workOfCourse } from "#slices/assignments/api.ts";
-import { courseIdField, membersOfGroups, studentsSince } from "#slices/courses/api.ts";
+import {
+  courseIdField,
+  lastActive,
+  membersOfGroups,
+  type StudentWork,
+  studentsSince,
+} from "#slices/courses/api.ts";
 import { excusedIn, totalsOfStudents } from "#slices/grades/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { readingOfCourse } from "#slices/materials/api.ts";
-import { lastAsked } from "#slices/queries/api.ts";
 import { medianShare, reasonsOf, weightOf } from "./behind.ts";
 import { withPercent } from "./counting.ts";
 import { seesEverybodysProgress } from "./policy.ts";
 import { ProgressFilter, ProgressSort, StudentProgress } from "./schema.ts";
-import { operation, type ProgressTables } from "./tables.ts";
+import { type Sources, workOfClass } from "./sources.ts";
+import { operation } from "./tables.ts";
 
-type Db = Kysely<ProgressTables>;
 type Student = Omit<StudentProgress, "totalPercent"> & { readonly nameKey: string };
 
 /**
@@ -44,9 +48,9 @@ export const listStudentProgress = operation({
       .meta({ description: "The number of assignments left out because they're graded anonymously." }),
   }),
   policy: seesEverybodysProgress,
-  async handle({ input, db, now }) {
+  async handle({ input, db, now, slices }) {
     const { courseId, filter, sort, limit } = input;
-    const { all, unnamed } = await everybody(db, courseId, now);
+    const { all, unnamed } = await everybody({ db, slices }, courseId, now);
     const search = foldText(input.search.trim());
     const members =
       input.groupId === undefined ? null : (await membersOfGroups(db, [input.groupId])).get(input.groupId);
@@ -57,7 +61,12 @@ export const listStudentProgress = operation({
         (members == null || members.has(one.student.personId)),
     );
     const totalsFor = (students: readonly Student[]) =>
-      totalsOfStudents(db, { courseId, now, studentIds: students.map((one) => one.student.personId) });
+      totalsOfStudents(db, {
+        courseId,
+        now,
+        slices,
+        studentIds: students.map((one) => one.student.personId),
+      });
     const sortTotals = sort === "total" ? await totalsFor(wanted) : new Map<string, number | null>();
     const keyed = wanted
       .map((one) => ({ one, key: keyOf(one, sort, sortTotals) }))
@@ -94,7 +103,7 @@ export const listStudentProgress = operation({
 
 /** All students of the course, with why each has fallen behind. */
 async function everybody(
-  db: Db,
+  { db, slices }: Sources,
   courseId: string,
   now: number,
 ): Promise<{ readonly all: readonly Student[]; readonly unnamed: number }> {
@@ -103,26 +112,30 @@ async function everybody(
   const people = await peopleByIds(db, studentIds);
   const reading = await readingOfCourse(db, { courseId, studentIds, now });
   const excused = await excusedIn(db, courseId);
-  const { students: work, unnamed } = await workOfCourse(db, { courseId, studentIds, excused, now });
-  const asked = await lastAsked(db, courseId);
+  const work = await workOfClass({ db, slices }, { courseId, studentIds, excused, now });
+  const active = await gather(lastActive.of(slices), async (read) => [await read(db, courseId)]);
   const facts = students.map(({ personId, since }) => {
     const read = reading.get(personId);
-    const done = work.get(personId);
-    const moments = [read?.lastOpenedAt, done?.lastHandedInAt, asked.get(personId)].filter(
-      (at) => at != null,
-    );
+    const done = work.of(personId);
+    const sum = (figure: Exclude<keyof StudentWork, "lastHandedInAt">) =>
+      done.reduce((total, each) => total + each[figure], 0);
+    const moments = [
+      read?.lastOpenedAt,
+      ...done.map((each) => each.lastHandedInAt),
+      ...active.map((each) => each.get(personId)),
+    ].filter((at) => at != null);
     return {
       personId,
       since,
       count: withPercent({
         read: read?.read ?? 0,
         materials: read?.expected ?? 0,
-        handedIn: done?.handedIn ?? 0,
-        assignments: done?.expected ?? 0,
+        handedIn: sum("handedIn"),
+        assignments: sum("expected"),
       }),
-      late: done?.late ?? 0,
-      missing: done?.missing ?? 0,
-      due: done?.due ?? 0,
+      late: sum("late"),
+      missing: sum("missing"),
+      due: sum("due"),
       lastActiveAt: moments.length === 0 ? null : Math.max(...moments),
     };
   });
@@ -145,7 +158,7 @@ async function everybody(
       nameKey: foldText(name),
     };
   });
-  return { all, unnamed };
+  return { all, unnamed: work.unnamed };
 }
 
 function fits({ reasons, missing }: Student, filter: ProgressFilter): boolean {

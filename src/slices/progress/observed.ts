@@ -2,11 +2,10 @@
 import type { Database } from "#engines/store/port.ts";
 import type { Person } from "#kernel/actor.ts";
 import { isAdministration } from "#kernel/policy.ts";
-import { gradesReleasedSince } from "#slices/assignments/api.ts";
 import { type AttendedCourse, coursesOf, coursesStudiedBy } from "#slices/courses/api.ts";
-import { hiddenColumns } from "#slices/grades/api.ts";
-import { type Courses, dueItems, markOf } from "./due-items.ts";
+import { type Courses, dueItems, newsItemOf } from "./due-items.ts";
 import { type DueItem, type NewsItem, newGradesMs, newsMax } from "./schema.ts";
+import { newGrades, type Sources } from "./sources.ts";
 
 export interface ObservedNow {
   /** Includes archived courses, where nothing is due. */
@@ -20,7 +19,7 @@ export interface ObservedNow {
  * course, its anonymous assignments are left out.
  */
 export async function observedNow(
-  database: Database,
+  sources: Sources,
   observer: Person,
   {
     studentId,
@@ -28,37 +27,31 @@ export async function observedNow(
     timeZone,
   }: { readonly studentId: string; readonly now: number; readonly timeZone: string },
 ): Promise<ObservedNow> {
-  const all = await coursesStudiedBy(database, studentId);
+  const all = await coursesStudiedBy(sources.db, studentId);
   const open: Courses = new Map(
     all.filter(({ isArchived }) => !isArchived).map((course) => [course.courseId, course]),
   );
   const courseIds = [...open.keys()];
-  const teaches = await coursesGradedBy(database, observer);
+  const teaches = await coursesGradedBy(sources.db, observer);
   const isShown = ({ courseId, hidesNames }: { readonly courseId: string; readonly hidesNames: boolean }) =>
     !hidesNames || !teaches(courseId);
-  const items = await dueItems(database, open, {
+  const items = await dueItems(sources, open, {
     ...{ personId: studentId, courseIds, now, timeZone },
     isShown,
   });
   // Drafts are private.
   const due = items.map((item) => (item.state === "draft" ? { ...item, state: "to_do" as const } : item));
   const since = now - newGradesMs;
-  const grades = await gradesReleasedSince(database, {
+  const grades = await newGrades(sources, {
     personId: studentId,
     courseIds,
     since,
     limit: newsMax,
   });
-  const hidden = await hiddenColumns(database, courseIds);
   return {
     courses: all,
     due,
-    newGrades: grades
-      .filter((grade) => isShown(grade) && !hidden.has(grade.assignmentId))
-      .map(({ courseId, assignmentId, title, releasedAt }) => ({
-        ...markOf(open, courseId),
-        ...{ kind: "grade", subjectId: assignmentId, title, at: releasedAt },
-      })),
+    newGrades: grades.filter(isShown).map((grade) => newsItemOf(open, grade)),
   };
 }
 

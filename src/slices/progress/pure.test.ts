@@ -117,7 +117,7 @@ test("the median is what half of the class has read at least", () => {
 });
 
 const item = (id: string, rest: Partial<ProgressItem> = {}): ProgressItem => ({
-  ...{ kind: "material", id, title: id, state: "unread", isDone: false, isCounted: true },
+  ...{ kind: "material", id, title: id, path: "", state: "unread", isDone: false, isCounted: true },
   ...{ locks: [], dueAt: null, place: null },
   ...rest,
 });

@@ -1,7 +1,16 @@
 /** The API's types for progress, and all limits. */
 import { z } from "zod";
-import { WorkState } from "#slices/assignments/api.ts";
-import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
+import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
+import {
+  CourseName,
+  dueWork,
+  idField,
+  news,
+  PersonName,
+  pathField,
+  subjectKindField,
+  WorkState,
+} from "#slices/courses/api.ts";
 import { MaterialLock } from "#slices/materials/api.ts";
 
 export const studentIdField = idField("the student");
@@ -40,7 +49,7 @@ const CourseMark = {
 export const DueItem = z
   .object({
     ...CourseMark,
-    assignmentId: z.string(),
+    assignmentId: z.string().meta({ description: "The id of the work. `kind` says what it is." }),
     title: z.string(),
     bucket: DueBucket,
     state: WorkState,
@@ -49,6 +58,8 @@ export const DueItem = z
     untilAt: instant("The closing date").nullable(),
     isOwnDate: z.boolean().meta({ description: "Whether you have an extension." }),
     timeZone: z.string().meta({ description: "The course's time zone." }),
+    kind: subjectKindField,
+    path: pathField,
   })
   .meta({ id: "DueItem" });
 export type DueItem = z.output<typeof DueItem>;
@@ -56,12 +67,13 @@ export type DueItem = z.output<typeof DueItem>;
 export const NewsItem = z
   .object({
     ...CourseMark,
-    kind: z.enum(["material", "announcement", "grade", "answer"]),
+    kind: declaredKinds((slices) => ["grade", ...news.of(slices).map(({ kind }) => kind)]),
     subjectId: z.string().meta({
-      description: "The id of the material, announcement, assignment or question.",
+      description: "The id of the thing that it's about.",
     }),
     title: z.string(),
     at: instant("When it was added"),
+    path: pathField,
   })
   .meta({ id: "NewsItem" });
 export type NewsItem = z.output<typeof NewsItem>;
@@ -83,13 +95,15 @@ export const OpenReading = z
 export const WaitingGrading = z
   .object({
     ...CourseMark,
-    assignmentId: z.string(),
+    assignmentId: z.string().meta({ description: "The id of the work. `kind` says what it is." }),
     title: z.string(),
     toGrade: z.int().meta({ description: "The number of submissions to grade." }),
     toRelease: z.int().meta({
       description: "The number of grades that students can't see yet. 0 if you can't release them.",
     }),
     waitingSince: instant("How long the oldest one has been waiting"),
+    kind: subjectKindField,
+    path: pathField,
   })
   .meta({ id: "WaitingGrading" });
 
@@ -122,7 +136,7 @@ export const Today = z
 
 export const ProgressItem = z
   .object({
-    kind: z.enum(["material", "assignment"]),
+    kind: declaredKinds((slices) => ["material", ...dueWork.of(slices).map(({ about }) => about.kind)]),
     id: z.string(),
     title: z.string(),
     state: z.enum([
@@ -151,6 +165,7 @@ export const ProgressItem = z
       .int()
       .nullable()
       .meta({ description: "The student's place: a page, or the second of an audio or video file." }),
+    path: pathField,
   })
   .meta({ id: "ProgressItem" });
 export type ProgressItem = z.output<typeof ProgressItem>;
@@ -169,7 +184,7 @@ export const ProgressCount = z
     read: z.int(),
     materials: z.int().meta({ description: "The number of materials that count." }),
     handedIn: z.int(),
-    assignments: z.int().meta({ description: "The number of assignments that count." }),
+    assignments: z.int().meta({ description: "The number of assignments and other activities that count." }),
     percent: z.int().nullable().meta({
       description: "The percentage of items that are read or submitted. Null if nothing counts.",
     }),

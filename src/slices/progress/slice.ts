@@ -1,5 +1,6 @@
 /** Everything that belongs to the progress slice. */
 import type { Slice } from "#kernel/slice.ts";
+import { actsOn } from "#kernel/things.ts";
 import { getCourseProgress } from "./get-course-progress.ts";
 import { getObservedStudent } from "./get-observed-student.ts";
 import { getToday } from "./get-today.ts";
@@ -25,4 +26,10 @@ export const progressSlice = {
   migrations: [progress],
   tables: progressTables,
   person: progressPerson,
+  contributes: [
+    actsOn({
+      kind: "person",
+      acts: [{ act: "observe", operation: getObservedStudent, input: ({ id }) => ({ studentId: id }) }],
+    }),
+  ],
 } as const satisfies Slice;

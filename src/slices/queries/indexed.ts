@@ -1,17 +1,19 @@
 /** What search can find of questions: the question, and each answer separately. */
 import { tablesOf } from "#engines/store/port.ts";
-import { editionOf, type IndexedKind, idsOf, plainText, type SourceChange } from "#kernel/indexed-source.ts";
+import { on } from "#kernel/event.ts";
+import { editionOf, idsOf, plainText, type SourceChange, searchable } from "#kernel/indexed-source.ts";
 import { audienceOfCourse, audienceOfPerson, audienceOfStaff } from "#slices/courses/api.ts";
 import { queryAnswered, queryChanged, queryCreated, queryFollowedUp } from "./events.ts";
 import { queriesSeenBy } from "./seen-queries.ts";
+import { querySubject } from "./subjects.ts";
 import type { AnswersTable, QueriesTable, QueriesTables } from "./tables.ts";
 
 const kind = "query";
 
-export const indexedQueries: IndexedKind = {
+export const indexedQueries = searchable({
   kind,
-  events: [queryCreated, queryAnswered, queryFollowedUp, queryChanged].map(({ type }) => type),
-  sourceIds: ({ data }) => [String(data.queryId)],
+  path: querySubject.path,
+  changed: on([queryCreated, queryAnswered, queryFollowedUp, queryChanged], ({ queryId }) => queryId),
   async changes(database, sourceIds) {
     const db = tablesOf<QueriesTables>(database);
     const rows = await db.selectFrom("queries").selectAll().where("id", "in", sourceIds).execute();
@@ -38,7 +40,7 @@ export const indexedQueries: IndexedKind = {
   },
   idsAfter: idsOf<QueriesTables>()("queries"),
   readable: ({ database, actor }, sourceIds) => queriesSeenBy(database, actor, sourceIds),
-};
+});
 
 function audiencesOf(row: QueriesTable): string[] {
   const own = [audienceOfStaff(row.course_id), audienceOfPerson(row.asker_id)];

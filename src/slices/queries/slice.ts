@@ -1,5 +1,6 @@
 /** Everything that belongs to the queries slice. */
 import type { Slice } from "#kernel/slice.ts";
+import { lastActive, news } from "#slices/courses/api.ts";
 import { addAttachment } from "./add-attachment.ts";
 import { announceAnswering } from "./announce-answering.ts";
 import { answerQuery } from "./answer-query.ts";
@@ -15,16 +16,20 @@ import { followUpQuery } from "./follow-up-query.ts";
 import { getAttachment } from "./get-attachment.ts";
 import { getQueries } from "./get-queries.ts";
 import { getQuery } from "./get-query.ts";
+import { indexedQueries } from "./indexed.ts";
 import { listRevisions } from "./list-revisions.ts";
 import { mergeQueries } from "./merge-queries.ts";
 import { queries } from "./migrations/0001-queries.ts";
 import { forTheClass } from "./migrations/0002-for-the-class.ts";
+import { queriesNotifications } from "./notifications.ts";
 import { queriesPerson } from "./person-life.ts";
+import { answersSince, lastAsked } from "./recent.ts";
 import { reopenQuery } from "./reopen-query.ts";
 import { setQueryVisibility } from "./set-query-visibility.ts";
+import { querySubject } from "./subjects.ts";
 import { queriesTables } from "./tables.ts";
 
-import { queriesThings } from "./things.ts";
+import { queriesActs, queriesThings } from "./things.ts";
 import { unmergeQuery } from "./unmerge-query.ts";
 
 export const queriesSlice = {
@@ -57,4 +62,11 @@ export const queriesSlice = {
   things: queriesThings,
   course: queriesLife,
   person: queriesPerson,
+  contributes: [
+    ...queriesActs,
+    ...queriesNotifications,
+    indexedQueries,
+    news({ kind: "answer", about: querySubject, since: answersSince }),
+    lastActive(lastAsked),
+  ],
 } as const satisfies Slice;

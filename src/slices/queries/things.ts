@@ -1,6 +1,9 @@
 /** What questions are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import { actsOn, type ThingKind } from "#kernel/things.ts";
+import { answerQuery } from "./answer-query.ts";
+import { closeQuery } from "./close-query.ts";
+import { getQuery } from "./get-query.ts";
 import type { QueriesTables } from "./tables.ts";
 
 const ofQuery = ({ id }: { readonly id: string }) => ({ queryId: id });
@@ -8,15 +11,6 @@ const ofQuery = ({ id }: { readonly id: string }) => ({ queryId: id });
 export const queriesThings: readonly ThingKind[] = [
   {
     kind: "query",
-    acts: [
-      { act: "see", operation: "queries.getQuery", input: ofQuery },
-      {
-        act: "answer",
-        operation: "queries.answerQuery",
-        input: ({ id }) => ({ queryId: id, body: "-" }),
-      },
-      { act: "close", operation: "queries.closeQuery", input: ofQuery },
-    ],
     async named(database, ids) {
       const rows = await tablesOf<QueriesTables>(database)
         .selectFrom("queries")
@@ -26,4 +20,19 @@ export const queriesThings: readonly ThingKind[] = [
       return new Map(rows.map(({ id, title, course_id }) => [id, { title, courseId: course_id }]));
     },
   },
+];
+
+export const queriesActs = [
+  actsOn({
+    kind: "query",
+    acts: [
+      { act: "see", operation: getQuery, input: ofQuery },
+      {
+        act: "answer",
+        operation: answerQuery,
+        input: ({ id }) => ({ queryId: id, body: "-" }),
+      },
+      { act: "close", operation: closeQuery, input: ofQuery },
+    ],
+  }),
 ];

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { courseIdField } from "#slices/courses/api.ts";
 import { find, placed, resultsOf } from "./find.ts";
+import { kindNames } from "./kinds.ts";
 import { searches } from "./policy.ts";
 import { draftLengthMax, kindsField, SearchResult, similarMax } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -21,14 +22,14 @@ export const findSimilar = operation({
   }),
   output: z.object({ items: z.array(SearchResult) }),
   policy: searches,
-  async prepare({ input, actor, now, read, textIndex }) {
+  async prepare({ input, actor, now, read, textIndex, slices }) {
     const { text: words, courseId } = input;
-    const one = { read, textIndex, actor, now };
-    const kinds = input.kinds ?? ["query", "material", "assignment", "announcement"];
+    const one = { read, textIndex, actor, now, slices };
+    const kinds = input.kinds ?? kindNames(slices).filter((kind) => kind !== "course");
     const { found } = await find(one, { words, manner: "similar", kinds, courseId });
     return placed(one, found.slice(0, input.limit), words);
   },
-  handle: async ({ input, actor, db, now, facts }) => ({
-    items: await resultsOf({ database: db, actor, now }, facts, input.courseId),
+  handle: async ({ input, actor, db, now, facts, slices }) => ({
+    items: await resultsOf({ database: db, actor, now, slices }, facts, input.courseId),
   }),
 });

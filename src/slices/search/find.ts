@@ -2,8 +2,9 @@
 import type { Database } from "#engines/store/port.ts";
 import type { IndexHit, Marked, TextIndex, TextQuestion } from "#engines/text-index/port.ts";
 import type { Actor } from "#kernel/actor.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { feedEnd } from "#kernel/feed-ends.ts";
-import type { ReadableSource } from "#kernel/indexed-source.ts";
+import { type ReadableSource, searchable } from "#kernel/indexed-source.ts";
 import {
   audienceOfCourse,
   audienceOfPerson,
@@ -13,12 +14,12 @@ import {
   loadStanding,
   teaches,
 } from "#slices/courses/api.ts";
-import { indexedKinds } from "./kinds.ts";
 import { hitsMax, type Place, placesMax, type ResultKind, type SearchResult, waitMsMax } from "./schema.ts";
 
 export interface Search {
   readonly read: <Result>(work: (database: Database) => Promise<Result>) => Promise<Result>;
   readonly textIndex: TextIndex;
+  readonly slices: Contributors;
   readonly actor: Actor;
   readonly now: number;
 }
@@ -59,7 +60,7 @@ export async function find(
     if (source === undefined) continue;
     // Text from a file or version that has been replaced isn't in what the person would open.
     const current = group.filter(({ sha256 }) => ["", source.sha256, source.edition].includes(sha256));
-    if (current.length > 0) found.push({ kind: kind as ResultKind, sourceId, source, hits: current });
+    if (current.length > 0) found.push({ kind, sourceId, source, hits: current });
   }
   return { found, match };
 }
@@ -90,11 +91,11 @@ async function audiencesOf(
 
 async function readableOf(
   database: Database,
-  { actor, now }: Pick<Search, "actor" | "now">,
+  { actor, now, slices }: Pick<Search, "actor" | "now" | "slices">,
   hits: readonly Pick<IndexHit, "kind" | "sourceId">[],
 ): Promise<ReadonlyMap<string, ReadonlyMap<string, ReadableSource>>> {
   const readable = new Map<string, ReadonlyMap<string, ReadableSource>>();
-  for (const { kind, readable: decide } of indexedKinds) {
+  for (const { kind, readable: decide } of searchable.of(slices)) {
     const ids = [...new Set(hits.filter((hit) => hit.kind === kind).map(({ sourceId }) => sourceId))];
     if (ids.length > 0) readable.set(kind, await decide({ database, actor, now }, ids));
   }
@@ -137,11 +138,16 @@ export interface Placed {
 
 /** The results that the person may see on this snapshot, for the API. */
 export async function resultsOf(
-  { database, actor, now }: Pick<Search, "actor" | "now"> & { readonly database: Database },
+  {
+    database,
+    actor,
+    now,
+    slices,
+  }: Pick<Search, "actor" | "now" | "slices"> & { readonly database: Database },
   placed: readonly Placed[],
   courseId: string | undefined,
 ): Promise<SearchResult[]> {
-  const readable = await readableOf(database, { actor, now }, placed);
+  const readable = await readableOf(database, { actor, now, slices }, placed);
   const shown = placed.flatMap((one) => {
     const source = readable.get(one.kind)?.get(one.sourceId);
     // If it was just replaced or moved to another course, it isn't what was found.
@@ -155,9 +161,13 @@ export async function resultsOf(
     database,
     shown.map(({ source }) => source.courseId),
   );
+  const declared = new Map(searchable.of(slices).map((each) => [each.kind, each]));
   return shown.flatMap(({ kind, sourceId, source, places }): SearchResult[] => {
     const course = names.get(source.courseId);
-    return course === undefined ? [] : [{ kind, sourceId, course, title: source.title, places: [...places] }];
+    const path = declared.get(kind)?.path({ courseId: source.courseId, id: sourceId });
+    return course === undefined || path === undefined
+      ? []
+      : [{ kind, sourceId, course, title: source.title, places: [...places], path }];
   });
 }
 

@@ -1,17 +1,15 @@
 /** Everything that search can find, from the slices that own it. */
-import type { IndexedKind } from "#kernel/indexed-source.ts";
-import { indexedAssignments } from "#slices/assignments/api.ts";
-import { indexedAnnouncements, indexedCourses } from "#slices/courses/api.ts";
-import { indexedMaterials } from "#slices/materials/api.ts";
-import { indexedQueries } from "#slices/queries/api.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { searchable } from "#kernel/indexed-source.ts";
 
-export const indexedKinds: readonly IndexedKind[] = [
-  indexedCourses,
-  indexedAnnouncements,
-  indexedMaterials,
-  indexedAssignments,
-  indexedQueries,
-];
+/** Increase this to rebuild all indexes, for example if texts are split differently or one kind replaces another. */
+const formatChanges = 0;
 
-/** Increase this to rebuild all indexes, for example if texts are split differently. */
-export const indexVersion = 5;
+export function kindNames(slices: Contributors): string[] {
+  return searchable.of(slices).map(({ kind }) => kind);
+}
+
+/** A new kind rebuilds the index, because a node skips its events until it is upgraded. */
+export function indexVersion(slices: Contributors): number {
+  return formatChanges + kindNames(slices).length;
+}

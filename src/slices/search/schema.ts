@@ -1,6 +1,8 @@
 /** The API's types for search, and all limits. */
 import { z } from "zod";
-import { CourseName, courseIdField } from "#slices/courses/api.ts";
+import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts";
+import { CourseName, courseIdField, pathField } from "#slices/courses/api.ts";
+import { kindNames } from "./kinds.ts";
 
 export const textLengthMax = 300;
 /** Length of a draft to compare. The rest is ignored. */
@@ -13,8 +15,7 @@ export const similarMax = 8;
 /** How long a search can wait for the index. */
 export const waitMsMax = 3_000;
 
-export const resultKinds = ["course", "material", "assignment", "announcement", "query"] as const;
-export const ResultKind = z.enum(resultKinds).meta({ id: "ResultKind" });
+export const ResultKind = declaredKinds(kindNames).meta({ id: "ResultKind" });
 export type ResultKind = z.output<typeof ResultKind>;
 
 export const textField = z.string().max(textLengthMax).regex(/\S/, "Enter at least one word.").meta({
@@ -24,7 +25,7 @@ export const textField = z.string().max(textLengthMax).regex(/\S/, "Enter at lea
 export const kindsField = z
   .array(ResultKind)
   .min(1)
-  .max(resultKinds.length)
+  .max(kindsMax)
   .optional()
   .meta({ description: "Return only results of these kinds." });
 export const inCourseField = courseIdField
@@ -54,12 +55,11 @@ export type Place = z.output<typeof Place>;
 export const SearchResult = z
   .object({
     kind: ResultKind,
-    sourceId: z
-      .string()
-      .meta({ description: "The id of the course, material, assignment, announcement or question." }),
+    sourceId: z.string().meta({ description: "The id of what was found." }),
     course: CourseName,
     title: z.string(),
     places: z.array(Place),
+    path: pathField,
   })
   .meta({ id: "SearchResult" });
 export type SearchResult = z.output<typeof SearchResult>;

@@ -33,10 +33,10 @@ export const search = operation({
     { summary: "Everything about shadows", input: { text: "shadow" } },
     { summary: "A phrase, only in materials", input: { text: '"size of the Earth"', kinds: ["material"] } },
   ],
-  async prepare({ input, actor, now, read, textIndex }) {
+  async prepare({ input, actor, now, read, textIndex, slices }) {
     const { text: words, courseId, limit } = input;
     const kinds = input.kinds ?? null;
-    const one: Search = { read, textIndex, actor, now };
+    const one: Search = { read, textIndex, actor, now, slices };
     const index = await progressOf(one, input);
     const [skipped] = input.cursor === undefined ? [0] : decodeCursor(input.cursor, ["integer"]);
     const { found, match } = await find(one, { words, manner: "search", kinds, courseId });
@@ -51,9 +51,9 @@ export const search = operation({
       index,
     };
   },
-  async handle({ input, actor, db, now, facts }) {
+  async handle({ input, actor, db, now, facts, slices }) {
     const { placed: shown, ...rest } = facts;
-    return { items: await resultsOf({ database: db, actor, now }, shown, input.courseId), ...rest };
+    return { items: await resultsOf({ database: db, actor, now, slices }, shown, input.courseId), ...rest };
   },
 });
 

@@ -17,7 +17,7 @@ export const listAuditEntries = operation({
   policy: hasRole("admin"),
   examples: [
     { summary: "The latest commands", input: {} },
-    { summary: "Who created courses", input: { operation: "courses.createCourse" } },
+    { summary: "Who canceled jobs", input: { operation: "system.cancelJob" } },
     { summary: "What was refused on the command line", input: { door: "cli", outcome: "refused" } },
   ],
   async handle({ input, db, slices }) {

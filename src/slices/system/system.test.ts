@@ -66,7 +66,6 @@ function printingSlice(fails: () => boolean): Slice {
     things: [
       {
         kind: "person",
-        acts: [],
         named: async (_database, ids) =>
           new Map(ids.includes("sam") ? [["sam", { title: "Sam Student", courseId: null }]] : []),
       },

@@ -2,13 +2,14 @@
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
 import { usePages, useRead } from "../data.ts";
+import { things } from "../features.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
 import { useMe } from "../frame/me.ts";
 import { FindPerson } from "../identity/find-person.tsx";
 import { TextField } from "../ui/fields.tsx";
 import { Badge, EmptyState, PageHead } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
-import { type MessageKey, useText } from "../ui/text.ts";
+import { labelOf, useText } from "../ui/text.ts";
 import "./access.css";
 import { ExplanationView } from "./explanation.tsx";
 import "./messages.ts";
@@ -43,11 +44,11 @@ function ThingField({ address }: { readonly address: AccessAddress }) {
   const text = useText();
   const navigate = useNavigate();
   const [pasted, setPasted] = useState("");
-  const thing = thingAt(pasted);
+  const thing = thingAt(pasted, things);
 
   function look(value: string) {
     setPasted(value);
-    const found = thingAt(value);
+    const found = thingAt(value, things);
     if (found === null) return;
     const kept = address.person === undefined ? {} : { person: address.person };
     void navigate({ to: "/access", search: { ...found, ...kept } });
@@ -87,12 +88,11 @@ function PersonField({ address }: { readonly address: AccessAddress }) {
 type Asked = Required<Omit<AccessAddress, "person">>;
 
 function ThingTitle({ kind, id, person }: Asked & { readonly person: string }) {
-  const text = useText();
   const thing = useRead("access.explainAccess", { kind, id, personId: person }).data?.thing;
   if (thing == null) return null;
   return (
     <p>
-      {text(`access.kind.${thing.kind}` as MessageKey)}: <strong>{thing.title}</strong>
+      {labelOf(`kind.${thing.kind}`)}: <strong>{thing.title}</strong>
     </p>
   );
 }
@@ -137,7 +137,7 @@ function Everybody({ kind, id }: Asked) {
                     may.length === 0 ? (
                       <span className="soft">{reason}</span>
                     ) : (
-                      may.map((act) => text(`access.act.${act}`)).join(" · ")
+                      may.map((act) => labelOf(`access.act.${act}`)).join(" · ")
                     ),
                 },
               ]}

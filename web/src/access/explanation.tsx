@@ -2,7 +2,7 @@
 import type { ReadOutput } from "../contract.ts";
 import { Badge, DateTime } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
-import { type MessageKey, useText } from "../ui/text.ts";
+import { labelOf, type MessageKey, useText } from "../ui/text.ts";
 import "./messages.ts";
 
 type Explanation = ReadOutput<"access.explainAccess">;
@@ -17,7 +17,7 @@ export function ExplanationView({ explanation }: { readonly explanation: Explana
         <h2 id="acts">{text("access.of", { name: person.name })}</h2>
         {thing !== null && (
           <p>
-            {text(`access.kind.${thing.kind}` as MessageKey)}: <strong>{thing.title}</strong>
+            {labelOf(`kind.${thing.kind}`)}: <strong>{thing.title}</strong>
           </p>
         )}
         <p className="soft">
@@ -31,7 +31,9 @@ export function ExplanationView({ explanation }: { readonly explanation: Explana
               <div className="grow stack-tight">
                 <span className="row">
                   <Badge tone={allowed ? "good" : "warm"}>{text(allowed ? "access.yes" : "access.no")}</Badge>
-                  <span className="item-title">{act === null ? operation : text(`access.act.${act}`)}</span>
+                  <span className="item-title">
+                    {act === null ? operation : labelOf(`access.act.${act}`)}
+                  </span>
                 </span>
                 {reason !== null && <span>{reason}</span>}
                 <span className="faint">{text("access.rule", { rule })}</span>
@@ -65,7 +67,7 @@ export function ExplanationView({ explanation }: { readonly explanation: Explana
             {
               title: text("access.factAbout"),
               isLead: true,
-              cell: ({ about, title }) => `${text(`access.kind.${about}` as MessageKey)}: ${title}`,
+              cell: ({ about, title }) => `${labelOf(`kind.${about}`)}: ${title}`,
             },
             {
               title: text("access.fact"),

@@ -2,3 +2,9 @@ import access from "../messages/en/access.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(access);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    access: typeof access;
+  }
+}

@@ -1,39 +1,31 @@
 /** Finds the thing that an address of the school leads to. */
 
-export const askedKinds = ["course", "material", "assignment", "submission", "query", "person"] as const;
-export type AskedKind = (typeof askedKinds)[number];
-
 /** The search parameters of the access page. */
 export interface AccessAddress {
-  readonly kind?: AskedKind;
+  readonly kind?: string;
   readonly id?: string;
   readonly person?: string;
 }
 
 export function accessAddress(given: Readonly<Record<string, unknown>>): AccessAddress {
-  const kind = askedKinds.find((each) => each === given.kind);
+  const { kind } = given;
   return {
-    ...(kind === undefined || typeof given.id !== "string" ? {} : { kind, id: given.id }),
+    ...(typeof kind !== "string" || typeof given.id !== "string" ? {} : { kind, id: given.id }),
     ...(typeof given.person === "string" ? { person: given.person } : {}),
   };
 }
 
-const uuid = "([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})";
-/** Most specific first: the address of a material begins with that of its course. */
-const shapes: readonly (readonly [AskedKind, RegExp])[] = [
-  ["submission", new RegExp(`[?&]submission=${uuid}`)],
-  ["material", new RegExp(`/materials/${uuid}`)],
-  ["assignment", new RegExp(`/assignments/${uuid}`)],
-  ["query", new RegExp(`/queries/${uuid}`)],
-  ["course", new RegExp(`/courses/${uuid}`)],
-  ["person", new RegExp(`/people/${uuid}`)],
-];
+const uuids = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
 /** Returns null if access to this address can't be explained. */
-export function thingAt(address: string): { readonly kind: AskedKind; readonly id: string } | null {
-  for (const [kind, shape] of shapes) {
-    const id = shape.exec(address.toLowerCase())?.[1];
-    if (id !== undefined) return { kind, id };
-  }
+export function thingAt(
+  address: string,
+  things: ReadonlyMap<string, { readonly beforeId?: string }>,
+): { readonly kind: string; readonly id: string } | null {
+  const lower = address.toLowerCase();
+  // The last id first: the address of a material begins with that of its course.
+  for (const { 0: id, index } of [...lower.matchAll(uuids)].reverse())
+    for (const [kind, { beforeId }] of things)
+      if (beforeId !== undefined && lower.endsWith(beforeId, index)) return { kind, id };
   return null;
 }

@@ -1,7 +1,8 @@
 /** A calendar item in a list. Instructors can edit and remove events. */
-import { Link } from "@tanstack/react-router";
+
 import { zoneName } from "../assignments/local-time.ts";
 import { useCommand } from "../data.ts";
+import { PlaceLink } from "../materials/place-link.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { Badge } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
@@ -38,7 +39,9 @@ export function ItemRow({ item, day, course, onEdit }: ItemRowProps) {
     <li>
       <span className="calendar-time">{hoursText(item, day, zoneName(), text)}</span>
       <div className="grow">
-        <ItemTitle item={item} />
+        <ItemLink item={item} className="item-title">
+          {title}
+        </ItemLink>
         <p className="faint">
           {[
             course?.code ?? "",
@@ -92,15 +95,6 @@ export function useRemovals({ subjectId, title, inSeries }: Item) {
   return removals.slice(0, inSeries ? 2 : 1);
 }
 
-function ItemTitle({ item }: { readonly item: Item }) {
-  if (item.kind === "event") return <span className="item-title">{item.title}</span>;
-  return (
-    <ItemLink item={item} className="item-title">
-      {item.title}
-    </ItemLink>
-  );
-}
-
 export interface ItemLinkProps {
   readonly item: Item;
   readonly className: string;
@@ -108,33 +102,11 @@ export interface ItemLinkProps {
 }
 
 /** Links to what an item is about. Events have no page of their own. */
-export function ItemLink({ item: { kind, courseId, subjectId }, className, children }: ItemLinkProps) {
-  const rest = { className, children };
-  switch (kind) {
-    case "announcement":
-      return (
-        <Link
-          to="/courses/$courseId/announcements/$announcementId"
-          params={{ courseId, announcementId: subjectId }}
-          {...rest}
-        />
-      );
-    case "material_available":
-    case "material_until":
-      return (
-        <Link
-          to="/courses/$courseId/materials/$materialId"
-          params={{ courseId, materialId: subjectId }}
-          {...rest}
-        />
-      );
-    default:
-      return (
-        <Link
-          to="/courses/$courseId/assignments/$assignmentId"
-          params={{ courseId, assignmentId: subjectId }}
-          {...rest}
-        />
-      );
-  }
+export function ItemLink({ item: { path }, className, children }: ItemLinkProps) {
+  if (path === null) return <span className={className}>{children}</span>;
+  return (
+    <PlaceLink href={path} className={className}>
+      {children}
+    </PlaceLink>
+  );
 }

@@ -2,3 +2,9 @@ import calendar from "../messages/en/calendar.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(calendar);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    calendar: typeof calendar;
+  }
+}

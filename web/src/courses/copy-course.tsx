@@ -4,6 +4,7 @@ import { useState } from "react";
 import { numberIn } from "../../../src/base/typed-number.ts";
 import type { CommandInput, Course, ReadOutput } from "../contract.ts";
 import { useCommand, useRead } from "../data.ts";
+import { copyChoices } from "../features.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/choices.tsx";
@@ -14,13 +15,14 @@ import { NumberField } from "../ui/number-field.tsx";
 import { PageHead } from "../ui/pieces.tsx";
 import { ProgressBar } from "../ui/progress.tsx";
 import { Table } from "../ui/table.tsx";
-import { locale, type MessageKey, useText } from "../ui/text.ts";
+import { labelOf, locale, type MessageKey, useText } from "../ui/text.ts";
 import "./course-pages.css";
 import "./messages.ts";
 
 type Choice = NonNullable<CommandInput<"courses.copyCourse">["choices"]>[number];
 type Preview = ReadOutput<"courses.previewCourseCopy">;
-const allChoices: readonly Choice[] = ["outline", "materials", "assignments", "announcements"];
+const allChoices = copyChoices.map(({ name }) => name);
+const defaultChoices = copyChoices.filter(({ isDefault }) => isDefault).map(({ name }) => name);
 const followMs = 1_000;
 
 export function CopyCoursePage() {
@@ -60,7 +62,7 @@ function Wizard({ course }: { readonly course: Course }) {
   const { courseId } = course;
   const navigate = useNavigate();
   const { run } = useCommand("courses.copyCourse");
-  const [choices, setChoices] = useState<readonly Choice[]>(["outline", "materials", "assignments"]);
+  const [choices, setChoices] = useState<readonly Choice[]>(defaultChoices);
   const [days, setDays] = useState("364");
   const [keepWeekdays, setKeepWeekdays] = useState(true);
   const typedDays = numberIn(days);
@@ -122,7 +124,7 @@ function Wizard({ course }: { readonly course: Course }) {
                     )
                   }
                 >
-                  {labelOf(choice, preview.data, text)}
+                  {choiceText(choice, preview.data, text)}
                 </Checkbox>
               ))}
             </div>
@@ -163,8 +165,8 @@ function Wizard({ course }: { readonly course: Course }) {
   );
 }
 
-function labelOf(choice: Choice, preview: Preview | undefined, text: ReturnType<typeof useText>): string {
-  const label = text(`copy.${choice}`);
+function choiceText(choice: Choice, preview: Preview | undefined, text: ReturnType<typeof useText>): string {
+  const label = labelOf(`copy.${choice}`);
   const count = preview?.counts.find((each) => each.choice === choice)?.items;
   return count === undefined ? label : text("copy.items", { label, count });
 }
@@ -221,7 +223,7 @@ function Notes({ notes }: { readonly notes: Preview["notes"] }) {
       <ul className="stack-tight">
         {byKind.map(([kind, ofKind]) => (
           <li key={kind}>
-            {text(`copy.note.${kind}`, {
+            {labelOf(`copy.note.${kind}`, {
               titles: new Intl.ListFormat(locale).format(ofKind.map(({ title }) => title)),
             })}
           </li>

@@ -4,11 +4,12 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { CallError } from "../client.ts";
 import type { Course } from "../contract.ts";
 import { useRead } from "../data.ts";
+import { courseTabs } from "../features.ts";
 import { Markdown } from "../materials/markdown.tsx";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
-import { useText } from "../ui/text.ts";
+import { labelOf, useText } from "../ui/text.ts";
 import { CourseContext, isOpen } from "./course-context.ts";
 import { StateBadge, StateNotice } from "./course-state.tsx";
 import { JoinCourseDialog } from "./join-course.tsx";
@@ -63,7 +64,7 @@ function CourseHead({ course }: { readonly course: Course }) {
   const pathname = useLocation({ select: (location) => location.pathname });
   const bar = useRef<HTMLElement>(null);
   const shown = tabsOf(course);
-  const open = shown.findLast(({ to }) => pathname.startsWith(to.replace("$courseId", courseId)));
+  const open = shown.findLast(({ to }) => pathname.startsWith(to));
   const openPart = open?.part;
   const unread = useRead("courses.countUnreadAnnouncements", { courseId }).data?.items[0]?.unread ?? 0;
   useEffect(() => {
@@ -81,7 +82,7 @@ function CourseHead({ course }: { readonly course: Course }) {
         documentTitle={
           open === undefined
             ? course.title
-            : `${text(`course.${open.part}`)} · ${course.code} ${course.title}`
+            : `${labelOf(`course.${open.part}`)} · ${course.code} ${course.title}`
         }
         path={
           <p className="row soft">
@@ -111,14 +112,8 @@ function CourseHead({ course }: { readonly course: Course }) {
       />
       <nav ref={bar} className="tabs course-tabs" aria-label={text("course.tabs")}>
         {shown.map(({ part, to }) => (
-          <Link
-            key={part}
-            to={to}
-            params={{ courseId }}
-            className="tab"
-            activeOptions={{ exact: part === "contents" }}
-          >
-            {text(`course.${part}`)}
+          <Link key={part} to={to} className="tab" activeOptions={{ exact: part === "contents" }}>
+            {labelOf(`course.${part}`)}
             {part === "announcements" && <UnreadAnnouncements count={unread} />}
           </Link>
         ))}
@@ -143,45 +138,11 @@ function UnreadAnnouncements({ count }: { readonly count: number }) {
   );
 }
 
-interface Tab {
-  readonly part:
-    | "contents"
-    | "announcements"
-    | "assignments"
-    | "queries"
-    | "people"
-    | "groups"
-    | "grades"
-    | "progress";
-  readonly to:
-    | "/courses/$courseId"
-    | "/courses/$courseId/announcements"
-    | "/courses/$courseId/assignments"
-    | "/courses/$courseId/queries"
-    | "/courses/$courseId/people"
-    | "/courses/$courseId/groups"
-    | "/courses/$courseId/grades"
-    | "/courses/$courseId/progress";
-}
-
-const tabs: readonly Tab[] = [
-  { part: "contents", to: "/courses/$courseId" },
-  { part: "announcements", to: "/courses/$courseId/announcements" },
-  { part: "assignments", to: "/courses/$courseId/assignments" },
-  { part: "queries", to: "/courses/$courseId/queries" },
-  { part: "people", to: "/courses/$courseId/people" },
-  { part: "groups", to: "/courses/$courseId/groups" },
-  { part: "grades", to: "/courses/$courseId/grades" },
-  { part: "progress", to: "/courses/$courseId/progress" },
-];
-
-/** Observers don't get the tabs with questions and submissions. */
-function tabsOf({ mayTeach, myRole }: Course): readonly Tab[] {
-  const takesPart = mayTeach || myRole === "student";
-  return tabs.filter(({ part }) => {
-    if (part === "people") return mayTeach;
-    return takesPart || part === "contents" || part === "announcements" || part === "assignments";
-  });
+function tabsOf({ courseId, mayTeach, myRole }: Course) {
+  const isOneOf = { everyone: true, participants: mayTeach || myRole === "student", staff: mayTeach };
+  return courseTabs
+    .filter(({ shownTo }) => isOneOf[shownTo])
+    .map(({ name, path }) => ({ part: name, to: `/courses/${courseId}${path}` }));
 }
 
 function CourseNotFound() {

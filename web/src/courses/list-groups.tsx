@@ -7,7 +7,7 @@ import { Button } from "../ui/button.tsx";
 import { Select } from "../ui/choices.tsx";
 import { ConfirmDialog, Dialog } from "../ui/dialog.tsx";
 import { EmptyState } from "../ui/pieces.tsx";
-import { useText } from "../ui/text.ts";
+import { labelOf, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { isOpen, useCourse } from "./course-context.ts";
 import "./course-pages.css";
@@ -125,7 +125,7 @@ function Uses({ set }: { readonly set: GroupSet }) {
               <ul>
                 {items.map(({ kind, id, title }) => (
                   <li key={id}>
-                    {text(`groups.use.${kind}`)}: {title}
+                    {labelOf(`kind.${kind}`)}: {title}
                   </li>
                 ))}
               </ul>

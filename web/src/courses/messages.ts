@@ -8,3 +8,12 @@ addMessages(announcements);
 addMessages(courses);
 addMessages(courseLife);
 addMessages(coursePeople);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    announcements: typeof announcements;
+    courses: typeof courses;
+    courseLife: typeof courseLife;
+    coursePeople: typeof coursePeople;
+  }
+}

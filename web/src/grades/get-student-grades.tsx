@@ -2,7 +2,7 @@
 import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { PlaceLink, places } from "../materials/place-link.tsx";
+import { PlaceLink } from "../materials/place-link.tsx";
 import { Badge, EmptyState } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
 import { useText } from "../ui/text.ts";
@@ -123,9 +123,9 @@ function Group({
             isLead: true,
             cell: ({ columnId }) => {
               const column = columnOf.get(columnId);
-              if (column?.assignmentId == null || isObserved) return column?.title;
-              const href = places.assignment(grades.course.courseId, column.assignmentId);
-              return <PlaceLink href={href}>{column.title}</PlaceLink>;
+              if (column?.work == null || isObserved) return column?.title;
+
+              return <PlaceLink href={column.work.path}>{column.title}</PlaceLink>;
             },
           },
           {

@@ -6,7 +6,11 @@ import { readPaste, rowsUpTo, skippedText, type Table } from "./paste.ts";
 
 const column: Table["columns"][number] = {
   ...{ columnId: "oral", assignmentId: null, title: "Oral exam", pointsMax: 10, dueAt: null },
-  ...{ categoryId: null, posted: true, counts: true, hidesNames: false },
+  categoryId: null,
+  posted: true,
+  counts: true,
+  hidesNames: false,
+  work: null,
 };
 
 function row(at: number, points: number | null): Table["rows"][number] {

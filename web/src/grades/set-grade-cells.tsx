@@ -5,7 +5,7 @@ import type { ReadOutput } from "../contract.ts";
 import { IfOpen } from "../courses/if-open.tsx";
 import { useCommand, usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
-import { PlaceLink, places } from "../materials/place-link.tsx";
+import { PlaceLink } from "../materials/place-link.tsx";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/choices.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -63,13 +63,13 @@ export function SetGradeCellDialog({
       isOpen={true}
       onClose={onClose}
     >
-      {column.assignmentId !== null && (
+      {column.work != null && (
         <p className="row row-apart">
           <span>
             {cell.points === null ? text("gradebook.noMark") : pointsText(cell.points)}
             {cell.isOverride && ` (${text("gradebook.override")})`}
           </span>
-          <PlaceLink href={places.submissions(courseId, column.assignmentId)}>{text("cell.open")}</PlaceLink>
+          <PlaceLink href={column.work.gradingPath}>{text("cell.open")}</PlaceLink>
         </p>
       )}
       <IfOpen>

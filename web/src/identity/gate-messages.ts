@@ -3,3 +3,9 @@ import gate from "../messages/en/gate.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(gate);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    gate: typeof gate;
+  }
+}

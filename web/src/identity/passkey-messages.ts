@@ -3,3 +3,9 @@ import passkeys from "../messages/en/passkeys.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(passkeys);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    passkeys: typeof passkeys;
+  }
+}

@@ -3,3 +3,9 @@ import people from "../messages/en/people.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(people);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    people: typeof people;
+  }
+}

@@ -3,3 +3,9 @@ import personData from "../messages/en/person-data.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(personData);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    personData: typeof personData;
+  }
+}

@@ -3,3 +3,9 @@ import secondStep from "../messages/en/second-step.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(secondStep);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    secondStep: typeof secondStep;
+  }
+}

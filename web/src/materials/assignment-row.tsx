@@ -1,12 +1,14 @@
-/** An assignment among the materials. */
-import { useCommand, useRead } from "../data.ts";
+/** An assignment or another activity among the materials. */
+import { useCommand } from "../data.ts";
+import { iconOf } from "../features.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Menu } from "../ui/menu.tsx";
-import { Badge } from "../ui/pieces.tsx";
-import { useText } from "../ui/text.ts";
+import { Badge, Skeleton } from "../ui/pieces.tsx";
+import { labelOf, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { type Moves, moveActions, reasonOf } from "./moves.ts";
-import { PlaceLink, places } from "./place-link.tsx";
+import { PlaceLink } from "./place-link.tsx";
+import { useActivity } from "./use-activity.ts";
 import "./messages.ts";
 
 export interface AssignmentRowProps {
@@ -18,9 +20,10 @@ export interface AssignmentRowProps {
 
 export function AssignmentRow({ courseId, assignmentId, mayTeach, moves }: AssignmentRowProps) {
   const text = useText();
-  const assignment = useRead("assignments.getAssignment", { assignmentId });
+  const activity = useActivity(courseId, assignmentId);
   const place = useCommand("materials.placeAssignment");
-  const title = assignment.data?.title ?? text("materials.assignment");
+  if (activity === undefined) return <Skeleton lines={1} />;
+  const { kind, title, path, isDraft } = activity;
   const takeOut = () =>
     void place.run({ courseId, assignmentId, placed: false }).then(
       () => toast(text("materials.takenOut", { title })),
@@ -29,16 +32,16 @@ export function AssignmentRow({ courseId, assignmentId, mayTeach, moves }: Assig
   return (
     <>
       <span className="material-kind" data-kind="assignment">
-        <Icon name="task" />
+        <Icon name={iconOf(kind)} />
       </span>
       <div className="grow">
         <p className="row">
-          <PlaceLink className="item-title" href={places.assignment(courseId, assignmentId)}>
+          <PlaceLink className="item-title" href={path}>
             {title}
           </PlaceLink>
-          {assignment.data?.state === "draft" && <Badge tone="warm">{text("materials.draft")}</Badge>}
+          {isDraft && <Badge tone="warm">{text("materials.draft")}</Badge>}
         </p>
-        <p className="faint">{text("materials.assignment")}</p>
+        <p className="faint">{labelOf(`kind.${kind}`)}</p>
       </div>
       {mayTeach && (
         <Menu

@@ -1,9 +1,9 @@
 /** Explains why a material is locked and how to unlock it. */
 import type { Material } from "../contract.ts";
-import { useRead } from "../data.ts";
 import { dateTimeText } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { PlaceLink, places } from "./place-link.tsx";
+import { useActivity } from "./use-activity.ts";
 import "./messages.ts";
 
 type Lock = Material["locks"][number];
@@ -50,13 +50,11 @@ function AfterAssignment({
   readonly assignmentId: string;
 }) {
   const text = useText();
-  const assignment = useRead("assignments.getAssignment", { assignmentId });
-  const title = assignment.data?.title;
-  if (title === undefined) return text("lock.afterSomeAssignment");
+  const activity = useActivity(courseId, assignmentId);
+  if (activity === undefined) return text("lock.afterSomeAssignment");
   return (
     <>
-      {text("lock.afterAssignment")}{" "}
-      <PlaceLink href={places.assignment(courseId, assignmentId)}>{title}</PlaceLink>
+      {text("lock.afterAssignment")} <PlaceLink href={activity.path}>{activity.title}</PlaceLink>
     </>
   );
 }

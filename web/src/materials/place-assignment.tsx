@@ -1,8 +1,8 @@
 /** Adds assignments of the course to its contents. */
 import { useState } from "react";
 import type { Outline } from "../contract.ts";
-import { useCommand, usePages } from "../data.ts";
-import { Paged } from "../frame/loaded.tsx";
+import { useCommand, useRead } from "../data.ts";
+import { Loaded } from "../frame/loaded.tsx";
 import { Button } from "../ui/button.tsx";
 import { Select } from "../ui/choices.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -40,7 +40,7 @@ function Choose({ courseId, outline, placedIds }: Omit<PlaceAssignmentDialogProp
   const text = useText();
   const modules = modulesOf(outline);
   const [moduleId, setModule] = useState(modules[1]?.moduleId ?? general);
-  const assignments = usePages("assignments.listAssignments", { courseId });
+  const activities = useRead("materials.listActivities", { courseId });
   const place = useCommand("materials.placeAssignment");
   function put(assignmentId: string, title: string) {
     const input = { courseId, assignmentId, moduleId: moduleId === general ? null : moduleId };
@@ -61,9 +61,9 @@ function Choose({ courseId, outline, placedIds }: Omit<PlaceAssignmentDialogProp
         }))}
       />
       <ErrorNotice error={place.error} />
-      <Paged of={assignments}>
-        {(all) => {
-          const left = all.filter(({ assignmentId }) => !placedIds.has(assignmentId));
+      <Loaded of={activities}>
+        {({ items: all }) => {
+          const left = all.filter(({ id }) => !placedIds.has(id));
           if (left.length === 0)
             return (
               <EmptyState
@@ -74,14 +74,14 @@ function Choose({ courseId, outline, placedIds }: Omit<PlaceAssignmentDialogProp
             );
           return (
             <ul className="list" aria-label={text("place.title")}>
-              {left.map(({ assignmentId, title, state }) => (
-                <li key={assignmentId}>
+              {left.map(({ id, title, isDraft }) => (
+                <li key={id}>
                   <span className="item-title grow">{title}</span>
-                  {state === "draft" && <Badge tone="warm">{text("materials.draft")}</Badge>}
+                  {isDraft && <Badge tone="warm">{text("materials.draft")}</Badge>}
                   <Button
                     aria-label={text("place.one", { title })}
                     isDisabled={place.isPending}
-                    onPress={() => put(assignmentId, title)}
+                    onPress={() => put(id, title)}
                   >
                     {text("place.action")}
                   </Button>
@@ -90,7 +90,7 @@ function Choose({ courseId, outline, placedIds }: Omit<PlaceAssignmentDialogProp
             </ul>
           );
         }}
-      </Paged>
+      </Loaded>
     </div>
   );
 }

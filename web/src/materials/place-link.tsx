@@ -37,11 +37,13 @@ export interface PlaceLinkProps {
   /** Makes the link look like a button. */
   readonly look?: "primary" | "plain" | "quiet";
   readonly icon?: IconName;
+  readonly onClick?: () => void;
 }
 
-export function PlaceLink({ href, children, className, look, icon }: PlaceLinkProps) {
+export function PlaceLink({ href, children, className, look, icon, onClick }: PlaceLinkProps) {
   const router = useRouter();
   function follow(event: MouseEvent<HTMLAnchorElement>) {
+    onClick?.();
     const isPlain =
       event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey;
     if (!isPlain || event.defaultPrevented) return;

@@ -4,7 +4,7 @@ import { CourseDateField } from "../assignments/course-date-field.tsx";
 import { instantOf } from "../assignments/course-time.ts";
 import type { Material } from "../contract.ts";
 import { useCourse } from "../courses/course-context.ts";
-import { useCommand, usePages } from "../data.ts";
+import { useCommand, useRead } from "../data.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/choices.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -38,7 +38,7 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
   const { timeZone } = useCourse();
   const { materialId, version, courseId, release } = material;
   const set = useCommand("materials.setMaterialRelease");
-  const assignments = usePages("assignments.listAssignments", { courseId });
+  const activities = useRead("materials.listActivities", { courseId });
   const [after, setAfter] = useState<readonly Prerequisite[]>(release?.after ?? []);
   const [groupIds, setGroupIds] = useState<readonly string[]>(release?.groupIds ?? []);
   const choices = [
@@ -49,9 +49,9 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
         id: other.materialId,
         label: text("release.readFirst", { title: other.title }),
       })),
-    ...(assignments.data?.pages.flatMap((page) => page.items) ?? []).map((each) => ({
+    ...(activities.data?.items ?? []).map((each) => ({
       kind: "assignment" as const,
-      id: each.assignmentId,
+      id: each.id,
       label: text("release.handInFirst", { title: each.title }),
     })),
   ];

@@ -1,41 +1,25 @@
 /** The person's notifications. Opening one marks it as read. */
 import { Link } from "@tanstack/react-router";
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
 import { Dialog, DialogTrigger } from "react-aria-components/Dialog";
 import { Popover } from "react-aria-components/Popover";
 import { dateTimeIn } from "../assignments/course-dates.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand, usePages, useRead } from "../data.ts";
+import { notificationKinds } from "../features.ts";
 import { Paged } from "../frame/loaded.tsx";
+import { PlaceLink } from "../materials/place-link.tsx";
 import { Button } from "../ui/button.tsx";
-import { Icon, type IconName } from "../ui/icon.tsx";
+import { Icon } from "../ui/icon.tsx";
 import { DateTime, EmptyState, PageHead } from "../ui/pieces.tsx";
 import { Segments } from "../ui/segments.tsx";
-import { useText } from "../ui/text.ts";
+import { labelOf, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./messages.ts";
 import "./notices.css";
 
 type Notice = ReadOutput<"notices.listNotices">["items"][number];
-
-const icons: Readonly<Record<Notice["kind"], IconName>> = {
-  announcement_posted: "bell",
-  material_published: "book",
-  assignment_published: "task",
-  assignment_due_soon: "clock",
-  grade_released: "grade",
-  query_asked: "query",
-  query_answered: "query",
-  enrolment_started: "school",
-  submission_received: "check",
-  extension_granted: "clock",
-  grade_changed: "grade",
-  appeal_opened: "grade",
-  appeal_answered: "grade",
-  query_followed_up: "query",
-  query_merged: "query",
-};
 
 export function NoticesPage() {
   const text = useText();
@@ -110,7 +94,7 @@ function MarkAll() {
 function NoticeRow({ notice }: { readonly notice: Notice }) {
   const text = useText();
   const { run } = useCommand("notices.markNoticesRead");
-  const { noticeId, kind, course, title, due, createdAt, readAt } = notice;
+  const { noticeId, kind, course, title, path, due, createdAt, readAt } = notice;
   const open = () => {
     if (readAt === null) void run({ noticeIds: [noticeId] });
   };
@@ -122,7 +106,7 @@ function NoticeRow({ notice }: { readonly notice: Notice }) {
             <span className="visually-hidden">{text("notices.isUnread")}</span>
           </span>
         )}
-        {text(`notices.kind.${kind}`)}
+        {labelOf(`notices.kind.${kind}`)}
       </span>
       <span className="notice-title">{title ?? text("notices.gone")}</span>
     </>
@@ -130,15 +114,15 @@ function NoticeRow({ notice }: { readonly notice: Notice }) {
   return (
     <li className="list-row notice-row" {...(readAt === null ? { "data-unread": "" } : {})}>
       <span className="notice-icon">
-        <Icon name={icons[kind]} />
+        <Icon name={notificationKinds.get(kind)?.icon ?? "bell"} />
       </span>
       <span className="grow stack-tight">
-        {title === null ? (
+        {path === null ? (
           <span className="notice-lines">{lines}</span>
         ) : (
-          <NoticeLink notice={notice} onPress={open}>
+          <PlaceLink href={path} className="notice-lines" onClick={open}>
             {lines}
-          </NoticeLink>
+          </PlaceLink>
         )}
         {due !== null && (
           <span className="soft">{text("notices.dueAt", { when: dateTimeIn(due.at, due.timeZone) })}</span>
@@ -153,46 +137,6 @@ function NoticeRow({ notice }: { readonly notice: Notice }) {
   );
 }
 
-function NoticeLink({
-  notice,
-  onPress,
-  children,
-}: {
-  readonly notice: Notice;
-  readonly onPress: () => void;
-  readonly children: ReactNode;
-}) {
-  const { courseId } = notice.course;
-  const { announcementId, materialId, assignmentId, queryId, submissionId } = notice.subject;
-  const rest = { className: "notice-lines", onClick: onPress, children };
-  if (announcementId !== null)
-    return (
-      <Link
-        to="/courses/$courseId/announcements/$announcementId"
-        params={{ courseId, announcementId }}
-        {...rest}
-      />
-    );
-  if (materialId !== null)
-    return <Link to="/courses/$courseId/materials/$materialId" params={{ courseId, materialId }} {...rest} />;
-  if (assignmentId !== null && submissionId !== null)
-    return (
-      <Link
-        to="/courses/$courseId/assignments/$assignmentId/grade"
-        params={{ courseId, assignmentId }}
-        search={{ submission: submissionId }}
-        {...rest}
-      />
-    );
-  if (assignmentId !== null)
-    return (
-      <Link to="/courses/$courseId/assignments/$assignmentId" params={{ courseId, assignmentId }} {...rest} />
-    );
-  if (queryId !== null)
-    return <Link to="/courses/$courseId/queries/$queryId" params={{ courseId, queryId }} {...rest} />;
-  return <Link to="/courses/$courseId" params={{ courseId }} {...rest} />;
-}
-
 function Why({ kind }: { readonly kind: Notice["kind"] }) {
   const text = useText();
   return (
@@ -200,7 +144,7 @@ function Why({ kind }: { readonly kind: Notice["kind"] }) {
       <AriaButton className="link-button">{text("notices.why")}</AriaButton>
       <Popover className="popover notice-why">
         <Dialog aria-label={text("notices.why")} className="stack-tight">
-          <p>{text(`notices.reason.${kind}`)}</p>
+          <p>{labelOf(`notices.reason.${kind}`)}</p>
           <Link to="/notices/preferences">{text("notices.changeWhy")}</Link>
         </Dialog>
       </Popover>

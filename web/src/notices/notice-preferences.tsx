@@ -3,6 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { CommandInput, ReadOutput } from "../contract.ts";
 import { useCommand, usePages, useRead } from "../data.ts";
+import { notificationKinds } from "../features.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { useMe } from "../frame/me.ts";
 import { Button } from "../ui/button.tsx";
@@ -10,7 +11,7 @@ import { Checkbox, Select } from "../ui/choices.tsx";
 import { TextField } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
 import { PageHead } from "../ui/pieces.tsx";
-import { useText } from "../ui/text.ts";
+import { labelOf, useText } from "../ui/text.ts";
 import { timeZoneText } from "../ui/time-zone-text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./messages.ts";
@@ -20,24 +21,6 @@ type Preferences = ReadOutput<"notices.getNoticePreferences">;
 type Kind = Preferences["kinds"][number]["kind"];
 type Mode = Preferences["kinds"][number]["mail"];
 
-/** Who gets each kind of notification. */
-const roleOf: Readonly<Record<Kind, "anybody" | "student" | "teacher">> = {
-  announcement_posted: "anybody",
-  enrolment_started: "anybody",
-  material_published: "student",
-  assignment_published: "student",
-  assignment_due_soon: "student",
-  submission_received: "student",
-  extension_granted: "student",
-  grade_released: "student",
-  grade_changed: "student",
-  appeal_answered: "student",
-  query_answered: "student",
-  query_merged: "student",
-  query_asked: "teacher",
-  query_followed_up: "teacher",
-  appeal_opened: "teacher",
-};
 const roles = ["anybody", "student", "teacher"] as const;
 const modes: readonly Mode[] = ["at_once", "digest", "off"];
 const usualQuiet = { quietFrom: 21 * 60, quietTo: 7 * 60 };
@@ -101,11 +84,11 @@ function PreferencesForm({ preferences }: { readonly preferences: Preferences })
                   <h3>{text(`noticePreferences.as.${role}`)}</h3>
                   <div className="notice-kinds">
                     {preferences.kinds
-                      .filter(({ kind }) => roleOf[kind] === role)
+                      .filter(({ kind }) => (notificationKinds.get(kind)?.role ?? "anybody") === role)
                       .map(({ kind }) => (
                         <Select
                           key={kind}
-                          label={text(`notices.kind.${kind}`)}
+                          label={labelOf(`notices.kind.${kind}`)}
                           options={modes.map((mode) => ({
                             value: mode,
                             label: text(`noticePreferences.mode.${mode}`),

@@ -10,7 +10,7 @@ import { Gate } from "../identity/gate.tsx";
 import "../identity/gate-messages.ts";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
-import { useText } from "../ui/text.ts";
+import { labelOf, useText } from "../ui/text.ts";
 import "./messages.ts";
 
 export function UnsubscribePage() {
@@ -52,7 +52,7 @@ export function UnsubscribePage() {
           <p>{text("unsubscribe.done")}</p>
           <ul>
             {ended.kinds.map((kind) => (
-              <li key={kind}>{text(`notices.kind.${kind}`)}</li>
+              <li key={kind}>{labelOf(`notices.kind.${kind}`)}</li>
             ))}
           </ul>
           <p className="soft">{text("unsubscribe.undo")}</p>

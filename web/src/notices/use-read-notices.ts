@@ -9,8 +9,8 @@ import { useRead } from "../data.ts";
 export function useReadNotices(isLooking: boolean): void {
   const params = useParams({ strict: false });
   const { submission } = useSearch({ strict: false });
-  const { courseId, announcementId, materialId, assignmentId, queryId } = params;
-  const subjectIds = [courseId, announcementId, materialId, assignmentId, queryId, submission]
+  // Notifications are about a course or something in it.
+  const subjectIds = (params.courseId === undefined ? [] : [...Object.values(params), submission])
     .filter((id) => id !== undefined)
     .join();
   const queries = useQueryClient();

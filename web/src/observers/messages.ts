@@ -2,3 +2,9 @@ import observers from "../messages/en/observers.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(observers);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    observers: typeof observers;
+  }
+}

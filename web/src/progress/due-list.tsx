@@ -1,6 +1,6 @@
 /** What's due, grouped by day in the reader's time zone. */
 import { dateTimeIn } from "../assignments/course-dates.ts";
-import { PlaceLink, places } from "../materials/place-link.tsx";
+import { PlaceLink } from "../materials/place-link.tsx";
 import { Badge, relativeText } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import type { Today } from "./get-today.tsx";
@@ -51,7 +51,7 @@ function DueLine({ item }: { readonly item: Due }) {
   return (
     <>
       <div className="grow">
-        <PlaceLink className="item-title" href={places.assignment(item.courseId, item.assignmentId)}>
+        <PlaceLink className="item-title" href={item.path}>
           {isDone ? <s>{item.title}</s> : item.title}
         </PlaceLink>
         <p className="faint">{facts.join(" · ")}</p>

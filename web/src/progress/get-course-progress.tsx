@@ -4,9 +4,10 @@ import { dateTimeIn } from "../assignments/course-dates.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useCourse } from "../courses/course-context.ts";
 import { useRead } from "../data.ts";
+import { iconOf } from "../features.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { LockReasons } from "../materials/lock-reasons.tsx";
-import { PlaceLink, places } from "../materials/place-link.tsx";
+import { PlaceLink } from "../materials/place-link.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { Badge, EmptyState } from "../ui/pieces.tsx";
@@ -104,7 +105,7 @@ function View({
             ) : (
               <p className="row row-apart">
                 <span>{text(`progress.why.${next.why}`)}</span>
-                <PlaceLink href={addressOf(courseId, next.item)} look="primary" icon="play">
+                <PlaceLink href={addressOf(next.item)} look="primary" icon="play">
                   {next.item.title}
                 </PlaceLink>
               </p>
@@ -144,9 +145,8 @@ function View({
   );
 }
 
-function addressOf(courseId: string, { kind, id, place, state }: Item): string {
-  if (kind === "assignment") return places.assignment(courseId, id);
-  return `${places.material(courseId, id)}${place !== null && state === "opened" ? `#page=${place}` : ""}`;
+function addressOf({ path, place, state }: Item): string {
+  return `${path}${place !== null && state === "opened" ? `#page=${place}` : ""}`;
 }
 
 function ItemLine({
@@ -164,12 +164,12 @@ function ItemLine({
   const tone = stateTones[item.state];
   return (
     <>
-      <Icon name={item.isDone ? "check" : item.kind === "assignment" ? "task" : "file"} />
+      <Icon name={item.isDone ? "check" : iconOf(item.kind)} />
       <div className="grow">
         {isObserved ? (
           <p className="item-title">{item.title}</p>
         ) : (
-          <PlaceLink className="item-title" href={addressOf(courseId, item)}>
+          <PlaceLink className="item-title" href={addressOf(item)}>
             {item.title}
           </PlaceLink>
         )}

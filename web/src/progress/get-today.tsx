@@ -2,10 +2,11 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { command } from "../client.ts";
 import type { ReadOutput } from "../contract.ts";
+import { newsKinds } from "../features.ts";
 import { PlaceLink, places } from "../materials/place-link.tsx";
 import { Button } from "../ui/button.tsx";
-import { Badge, dateTimeText, relativeText, type Tone } from "../ui/pieces.tsx";
-import { useText } from "../ui/text.ts";
+import { Badge, dateTimeText, relativeText } from "../ui/pieces.tsx";
+import { labelOf, useText } from "../ui/text.ts";
 import { DueList } from "./due-list.tsx";
 import "./messages.ts";
 import "./progress.css";
@@ -59,27 +60,6 @@ function Continue({ today: { reading } }: { readonly today: Today }) {
   );
 }
 
-type News = Today["news"][number];
-const newsTones: Readonly<Record<News["kind"], Tone | undefined>> = {
-  material: undefined,
-  announcement: "warm",
-  grade: "good",
-  answer: "accent",
-};
-
-function addressOf({ kind, courseId, subjectId }: News): string {
-  switch (kind) {
-    case "material":
-      return places.material(courseId, subjectId);
-    case "announcement":
-      return `/courses/${courseId}/announcements`;
-    case "grade":
-      return places.assignment(courseId, subjectId);
-    case "answer":
-      return `/courses/${courseId}/queries/${subjectId}`;
-  }
-}
-
 /** A button shows the rest, so that the list doesn't bury what's below. */
 const newsShownMax = 7;
 
@@ -96,13 +76,13 @@ function News({ today: { news, newsSince } }: { readonly today: Today }) {
       ) : (
         <ul className="list">
           {shown.map((item) => {
-            const tone = newsTones[item.kind];
+            const tone = newsKinds.get(item.kind)?.tone;
             return (
               <li key={`${item.kind} ${item.subjectId}`}>
-                <Line href={addressOf(item)} title={item.title}>
+                <Line href={item.path} title={item.title}>
                   {item.courseCode} · {relativeText(item.at)}
                 </Line>
-                <Badge {...(tone === undefined ? {} : { tone })}>{text(`today.kind.${item.kind}`)}</Badge>
+                <Badge {...(tone === undefined ? {} : { tone })}>{labelOf(`today.kind.${item.kind}`)}</Badge>
               </li>
             );
           })}
@@ -141,21 +121,19 @@ function Waiting({ today: { grading, queries } }: { readonly today: Today }) {
         <>
           <h3>{text("today.grading")}</h3>
           <ul className="list">
-            {grading.map(
-              ({ assignmentId, courseId, courseCode, title, toGrade, toRelease, waitingSince }) => (
-                <li key={assignmentId}>
-                  <Line href={places.submissions(courseId, assignmentId)} title={title}>
-                    {courseCode} · {text("today.since", { when: relativeText(waitingSince) })}
-                  </Line>
-                  <span className="row today-counts">
-                    {toGrade > 0 && <Badge tone="warm">{text("today.toGrade", { count: toGrade })}</Badge>}
-                    {toRelease > 0 && (
-                      <Badge tone="accent">{text("today.toRelease", { count: toRelease })}</Badge>
-                    )}
-                  </span>
-                </li>
-              ),
-            )}
+            {grading.map(({ assignmentId, path, courseCode, title, toGrade, toRelease, waitingSince }) => (
+              <li key={assignmentId}>
+                <Line href={path} title={title}>
+                  {courseCode} · {text("today.since", { when: relativeText(waitingSince) })}
+                </Line>
+                <span className="row today-counts">
+                  {toGrade > 0 && <Badge tone="warm">{text("today.toGrade", { count: toGrade })}</Badge>}
+                  {toRelease > 0 && (
+                    <Badge tone="accent">{text("today.toRelease", { count: toRelease })}</Badge>
+                  )}
+                </span>
+              </li>
+            ))}
           </ul>
         </>
       )}

@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { useRead } from "../data.ts";
 import { addressOf } from "../search/place-address.ts";
 import { useSettled } from "../ui/settled.ts";
-import { useText } from "../ui/text.ts";
+import { labelOf, useText } from "../ui/text.ts";
 import "./messages.ts";
 import "./queries.css";
 
@@ -30,7 +30,7 @@ export function Similar({ courseId, draft }: { readonly courseId: string; readon
                     {item.title}
                   </Link>{" "}
                   <span className="faint">
-                    {text(`similar.${item.kind}`)}
+                    {labelOf(`kind.${item.kind}`)}
                     {page === null ? "" : ` · ${text("queries.onPage", { page })}`}
                   </span>
                 </li>

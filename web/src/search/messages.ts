@@ -2,3 +2,9 @@ import search from "../messages/en/search.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(search);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    search: typeof search;
+  }
+}

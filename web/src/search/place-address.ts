@@ -1,20 +1,8 @@
 import type { SearchPlace, SearchResult } from "../contract.ts";
 
 /** The address of a search result, or of one place in it. */
-export function addressOf({ kind, sourceId, course }: SearchResult, place?: SearchPlace): string {
-  const at = `/courses/${course.courseId}`;
-  switch (kind) {
-    case "course":
-      return at;
-    case "material":
-      return `${at}/materials/${sourceId}${hashOf(place)}`;
-    case "assignment":
-      return `${at}/assignments/${sourceId}`;
-    case "announcement":
-      return `${at}/announcements/${sourceId}`;
-    case "query":
-      return `${at}/queries/${sourceId}${hashOf(place)}`;
-  }
+export function addressOf({ path }: SearchResult, place?: SearchPlace): string {
+  return `${path}${hashOf(place)}`;
 }
 
 function hashOf(place: SearchPlace | undefined): string {

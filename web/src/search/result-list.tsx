@@ -2,19 +2,12 @@
 import { Link } from "@tanstack/react-router";
 import { createElement, Fragment, type ReactNode } from "react";
 import type { SearchPlace, SearchResult } from "../contract.ts";
-import { Icon, type IconName } from "../ui/icon.tsx";
-import { useText } from "../ui/text.ts";
+import { iconOf } from "../features.ts";
+import { Icon } from "../ui/icon.tsx";
+import { labelOf, useText } from "../ui/text.ts";
 import { addressOf } from "./place-address.ts";
 import "./messages.ts";
 import "./search.css";
-
-const icons = {
-  course: "book",
-  material: "file",
-  assignment: "task",
-  announcement: "bell",
-  query: "query",
-} as const satisfies Record<SearchResult["kind"], IconName>;
 
 export function ResultList({
   results,
@@ -23,18 +16,17 @@ export function ResultList({
   readonly results: readonly SearchResult[];
   readonly label: string;
 }) {
-  const text = useText();
   return (
     <ol className="list results" aria-label={label}>
       {results.map((result) => (
         <li key={`${result.kind} ${result.sourceId}`} className="result">
-          <Icon name={icons[result.kind]} />
+          <Icon name={iconOf(result.kind)} />
           <div className="grow stack-tight">
             <Link to={addressOf(result, soleOf(result))} className="item-title">
               {result.title}
             </Link>
             <p className="faint">
-              {text(`search.one.${result.kind}`)} · {result.course.code} · {result.course.term}
+              {labelOf(`kind.${result.kind}`)} · {result.course.code} · {result.course.term}
             </p>
             <ul className="result-places">
               {result.places

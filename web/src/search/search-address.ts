@@ -1,14 +1,12 @@
 /** The search parameters of the results page. */
-
-export const searchKinds = ["course", "material", "assignment", "announcement", "query"] as const;
-export type SearchKind = (typeof searchKinds)[number];
+import { searchKinds } from "../features.ts";
 
 export interface SearchAddress {
   readonly q?: string;
-  readonly kind?: SearchKind;
+  readonly kind?: string;
   readonly course?: string;
 }
 
-export function isSearchKind(given: unknown): given is SearchKind {
+export function isSearchKind(given: unknown): given is string {
   return searchKinds.some((kind) => kind === given);
 }

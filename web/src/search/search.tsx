@@ -3,15 +3,16 @@ import { useNavigate, useSearch } from "@tanstack/react-router";
 import { type FormEvent, useEffect, useState } from "react";
 import type { SearchResult } from "../contract.ts";
 import { usePages } from "../data.ts";
+import { searchKinds } from "../features.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { Button } from "../ui/button.tsx";
 import { Select } from "../ui/choices.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { EmptyState, PageHead } from "../ui/pieces.tsx";
-import { useText } from "../ui/text.ts";
+import { labelOf, useText } from "../ui/text.ts";
 import { ResultList } from "./result-list.tsx";
-import { type SearchAddress, searchKinds } from "./search-address.ts";
+import type { SearchAddress } from "./search-address.ts";
 import "./messages.ts";
 import "./search.css";
 
@@ -73,7 +74,7 @@ export function SearchPage() {
             value={address.kind ?? "all"}
             options={(["all", ...searchKinds] as const).map((kind) => ({
               value: kind,
-              label: text(`search.kind.${kind}`),
+              label: labelOf(`search.kind.${kind}`),
             }))}
             onChange={(kind) => {
               const { kind: _kind, ...rest } = address;

@@ -2,3 +2,9 @@ import system from "../messages/en/system.json";
 import { addMessages } from "../ui/text.ts";
 
 addMessages(system);
+
+declare module "../ui/text.ts" {
+  interface Catalogs {
+    system: typeof system;
+  }
+}

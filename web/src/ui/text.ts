@@ -4,61 +4,15 @@
  */
 import { createInstance } from "i18next";
 import { useSyncExternalStore } from "react";
-import type access from "../messages/en/access.json";
-import type announcements from "../messages/en/announcements.json";
-import type app from "../messages/en/app.json";
-import type assignments from "../messages/en/assignments.json";
 import basic from "../messages/en/basic.json";
-import type calendar from "../messages/en/calendar.json";
-import type cluster from "../messages/en/cluster.json";
-import type courseLife from "../messages/en/course-life.json";
-import type coursePeople from "../messages/en/course-people.json";
-import type courses from "../messages/en/courses.json";
-import type gate from "../messages/en/gate.json";
-import type grades from "../messages/en/grades.json";
-import type grading from "../messages/en/grading.json";
-import type identity from "../messages/en/identity.json";
-import type materials from "../messages/en/materials.json";
-import type notices from "../messages/en/notices.json";
-import type observers from "../messages/en/observers.json";
-import type passkeys from "../messages/en/passkeys.json";
-import type people from "../messages/en/people.json";
-import type personData from "../messages/en/person-data.json";
-import type progress from "../messages/en/progress.json";
-import type queries from "../messages/en/queries.json";
-import type search from "../messages/en/search.json";
-import type secondStep from "../messages/en/second-step.json";
-import type system from "../messages/en/system.json";
 
 type PluralFree<Key extends string> =
   Key extends `${infer Stem}_${"zero" | "one" | "two" | "few" | "many" | "other"}` ? Stem : Key;
-export type MessageKey = PluralFree<
-  | keyof typeof basic
-  | keyof typeof app
-  | keyof typeof announcements
-  | keyof typeof assignments
-  | keyof typeof materials
-  | keyof typeof grades
-  | keyof typeof grading
-  | keyof typeof gate
-  | keyof typeof secondStep
-  | keyof typeof identity
-  | keyof typeof system
-  | keyof typeof cluster
-  | keyof typeof courseLife
-  | keyof typeof courses
-  | keyof typeof coursePeople
-  | keyof typeof notices
-  | keyof typeof observers
-  | keyof typeof calendar
-  | keyof typeof people
-  | keyof typeof passkeys
-  | keyof typeof access
-  | keyof typeof personData
-  | keyof typeof progress
-  | keyof typeof queries
-  | keyof typeof search
->;
+/** The catalogs by name. The file that loads one adds it here, so that the compiler knows its keys. */
+export interface Catalogs {
+  basic: typeof basic;
+}
+export type MessageKey = PluralFree<{ [Name in keyof Catalogs]: keyof Catalogs[Name] }[keyof Catalogs]>;
 export type MessageValues = Readonly<Record<string, string | number>>;
 type Catalogue = Readonly<Record<string, string>>;
 
@@ -104,6 +58,15 @@ export function addMessages(english: Catalogue): void {
 /** Fills in `values`. `count` selects the plural form. */
 export function text(key: MessageKey, values: MessageValues = {}): string {
   return i18n.t(key, values) as string;
+}
+
+/**
+ * The text for a kind that a slice declares, from its `en/labels.json`. A test checks these keys, because the compiler
+ * can't. A page that was open during an upgrade shows new kinds by their names.
+ */
+export function labelOf(key: `${string}.${string}`, values: MessageValues = {}): string {
+  const defaultValue = key.slice(key.lastIndexOf(".") + 1).replaceAll("_", " ");
+  return i18n.t(key, { ...values, defaultValue }) as string;
 }
 
 /** Returns `text`, and updates the component when catalogs are added. */

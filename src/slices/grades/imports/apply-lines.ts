@@ -2,6 +2,8 @@
  * Applies the cells of an import of grades. A cell that has changed since the preview is skipped and reported, so
  * graders never overwrite each other.
  */
+
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Applier, LineQuery } from "#kernel/imports/spec.ts";
 import type { Step } from "#kernel/step.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
@@ -23,9 +25,14 @@ export const gradeApplier: Applier<GradesTables, GradeImportsTable, Cell> = {
   }),
 };
 
-async function setCells(step: Step<GradesTables>, row: GradeImportsTable, cells: readonly Cell[]) {
+async function setCells(
+  step: Step<GradesTables>,
+  row: GradeImportsTable,
+  cells: readonly Cell[],
+  slices: Contributors,
+) {
   const { tx, now } = step;
-  const book = await loadBook(tx, row.course_id);
+  const book = await loadBook(tx, row.course_id, slices);
   const studentIds = [...new Set(cells.map((cell) => cell.student_id))];
   const lines = await loadLines(tx, book, { studentIds, reader: "staff", now });
   const set = await tx

@@ -1,12 +1,12 @@
 /** Reads a file of grades and prepares the preview: what would happen to each cell. Nothing else changes. */
 import type { Kysely } from "kysely";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { type CsvRow, openCsvFile } from "#kernel/csv-file.ts";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
-import { markKey, marksOfStudents } from "#slices/assignments/api.ts";
-import { studentIdsOf } from "#slices/courses/api.ts";
+import { markKey, studentIdsOf } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { loadBook, loadLines } from "../gradebook.ts";
+import { type Book, gradesIn, loadBook, loadLines } from "../gradebook.ts";
 import { type Base, isAboutColumns, outcomeOf, readBase, readCell } from "../grades-csv.ts";
 import type { GradeColumn } from "../schema.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
@@ -24,17 +24,17 @@ const recordBytesMax = 100_000;
 export async function previewGrades(
   context: PreviewContext<GradesTables, GradeImportsTable, GradeImportCellsTable>,
 ) {
-  const { row, now, open, inChunks, read, save } = context;
+  const { row, now, open, inChunks, read, save, slices } = context;
   const file = await openCsvFile(open, { recordBytesMax, knownTitles });
   const { layout, students } = await read(async (db) => ({
-    layout: layoutOf(file.titles, await loadBook(db, row.course_id)),
+    layout: layoutOf(file.titles, await loadBook(db, row.course_id, slices)),
     students: await whoStudies(db, row.course_id),
   }));
   const lineOfStudent = new Map<string, number>();
   const found: Found = { same: 0, cells: 0, exportedAt: null };
   for await (const lines of inChunks(withoutEmpty(file.rows))) {
     const cells = await read((db) =>
-      compare(db, { row, layout, students, lines, lineOfStudent, found, now }),
+      compare(db, { row, layout, students, lines, lineOfStudent, found, now, slices }),
     );
     found.cells += cells.length;
     if (found.cells > gradeImportCellsMax)
@@ -77,17 +77,18 @@ interface Comparison {
   readonly lines: readonly CsvRow[];
   readonly lineOfStudent: Map<string, number>;
   readonly found: Found;
+  readonly slices: Contributors;
   readonly now: number;
 }
 
 /** The cells of these rows that have changed. */
 async function compare(db: Db, comparison: Comparison): Promise<NewCell[]> {
-  const { row, layout, lines, found, now } = comparison;
+  const { row, layout, lines, found, now, slices } = comparison;
   const known = lines
     .filter((line) => !isAboutColumns(field(line, layout.name)))
     .map((line) => ({ line, student: studentOf(line, comparison) }));
   const studentIds = known.flatMap(({ student }) => ("studentId" in student ? [student.studentId] : []));
-  const here = await whatIsHere(db, { courseId: row.course_id, studentIds, now });
+  const here = await whatIsHere(db, await loadBook(db, row.course_id, slices), { studentIds, now });
   const cells: NewCell[] = [];
   for (const { line, student } of known) {
     const label = labelOf(line, layout);
@@ -212,16 +213,13 @@ const nothingHere: Here = {
 /** The grades of these students, with who set each and when, by `markKey`. */
 async function whatIsHere(
   db: Db,
-  {
-    courseId,
-    studentIds,
-    now,
-  }: { readonly courseId: string; readonly studentIds: readonly string[]; readonly now: number },
+  book: Book,
+  { studentIds, now }: { readonly studentIds: readonly string[]; readonly now: number },
 ): Promise<ReadonlyMap<string, Here>> {
   if (studentIds.length === 0) return new Map();
-  const book = await loadBook(db, courseId);
+  const { courseId } = book;
   const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
-  const marks = await marksOfStudents(db, { courseId, studentIds });
+  const marks = await gradesIn(db, book, studentIds);
   const set = await db
     .selectFrom("grade_cells")
     .select(["column_id", "student_id", "hundredths"])

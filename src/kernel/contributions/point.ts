@@ -1,0 +1,45 @@
+/**
+ * How slices work together without knowing each other. A contribution point is a typed list: any slice adds to it
+ * under `contributes` in its `slice.ts`, and another one reads it.
+ */
+
+/** One entry for a contribution point. Only that point can read it. */
+export interface Contribution {
+  readonly point: symbol;
+  readonly value: unknown;
+}
+
+/** The slices of a school, as far as contribution points need them. */
+export type Contributors = readonly {
+  readonly name: string;
+  readonly contributes?: readonly Contribution[];
+}[];
+
+export interface ContributionPoint<Value> {
+  /** Declares an entry. It counts once it is in a slice's `contributes`. */
+  (value: Value): Contribution;
+  /** All entries, in the order of the slices. */
+  of(slices: Contributors): Value[];
+}
+
+/** Declares a contribution point: `export const searchable = contributionPoint<IndexedKind>()`. */
+export function contributionPoint<Value>(): ContributionPoint<Value> {
+  const point = Symbol();
+  return Object.assign((value: Value) => ({ point, value }), {
+    of: (slices: Contributors) =>
+      slices
+        .flatMap(({ contributes = [] }) => contributes)
+        .filter((each) => each.point === point)
+        .map(({ value }) => value as Value),
+  });
+}
+
+/** Asks each source and joins the answers. One after the other, because they share a snapshot. */
+export async function gather<Source, Item>(
+  sources: readonly Source[],
+  ask: (source: Source) => Promise<Iterable<Item>>,
+): Promise<Item[]> {
+  const items: Item[] = [];
+  for (const source of sources) for (const item of await ask(source)) items.push(item);
+  return items;
+}

@@ -1,0 +1,121 @@
+/** Who is notified about assignments, submissions and grades. */
+import { on } from "#kernel/event.ts";
+import { notification, staffRoles } from "#slices/courses/api.ts";
+import { datesDueBetween, studentsOwing } from "./due.ts";
+import { dueFor } from "./due-for.ts";
+import {
+  appealAnswered,
+  appealOpened,
+  assignmentPublished,
+  extensionGranted,
+  gradeChanged,
+  gradeReleased,
+  submissionReceived,
+} from "./events.ts";
+import { assignmentSubject, submissionSubject } from "./subjects.ts";
+import { peopleOfAttempt, peopleOfExtension } from "./whom-it-concerns.ts";
+
+export const assignmentsNotifications = [
+  notification({
+    kind: "assignment_published",
+    about: assignmentSubject,
+    when: on([assignmentPublished], ({ courseId, assignmentId: id }) => ({
+      courseId,
+      id,
+      to: { roles: ["student"] },
+    })),
+    mail: "digest",
+    line: (title) => `New assignment: ${title}`,
+    because: "you're a student in the course",
+    dueFor,
+  }),
+  notification({
+    kind: "assignment_due_soon",
+    about: assignmentSubject,
+    when: { dates: datesDueBetween, owing: studentsOwing },
+    mail: "at_once",
+    line: (title) => `Due soon and not submitted yet: ${title}`,
+    because: "you haven't submitted an assignment yet",
+    dueFor,
+  }),
+  notification({
+    kind: "grade_released",
+    about: assignmentSubject,
+    when: on([gradeReleased], ({ courseId, assignmentId: id, studentId }, position) => ({
+      courseId,
+      id,
+      to: { personId: studentId },
+      oncePer: position,
+    })),
+    mail: "at_once",
+    line: (title) => `Your grade is available: ${title}`,
+    because: "you submitted this work",
+  }),
+  // Receipts are the only notifications about something you did yourself. The rest of your group gets them too.
+  notification({
+    kind: "submission_received",
+    about: assignmentSubject,
+    when: on([submissionReceived], ({ courseId, assignmentId: id, submissionId, attempt }) => ({
+      courseId,
+      id,
+      to: { people: (database) => peopleOfAttempt(database, { submissionId, attempt }) },
+      oncePer: `${submissionId}:${attempt}`,
+    })),
+    mail: "at_once",
+    line: (title) => `Submission received: ${title}`,
+    because: "you or your group submitted this work",
+  }),
+  notification({
+    kind: "extension_granted",
+    about: assignmentSubject,
+    when: on([extensionGranted], ({ courseId, assignmentId: id, extensionId }, position) => ({
+      courseId,
+      id,
+      to: { people: (database) => peopleOfExtension(database, extensionId) },
+      oncePer: position,
+    })),
+    mail: "at_once",
+    line: (title) => `You have an extension: ${title}`,
+    because: "you or your group got an extension",
+    dueFor,
+  }),
+  notification({
+    kind: "grade_changed",
+    about: assignmentSubject,
+    when: on([gradeChanged], ({ courseId, assignmentId: id, studentId }, position) => ({
+      courseId,
+      id,
+      to: { personId: studentId },
+      oncePer: position,
+    })),
+    mail: "at_once",
+    line: (title) => `Your grade was changed: ${title}`,
+    because: "you submitted this work",
+  }),
+  notification({
+    kind: "appeal_opened",
+    about: submissionSubject,
+    when: on([appealOpened], ({ courseId, submissionId: id, appealId }) => ({
+      courseId,
+      id,
+      to: { roles: staffRoles },
+      oncePer: appealId,
+    })),
+    mail: "digest",
+    line: (title) => `New regrade request: ${title}`,
+    because: "you teach the course",
+  }),
+  notification({
+    kind: "appeal_answered",
+    about: assignmentSubject,
+    when: on([appealAnswered], ({ courseId, assignmentId: id, studentId, appealId }) => ({
+      courseId,
+      id,
+      to: { personId: studentId },
+      oncePer: appealId,
+    })),
+    mail: "at_once",
+    line: (title) => `Your regrade request was answered: ${title}`,
+    because: "you requested a regrade",
+  }),
+];

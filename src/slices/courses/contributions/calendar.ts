@@ -1,0 +1,42 @@
+/** The dates that a slice puts on the calendar. They are read when someone looks, and never stored twice. */
+import { contributionPoint } from "#kernel/contributions/point.ts";
+import type { AttendedCourse } from "../attended.ts";
+import type { Subject, Viewing } from "./subject.ts";
+
+/** What a date can mean, for any subject. The last two mean `available` and `until`, and stay for existing clients. */
+export const dateKinds = [
+  "due",
+  "until",
+  "available",
+  "announcement",
+  "material_available",
+  "material_until",
+] as const;
+
+export interface CalendarQuestion extends Viewing {
+  /** The actor's courses. Never empty. */
+  readonly courses: readonly AttendedCourse[];
+  readonly from: number;
+  /** Not included. */
+  readonly to: number;
+  readonly limit: number;
+}
+
+export interface DatedThing {
+  readonly id: string;
+  readonly courseId: string;
+  readonly title: string;
+  /** Whether only people who teach can see it. */
+  readonly isDraft: boolean;
+  readonly version: number;
+  readonly updatedAt: number;
+  /** Its dates as they apply to the actor. The calendar drops those outside the period. */
+  readonly dates: { readonly [Kind in (typeof dateKinds)[number]]?: number | null };
+}
+
+/** Puts dates on the calendar and in subscribed calendars. */
+export const calendarDates = contributionPoint<{
+  readonly about: Subject;
+  /** Up to `limit` things with a date in the period. Only those that the actor may see. */
+  between(question: CalendarQuestion): Promise<readonly DatedThing[]>;
+}>();

@@ -1,0 +1,40 @@
+/** What a slice offers when a course is copied, and what it needs group sets for. */
+
+import type { Database } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { contributionPoint } from "#kernel/contributions/point.ts";
+
+/** Something that people can choose to copy. People and their work are never copied. */
+export interface CopyChoice {
+  /** The parts with this `choice` are copied. */
+  readonly name: string;
+  readonly isDefault: boolean;
+  /** Shared parts that are copied with it: group sets, the setup of the gradebook, the places of activities. */
+  readonly needs?: readonly ("groups" | "gradebook" | "places")[];
+  /** The kinds of notes that its parts give. The app translates them. */
+  readonly notes?: readonly string[];
+}
+
+/** Declares a choice for copies of courses. */
+export const copyChoice = contributionPoint<CopyChoice>();
+
+/** All choices, the defaults first. */
+export function copyChoicesOf(slices: Contributors): CopyChoice[] {
+  return copyChoice.of(slices).sort((one, other) => Number(other.isDefault) - Number(one.isDefault));
+}
+
+/** The names of the choices among `asked`, or of the defaults. */
+export function chosenOf(slices: Contributors, asked: readonly string[] | undefined): string[] {
+  return copyChoicesOf(slices)
+    .filter(({ name, isDefault }) => asked?.includes(name) ?? isDefault)
+    .map(({ name }) => name);
+}
+
+/** Lists what uses a group set, to show before someone removes it. `groupIds` includes removed groups. */
+export const groupSetUses = contributionPoint<{
+  readonly kind: string;
+  using(
+    database: Database,
+    set: { readonly courseId: string; readonly groupSetId: string; readonly groupIds: readonly string[] },
+  ): Promise<readonly { readonly id: string; readonly title: string }[]>;
+}>();

@@ -1,0 +1,64 @@
+/** The notifications that a slice sends. The notices slice stores, shows and emails them. */
+
+import type { Database } from "#engines/store/port.ts";
+import { contributionPoint } from "#kernel/contributions/point.ts";
+import type { EventRule } from "#kernel/event.ts";
+import type { CourseRole } from "../schema.ts";
+import type { Subject } from "./subject.ts";
+
+/** One person, a few people, or everyone in the course with one of these roles. */
+export type Recipients =
+  | { readonly personId: string }
+  | { readonly people: (database: Database) => Promise<readonly string[]> }
+  | { readonly roles: readonly CourseRole[]; readonly except?: string };
+
+/** Something to notify people about. */
+export interface Occasion {
+  readonly courseId: string;
+  /** The id of the subject. */
+  readonly id: string;
+  readonly to: Recipients;
+  /** People get one notification of a kind per subject. With this, they get one for each value. */
+  readonly oncePer?: string | number;
+}
+
+export interface DueDate {
+  readonly courseId: string;
+  readonly id: string;
+  /** Milliseconds UTC. */
+  readonly dueAt: number;
+}
+
+/** Sends a notification a day before a due date. */
+export interface Reminder {
+  /** Anyone's due dates after `from` and up to `to`, earliest first. */
+  dates(
+    database: Database,
+    period: { readonly from: number; readonly to: number; readonly limit: number },
+  ): Promise<readonly DueDate[]>;
+  /** Those of `studentIds` who still owe the work by this date. No one if the id isn't one of this slice. */
+  owing(database: Database, date: DueDate, studentIds: readonly string[]): Promise<readonly string[]>;
+}
+
+export interface NotificationKind {
+  /** Stored and on the wire, so it never changes: `grade_released`. */
+  readonly kind: string;
+  readonly about: Subject;
+  /** After an event, or before a due date. */
+  readonly when: EventRule<Occasion> | Reminder;
+  /** When it's emailed by default: soon if people have to act on it, otherwise in the digest. */
+  readonly mail: "at_once" | "digest";
+  /** The line in an email, given the subject's title. */
+  line(title: string): string;
+  /** Completes "You're getting this email because". */
+  readonly because: string;
+  /** The person's due dates for these subjects with the course's time zone, if the notification shows them. */
+  dueFor?(
+    database: Database,
+    personId: string,
+    ids: readonly string[],
+  ): Promise<ReadonlyMap<string, { readonly at: number; readonly timeZone: string }>>;
+}
+
+/** Declares a kind of notification. */
+export const notification = contributionPoint<NotificationKind>();

@@ -1,0 +1,39 @@
+/** What contributions are about: a kind of thing in a course that has a title and a page, such as an assignment. */
+import { z } from "zod";
+import type { Database } from "#engines/store/port.ts";
+import type { Actor } from "#kernel/actor.ts";
+
+/** Who is looking, and when. */
+export interface Viewing {
+  readonly database: Database;
+  readonly actor: Actor;
+  readonly now: number;
+}
+
+export interface SubjectAddress {
+  readonly courseId: string;
+  readonly id: string;
+  /** The `parentId` from `seenBy`. Only notifications pass it on. */
+  readonly parentId?: string | undefined;
+}
+
+export interface SeenSubject {
+  readonly title: string;
+  /** The thing that it is part of, if it is shown on a page of that. */
+  readonly parentId?: string;
+}
+
+export interface Subject {
+  /** One word, as in `things`: `assignment`. */
+  readonly kind: string;
+  /** The kind of the thing that `parentId` names. */
+  readonly parentKind?: string;
+  /** Its page in the web app. Emails and the pages of other slices link to it. */
+  path(address: SubjectAddress): string;
+  /** Those of `ids` that the actor may see, by id. Must decide like the slice's own reads. `ids` is never empty. */
+  seenBy(viewing: Viewing, ids: readonly string[]): Promise<ReadonlyMap<string, SeenSubject>>;
+}
+
+/** A subject's kind and path in outputs. */
+export const subjectKindField = z.string().meta({ description: "The kind of thing, such as `assignment`." });
+export const pathField = z.string().meta({ description: "The path of its page in the web app." });

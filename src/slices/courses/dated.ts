@@ -1,0 +1,44 @@
+/** Announcements by date, for calendars and the home page. */
+import { tablesOf } from "#engines/store/port.ts";
+import { decideAnnouncement } from "./announcement-policy.ts";
+import type { CalendarQuestion, DatedThing } from "./contributions/calendar.ts";
+import type { NewsQuestion, NewThing } from "./contributions/news.ts";
+import type { CoursesTables } from "./tables.ts";
+
+/**
+ * Announcements of these courses between `from` and `to`, including scheduled ones, as far as the person may read them.
+ */
+export async function announcementsBetween({
+  database,
+  courses,
+  from,
+  to,
+  limit,
+}: CalendarQuestion): Promise<DatedThing[]> {
+  const standings = new Map(courses.map(({ courseId, standing }) => [courseId, standing]));
+  const rows = await tablesOf<CoursesTables>(database)
+    .selectFrom("announcements")
+    .select(["id", "course_id as courseId", "title", "posted_at as postedAt", "posted"])
+    .where("course_id", "in", [...standings.keys()])
+    .where("removed_at", "is", null)
+    .where("posted_at", ">=", from)
+    .where("posted_at", "<", to)
+    .orderBy("posted_at")
+    .limit(limit)
+    .execute();
+  return rows.flatMap(({ posted, postedAt, ...row }) => {
+    const standing = standings.get(row.courseId) ?? { kind: "outsider" };
+    const isSeen = posted === 1;
+    return decideAnnouncement(standing, { isSeen, changes: false }).allowed
+      ? [{ ...row, isDraft: !isSeen, version: 1, updatedAt: postedAt, dates: { announcement: postedAt } }]
+      : [];
+  });
+}
+
+/** Announcements posted after `since`, including those at exactly `now`. */
+export async function announcementsSince(question: NewsQuestion): Promise<NewThing[]> {
+  const found = await announcementsBetween({ ...question, from: question.since + 1, to: question.now + 1 });
+  return found
+    .filter(({ isDraft }) => !isDraft)
+    .map(({ id, courseId, title, updatedAt }) => ({ id, courseId, title, at: updatedAt }));
+}

@@ -1,0 +1,32 @@
+/** Where courses and announcements are shown, and who sees them. */
+import { tablesOf } from "#engines/store/port.ts";
+import { standingsIn } from "./audiences.ts";
+import type { Subject } from "./contributions/subject.ts";
+import { belongs } from "./course-access.ts";
+import { announcementsSeenBy } from "./seen-announcements.ts";
+import type { CoursesTables } from "./tables.ts";
+
+export const courseSubject = {
+  kind: "course",
+  path: ({ id }) => `/courses/${id}`,
+  async seenBy({ database, actor }, ids) {
+    const standings = await standingsIn(database, actor, ids);
+    const mine = ids.filter((id) => {
+      const standing = standings.get(id);
+      return standing !== undefined && belongs(standing);
+    });
+    if (mine.length === 0) return new Map<string, never>();
+    const rows = await tablesOf<CoursesTables>(database)
+      .selectFrom("courses")
+      .select(["id", "title"])
+      .where("id", "in", mine)
+      .execute();
+    return new Map(rows.map(({ id, title }) => [id, { courseId: id, title }]));
+  },
+} satisfies Subject;
+
+export const announcementSubject = {
+  kind: "announcement",
+  path: ({ courseId, id }) => `/courses/${courseId}/announcements/${id}`,
+  seenBy: ({ database, actor }, ids) => announcementsSeenBy(database, actor, ids),
+} satisfies Subject;

@@ -1,0 +1,20 @@
+/** Who is notified about materials. */
+import { on } from "#kernel/event.ts";
+import { notification } from "#slices/courses/api.ts";
+import { materialReleased } from "./events.ts";
+import { materialSubject } from "./subjects.ts";
+
+export const materialsNotifications = [
+  notification({
+    kind: "material_published",
+    about: materialSubject,
+    when: on([materialReleased], ({ courseId, materialId: id }) => ({
+      courseId,
+      id,
+      to: { roles: ["student"] },
+    })),
+    mail: "digest",
+    line: (title) => `New material: ${title}`,
+    because: "you're a student in the course",
+  }),
+];

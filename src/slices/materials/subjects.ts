@@ -1,0 +1,9 @@
+/** Where materials are shown, and who sees them. */
+import type { Subject } from "#slices/courses/api.ts";
+import { openMaterials } from "./open-materials.ts";
+
+export const materialSubject: Subject = {
+  kind: "material",
+  path: ({ courseId, id }) => `/courses/${courseId}/materials/${id}`,
+  seenBy: ({ database, actor, now }, ids) => openMaterials(database, actor, { materialIds: ids, now }),
+};

@@ -1,0 +1,54 @@
+/** Recent answers and questions, for the home page and progress reports. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { NewsQuestion, NewThing } from "#slices/courses/api.ts";
+import type { QueriesTables } from "./tables.ts";
+
+/** Answers by others since `since` to the person's questions in these courses, latest first. */
+export async function answersSince({
+  database,
+  actor: { personId },
+  courses,
+  since,
+  limit,
+}: NewsQuestion): Promise<NewThing[]> {
+  const courseIds = courses.map(({ courseId }) => courseId);
+  const rows = await tablesOf<QueriesTables>(database)
+    .selectFrom("queries")
+    .innerJoin("answers", (join) =>
+      join.on((each) =>
+        each(
+          "answers.query_id",
+          "=",
+          // Answers to the question that it was merged into count too.
+          each.fn.coalesce("queries.merged_into", "queries.id"),
+        ),
+      ),
+    )
+    .select((each) => [
+      "queries.id as id",
+      "queries.course_id as courseId",
+      "queries.title as title",
+      each.fn.max<number>("answers.created_at").as("answeredAt"),
+    ])
+    .where("queries.asker_id", "=", personId)
+    .where("queries.course_id", "in", courseIds)
+    .where("answers.kind", "=", "answer")
+    .where("answers.author_id", "<>", personId)
+    .where("answers.created_at", ">", since)
+    .groupBy(["queries.id", "queries.course_id", "queries.title"])
+    .orderBy("answeredAt", "desc")
+    .limit(limit)
+    .execute();
+  return rows.map(({ answeredAt, ...row }) => ({ ...row, at: Number(answeredAt) }));
+}
+
+/** When each student last asked something in a course. */
+export async function lastAsked(database: Database, courseId: string): Promise<ReadonlyMap<string, number>> {
+  const rows = await tablesOf<QueriesTables>(database)
+    .selectFrom("queries")
+    .select((each) => ["asker_id", each.fn.max<number>("created_at").as("at")])
+    .where("course_id", "=", courseId)
+    .groupBy("asker_id")
+    .execute();
+  return new Map(rows.map((row) => [row.asker_id, Number(row.at)]));
+}

@@ -1,0 +1,9 @@
+/** Where questions are shown, and who sees them. */
+import type { Subject } from "#slices/courses/api.ts";
+import { queriesSeenBy } from "./seen-queries.ts";
+
+export const querySubject: Subject = {
+  kind: "query",
+  path: ({ courseId, id }) => `/courses/${courseId}/queries/${id}`,
+  seenBy: ({ database, actor }, ids) => queriesSeenBy(database, actor, ids),
+};

@@ -1,0 +1,35 @@
+/**
+ * What a feature adds to pages that it doesn't own. It exports this as `feature` from its `feature.ts`, with texts in
+ * its `en/labels.json`. Both load with every page, so they hold plain data only. Links come from the server.
+ */
+import type { IconName } from "./ui/icon.tsx";
+import type { Tone } from "./ui/pieces.tsx";
+
+type ByName<Value> = Readonly<Record<string, Value>>;
+
+export interface Feature {
+  /** Tabs of a course. `path` follows the course's own. Label: `course.<name>`. */
+  readonly tabs?: ByName<{
+    readonly path: string;
+    readonly order: number;
+    /** `participants` are students and staff, without observers. */
+    readonly shownTo: "everyone" | "participants" | "staff";
+  }>;
+  /** Its kinds of things. Label: `kind.<name>`. */
+  readonly things?: ByName<{
+    readonly icon?: IconName;
+    /** Its position among the filters of search. Label: `search.kind.<name>`. */
+    readonly searchOrder?: number;
+    /** What comes before its id in an address, if access to it can be explained. */
+    readonly beforeId?: string;
+  }>;
+  /** `role` is its section in the settings. Labels: `notices.kind.<name>`, `notices.reason.<name>`. */
+  readonly notifications?: ByName<{
+    readonly icon: IconName;
+    readonly role: "anybody" | "student" | "teacher";
+  }>;
+  /** The colors of news on the home page. Label: `today.kind.<name>`. */
+  readonly news?: ByName<{ readonly tone: Tone }>;
+  /** Choices when a course is copied. Label: `copy.<name>`. */
+  readonly copyChoices?: ByName<{ readonly order: number; readonly isDefault: boolean }>;
+}

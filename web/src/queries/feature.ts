@@ -1,0 +1,14 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../feature.ts";
+
+export const feature: Feature = {
+  tabs: { queries: { path: "/queries", order: 40, shownTo: "participants" } },
+  things: { query: { icon: "query", searchOrder: 50, beforeId: "/queries/" } },
+  news: { answer: { tone: "accent" } },
+  notifications: {
+    query_asked: { icon: "query", role: "teacher" },
+    query_answered: { icon: "query", role: "student" },
+    query_followed_up: { icon: "query", role: "teacher" },
+    query_merged: { icon: "query", role: "student" },
+  },
+};
