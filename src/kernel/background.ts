@@ -5,8 +5,7 @@
 import { NotLeader, OutcomeUnknown } from "#engines/errors.ts";
 import { collectSchedule, sweepSchedule } from "./collector.ts";
 import { createFollowers } from "./followers.ts";
-import { giveBackAll } from "./job-claims.ts";
-import { createJobRunner } from "./jobs.ts";
+import { createWorker } from "./jobs/worker.ts";
 import { keepFilesSchedule } from "./keep-files.ts";
 import type { KernelParts, Log } from "./kernel.ts";
 import { type Background, createLeaderWork } from "./leader-work.ts";
@@ -20,7 +19,7 @@ import type { Slice } from "./slice.ts";
 import { type StepParts, stepsOf } from "./step.ts";
 import { trimSchedule } from "./trim.ts";
 
-/** Work that runs once in the cluster, on the leader: followers, jobs, trimming and collecting. */
+/** Work that runs once in the cluster: jobs on any node, and followers, trimming and collecting on the leader. */
 export async function clusterWork({
   parts,
   services,
@@ -47,26 +46,24 @@ export async function clusterWork({
         if (!isAboutLeaders(error)) throw error;
       });
 
-  return createLeaderWork({
+  const peers = parts.group?.peers ?? null;
+  const worker = createWorker({ store, jobs, services, clock, random, log, leadership, peers, restoredCopy });
+  const leaderWork = createLeaderWork({
     leadership,
     log,
     async begin() {
       const following = follow();
       await following.register();
-      if (leadership !== null) await store.write(({ database }) => giveBackAll(database));
-      const work = [
-        following,
-        createJobRunner({ store, jobs, services, clock, random, log, restoredCopy }),
-        createSchedules({
-          schedules: [
-            trimSchedule(store, followers),
-            collectSchedule({ store, blobs, replicas, log }),
-            ...slices.flatMap((slice) => scheduled(slice, { store, clock, random }, services)),
-          ],
-          clock,
-          log,
-        }),
-      ];
+      const schedules = createSchedules({
+        schedules: [
+          trimSchedule(store, followers),
+          collectSchedule({ store, blobs, replicas, log }),
+          ...slices.flatMap((slice) => scheduled(slice, { store, clock, random }, services)),
+        ],
+        clock,
+        log,
+      });
+      const work = [following, schedules];
       return {
         start() {
           // Every node seals tokens, but only the leader can create the first key.
@@ -74,7 +71,7 @@ export async function clusterWork({
           for (const each of work) each.start();
         },
         async settle() {
-          for (const each of work) await each.settle();
+          for (const each of [following, worker, schedules]) await each.settle();
         },
         async close() {
           for (const each of work) await each.close();
@@ -82,6 +79,20 @@ export async function clusterWork({
       };
     },
   });
+  return {
+    start() {
+      leaderWork.start();
+      worker.start();
+    },
+    async settle() {
+      await leaderWork.settle();
+      if (leadership?.isLeader === false) await worker.settle();
+    },
+    async close() {
+      await worker.close();
+      await leaderWork.close();
+    },
+  };
 }
 
 /** Followers that write local files, and the care of this node's files. */

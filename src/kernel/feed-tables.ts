@@ -1,5 +1,6 @@
 /** The tables of the feed and of the jobs. */
-import type { Migration } from "#engines/store/port.ts";
+import type { Database, Migration } from "#engines/store/port.ts";
+import { hasMigration } from "./has-migration.ts";
 
 export interface FeedEventsTable {
   position: number;
@@ -31,10 +32,18 @@ export interface JobsTable {
   fence: number;
   /** Why the last attempt failed. */
   reason: string | null;
-  /** The result as JSON. */
+  /** Only written by version 0.1. A result can be large or personal, so it now only goes to `finish`. */
   result: string | null;
   created_at: number;
   finished_at: number | null;
+  // The rest is missing until `hasJobQueues`.
+  /** Queues take turns in a lane. A course's id, or the job's name if it has no course. */
+  queue: string | undefined;
+  /** The latest progress. */
+  fraction: number | null | undefined;
+  sentence: string | null | undefined;
+  /** How often the job's `save` was committed, over all attempts. */
+  pieces_saved: number | undefined;
 }
 
 export interface FeedTables {
@@ -76,3 +85,17 @@ export const feedMigrations: readonly Migration[] = [
     ],
   },
 ];
+
+export const jobQueuesMigration: Migration = {
+  name: "kernel/0008-job-queues",
+  up: (schema) => [
+    schema.alterTable("jobs").addColumn("queue", "text", (column) => column.notNull().defaultTo("school")),
+    schema.alterTable("jobs").addColumn("fraction", "real"),
+    schema.alterTable("jobs").addColumn("sentence", "text"),
+    schema.alterTable("jobs").addColumn("pieces_saved", "integer", (column) => column.notNull().defaultTo(0)),
+    schema.createIndex("jobs_by_queue").on("jobs").columns(["state", "name", "queue", "due_at"]),
+  ],
+};
+
+/** False while a cluster is upgraded from version 0.1. Jobs then start oldest first and show no progress. */
+export const hasJobQueues = (database: Database) => hasMigration(database, jobQueuesMigration.name);

@@ -1,16 +1,14 @@
 /** Jobs as admins see them: a list, and what they can do. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { FeedTables, JobsTable } from "./feed-tables.ts";
+import { type JobProgress, progressOf } from "./jobs/progress.ts";
 import { cutPage, decodeCursor } from "./paging.ts";
 import type { Slice } from "./slice.ts";
 
-export const jobStates = ["waiting", "running", "done", "parked", "cancelled"] as const;
-export type JobState = (typeof jobStates)[number];
+type JobState = JobProgress["state"];
 
-export interface JobEntry {
-  readonly id: string;
+export interface JobEntry extends JobProgress {
   readonly name: string;
-  readonly state: JobState;
   /** The number of attempts. */
   readonly attempt: number;
   readonly dueAt: number;
@@ -55,7 +53,7 @@ export async function countOpenJobs(
 
 /** The number of jobs with outside effects that wait until the school is opened. */
 export async function countHeldJobs(database: Database, slices: readonly Slice[]): Promise<number> {
-  const jobs = slices.flatMap((slice) => slice.jobs ?? []).filter(({ discard }) => discard !== null);
+  const jobs = slices.flatMap((slice) => slice.jobs ?? []).filter(({ discard }) => discard !== undefined);
   const { held } = await tablesOf<FeedTables>(database)
     .selectFrom("jobs")
     .select(({ fn }) => fn.countAll<number>().as("held"))
@@ -101,9 +99,8 @@ export async function withdrawJob(database: Database, id: string, now: number): 
 
 function entryOf(row: JobsTable): JobEntry {
   return {
-    id: row.id,
+    ...progressOf(row),
     name: row.name,
-    state: row.state,
     attempt: row.attempt,
     dueAt: row.due_at,
     reason: row.reason,

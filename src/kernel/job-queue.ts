@@ -1,37 +1,48 @@
 /** The queue for commands. A job is a row, written in the command's transaction. */
 import type { JsonObject } from "#base/json.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { FeedTables } from "./feed-tables.ts";
-import type { JobType } from "./job.ts";
+import type { Database } from "#engines/store/port.ts";
+import { type FeedTables, hasJobQueues } from "./feed-tables.ts";
+import type { EnqueueOptions, JobType } from "./job.ts";
+import { type Parameter, prepared } from "./prepared.ts";
 
-/** Adds a job and returns its id. It starts at `notBefore`, or as soon as a worker is free. */
+type Values = { id: string; name: string; input: string; dueAt: number; now: number; queue: string };
+
+const inserting = (hasQueues: boolean) =>
+  prepared<FeedTables>()((db, p: Parameter<Values>) =>
+    db.insertInto("jobs").values({
+      id: p("id"),
+      name: p("name"),
+      input: p("input"),
+      state: "waiting",
+      attempt: 0,
+      due_at: p("dueAt"),
+      fence: 0,
+      created_at: p("now"),
+      ...(hasQueues ? { queue: p("queue") } : {}),
+    }),
+  );
+const insert = inserting(true);
+const insertBeforeUpgrade = inserting(false);
+
+/** Adds a job and returns its id. It starts at `notBefore`, or as soon as its turn comes. */
 export async function enqueueJob<Input extends JsonObject>(
   database: Database,
-  job: {
+  job: EnqueueOptions & {
     readonly id: string;
     readonly type: JobType<Input>;
     readonly input: Input;
     readonly now: number;
-    readonly notBefore?: number;
   },
 ): Promise<string> {
-  await tablesOf<FeedTables>(database)
-    .insertInto("jobs")
-    .values({
-      id: job.id,
-      name: job.type.name,
-      input: JSON.stringify(job.input),
-      state: "waiting",
-      attempt: 0,
-      due_at: job.notBefore ?? job.now,
-      worker: null,
-      lease_until: null,
-      fence: 0,
-      reason: null,
-      result: null,
-      created_at: job.now,
-      finished_at: null,
-    })
-    .execute();
-  return job.id;
+  const { id, type, input, now, notBefore = now } = job;
+  const courseId = job.courseId ?? input.courseId;
+  await ((await hasJobQueues(database)) ? insert : insertBeforeUpgrade)(database, {
+    id,
+    name: type.name,
+    input: JSON.stringify(input),
+    dueAt: notBefore,
+    now,
+    queue: typeof courseId === "string" ? courseId : type.name,
+  });
+  return id;
 }

@@ -1,4 +1,4 @@
-/** Jobs do work that takes too long for a command, or that reaches outside the store. */
+/** Jobs do work that takes too long for a command, or that reaches outside the store. See `jobs/README.md`. */
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import type { Services } from "./services.ts";
@@ -9,6 +9,24 @@ export class FinalFailure extends Error {
   override readonly name = "FinalFailure";
 }
 
+/** Jobs only wait for other jobs in their own lane. */
+export interface Lane {
+  readonly name: string;
+  /** How many of its jobs a node runs at the same time. */
+  readonly runningMax: number;
+}
+
+/** The lanes that slices share. A slice can also make its own. */
+export const lanes = {
+  /** Work of a few seconds. */
+  quick: { name: "quick", runningMax: 4 },
+  mail: { name: "mail", runningMax: 4 },
+  /** Thousands of rows: imports, copies, erasures. More at once would only slow commands down. */
+  bulk: { name: "bulk", runningMax: 2 },
+  /** Each keeps a processor busy. */
+  documents: { name: "documents", runningMax: 2 },
+} as const satisfies Record<string, Lane>;
+
 export interface JobType<Input extends JsonObject> {
   /** `<slice>.<verbNoun>`. */
   readonly name: string;
@@ -16,61 +34,105 @@ export interface JobType<Input extends JsonObject> {
   readonly input?: Input;
 }
 
-/** Use `read` and `write` for work in small steps. `write` fails once the job is canceled or taken over. */
-export interface JobRun<Tables, Input> extends Steps<Tables> {
+export interface EnqueueOptions {
+  /** Milliseconds UTC. Default: now. */
+  readonly notBefore?: number;
+  /** Courses take turns in each lane. Default: the input's `courseId`, if it has one. */
+  readonly courseId?: string;
+}
+
+interface Run<Tables, Input> extends Pick<Steps<Tables>, "read"> {
   readonly jobId: string;
   readonly input: Input;
-  /** The number of attempts, including this one. */
+  /** The number of attempts, including this one. "Run again" starts at 1. */
   readonly attempt: number;
   readonly now: number;
   readonly services: Services;
-  /** Aborted when the job is canceled, runs out of time, or the node shuts down. */
+  /** Aborted when the job is canceled, taken over or stuck, or the node shuts down. */
   readonly signal: AbortSignal;
+  /** Says how far the job is, from 0 to 1. It's cheap, so call it often. Keep personal data out of the sentence. */
+  readonly progress: (fraction: number, sentence: string) => void;
 }
 
-export interface JobSpec<Tables, Input extends JsonObject, Result extends JsonObject> {
+/** What a job on the leader can use. `write` fails once the job is canceled or taken over. */
+export interface JobRun<Tables, Input> extends Run<Tables, Input>, Steps<Tables> {}
+
+/** What a job on any node can use. */
+export interface AnyNodeRun<Tables, Input, Piece> extends Run<Tables, Input> {
+  /** How many pieces earlier attempts have saved. Continue after them. */
+  readonly piecesSaved: number;
+  /** Commits the next piece through the job's `save`. Await it before you save another. */
+  readonly save: (piece: Piece) => Promise<void>;
+}
+
+type Hook<Tables, Given> = (step: Step<Tables> & Readonly<Given>) => Promise<void>;
+
+interface Spec<Tables, Input, Result> {
+  /** `<slice>.<verbNoun>`. It's stored with each job, so it must never change. */
   readonly name: string;
-  readonly summary: string;
+  /** What people see, verb first: "Copy a course". */
+  readonly title: string;
   readonly inputSchema: z.ZodType<Input>;
+  /** Default: `lanes.quick`. */
+  readonly lane?: Lane;
   /** After this many failures, the job is parked. Default: 5. */
   readonly attemptsMax?: number;
-  /** How long an attempt can take before another worker takes over. Default: one minute. */
-  readonly leaseMs?: number;
-  /** The slow part, outside any transaction. Must be harmless when run twice. */
-  run(run: JobRun<Tables, Input>): Promise<Result>;
-  /** Saves the result, in the transaction that completes the job. */
-  finish?(step: Step<Tables> & { readonly input: Input; readonly result: Result }): Promise<void>;
+  /** An attempt is stuck, and fails, after this long without a read, a write or progress. Default: 5 minutes. */
+  readonly quietMsMax?: number;
+  /** Starts the job with an empty input, once in each period of this length. Days begin at midnight UTC. */
+  readonly everyMs?: number;
+  /** Saves the result, exactly once, in the transaction that completes the job. */
+  readonly finish?: Hook<Tables, { input: Input; result: Result }>;
+  /** Runs in the transaction that parks the job, even if the last attempt ended with its node. */
+  readonly fail?: Hook<Tables, { input: Input; reason: string }>;
   /**
    * For jobs that reach people outside, such as emails: they wait while a restored school is closed. This is called
    * instead of `run` if the admin decides not to do them.
    */
-  discard?(step: Step<Tables> & { readonly input: Input; readonly reason: string }): Promise<void>;
+  readonly discard?: Hook<Tables, { input: Input; reason: string }>;
+}
+
+/** A job that mostly writes rows, so it runs where commands run. */
+export interface JobSpec<Tables, Input, Result> extends Spec<Tables, Input, Result> {
+  readonly where?: "leader";
+  /** Works in small steps. Must be harmless when run twice. */
+  run(run: JobRun<Tables, Input>): Promise<Result>;
+}
+
+/** A job that mostly calculates or waits. It survives a change of leader. */
+export interface AnyNodeJobSpec<Tables, Input, Result, Piece> extends Spec<Tables, Input, Result> {
+  readonly where: "anyNode";
+  /** The slow part. Must be harmless when run twice. */
+  run(run: AnyNodeRun<Tables, Input, Piece>): Promise<Result>;
+  /** Saves one piece, exactly once. For results that are too large for `finish`, or too expensive to lose. */
+  readonly save?: Hook<Tables, { input: Input; piece: Piece }>;
 }
 
 /** A job without its types. */
 export interface Job extends JobType<JsonObject> {
-  readonly summary: string;
+  readonly title: string;
   readonly inputSchema: z.ZodType;
+  readonly where: "leader" | "anyNode";
+  readonly lane: Lane;
   readonly attemptsMax: number;
-  readonly leaseMs: number;
+  readonly quietMsMax: number;
+  readonly everyMs?: number;
   readonly run: (run: never) => Promise<JsonObject>;
-  readonly finish: ((step: never) => Promise<void>) | null;
-  readonly discard: ((step: never) => Promise<void>) | null;
+  readonly save?: (step: never) => Promise<void>;
+  readonly finish?: (step: never) => Promise<void>;
+  readonly fail?: (step: never) => Promise<void>;
+  readonly discard?: (step: never) => Promise<void>;
 }
 
 /** Declares a job of a slice. */
 export function jobFor<Tables>() {
-  return <Input extends JsonObject, Result extends JsonObject>(
-    spec: JobSpec<Tables, Input, Result>,
-  ): Job & JobType<Input> =>
-    ({
-      name: spec.name,
-      summary: spec.summary,
-      inputSchema: spec.inputSchema,
-      attemptsMax: spec.attemptsMax ?? 5,
-      leaseMs: spec.leaseMs ?? 60_000,
-      run: spec.run.bind(spec),
-      finish: spec.finish?.bind(spec) ?? null,
-      discard: spec.discard?.bind(spec) ?? null,
-    }) as Job & JobType<Input>;
+  return <Input extends JsonObject, Result extends JsonObject, Piece extends JsonObject = never>(
+    spec: JobSpec<Tables, Input, Result> | AnyNodeJobSpec<Tables, Input, Result, Piece>,
+  ): Job & JobType<Input> => ({
+    where: "leader",
+    lane: lanes.quick,
+    attemptsMax: 5,
+    quietMsMax: 5 * 60_000,
+    ...spec,
+  });
 }

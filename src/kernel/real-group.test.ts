@@ -18,7 +18,9 @@ import type { Actor } from "./actor.ts";
 import type { Authenticator } from "./authenticator.ts";
 import type { CallAnswer, CallRequest } from "./call.ts";
 import { Refusal, Unavailable } from "./errors.ts";
-import { jobFor } from "./job.ts";
+import { type Job, jobFor } from "./job.ts";
+import { countOpenJobs } from "./job-admin.ts";
+import { enqueueJob } from "./job-queue.ts";
 import { type Kernel, openKernel } from "./kernel.ts";
 import { createKeyring } from "./keyring.ts";
 import { createAttemptLimiter } from "./limiter.ts";
@@ -37,10 +39,10 @@ const operation = operationFor<DoorTables>();
 /** The node of each run of the job. */
 type Runs = string[];
 
-function doorSlice(ranAt: () => void): Slice {
+function doorSlice(ranAt: () => void, jobs: readonly Job[] = []): Slice {
   const greet = jobFor<DoorTables>()({
     name: "door.greet",
-    summary: "Greets.",
+    title: "Greet",
     inputSchema: z.object({}),
     async run() {
       ranAt();
@@ -100,7 +102,7 @@ function doorSlice(ranAt: () => void): Slice {
         },
       }),
     ],
-    jobs: [greet],
+    jobs: [greet, ...jobs],
   };
 }
 
@@ -120,7 +122,7 @@ const guests: Authenticator = {
   },
 };
 
-async function setUp(t: TestContext) {
+async function setUp(t: TestContext, jobs: readonly Job[] = []) {
   const cluster = new TestCluster(t);
   const peers = new MemoryPeers();
   const kernels = new Map<string, Kernel>();
@@ -149,7 +151,7 @@ async function setUp(t: TestContext) {
       inspector: createFileInspector(),
       mailer: createRecordingMailer(),
       textIndex,
-      slices: [doorSlice(() => void runs.push(id))],
+      slices: [doorSlice(() => void runs.push(id), jobs)],
       authenticator: guests,
       tokens: createTokenSealer({ keyring, random }),
       limiter: createAttemptLimiter(),
@@ -299,6 +301,51 @@ test("jobs run at the node that leads, and at its successor when it is gone", as
   const next = await cluster.leading();
   assert.notEqual(next.id, leader.id);
   assert.deepEqual(runs, [leader.id, next.id]);
+});
+
+test("slow jobs run on every node, and only the lost leader's job starts again", async (t) => {
+  const gate = Promise.withResolvers<void>();
+  const starts: [nodeId: string | undefined, piecesSaved: number][] = [];
+  const slow = jobFor<DoorTables>()<{ id: string }, { id: string }, { id: string }>({
+    name: "door.invite",
+    title: "Invite two guests",
+    where: "anyNode",
+    lane: { name: "slow", runningMax: 1 },
+    inputSchema: z.object({ id: z.string() }),
+    async run({ input, services, piecesSaved, save }) {
+      if (piecesSaved === 0) await save({ id: `friend of ${input.id}` });
+      starts.push([services.cluster?.view().selfId, piecesSaved]);
+      await gate.promise;
+      return input;
+    },
+    save: async ({ tx, piece }) => void (await tx.insertInto("guests").values(piece).execute()),
+    finish: async ({ tx, result }) => void (await tx.insertInto("guests").values(result).execute()),
+  });
+  const { cluster, kernels, ask, isolate } = await setUp(t, [slow]);
+  const leader = await cluster.leading();
+  for (const kernel of kernels.values()) kernel.start();
+  for (const id of ["a", "b", "c"])
+    await cluster.during(
+      leader.store.write(({ database }) => enqueueJob(database, { id, type: slow, input: { id }, now: 0 })),
+    );
+  await cluster.until(() => starts.length === 3, "a job on each node");
+  assert.deepEqual(starts.toSorted(), [
+    ["n1", 0],
+    ["n2", 0],
+    ["n3", 0],
+  ]);
+  isolate(leader.id);
+  gate.resolve();
+  await cluster.until(() => starts.length === 4, "the end of the lease");
+  const next = await cluster.leading();
+  while ((await next.store.read(countOpenJobs)).value.running > 0) await cluster.pass(100);
+  assert.deepEqual(
+    starts.map(([, piecesSaved]) => piecesSaved),
+    [0, 0, 0, 1],
+  );
+  assert.deepEqual((await cluster.during(ask(next.id, "countGuests", {}, { token: "a" }))).output, {
+    guests: 6,
+  });
 });
 
 test("a node says that it had better not be asked when it hears of no leader", async (t) => {

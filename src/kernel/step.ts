@@ -12,7 +12,7 @@ import { heldBlobs } from "./blob-holds.ts";
 import type { EventType } from "./event.ts";
 import { appendEvents, type NewEvent } from "./feed.ts";
 import type { HeldBlobs } from "./held-blobs.ts";
-import type { JobType } from "./job.ts";
+import type { EnqueueOptions, JobType } from "./job.ts";
 import { enqueueJob } from "./job-queue.ts";
 
 /** A small transaction: at most 512 rows, nothing slow, and safe to run twice. */
@@ -29,7 +29,7 @@ export interface Step<Tables> {
   readonly enqueue: <Input extends JsonObject>(
     type: JobType<Input>,
     input: Input,
-    options?: { readonly notBefore?: number },
+    options?: EnqueueOptions,
   ) => Promise<string>;
   /** Records which blobs the slice's rows use, so that they aren't deleted. */
   readonly blobs: HeldBlobs;

@@ -2,7 +2,7 @@
 import type { Migration } from "#engines/store/port.ts";
 import { auditMigrations } from "./audit.ts";
 import { blobMigrations } from "./blob-holds.ts";
-import { feedMigrations } from "./feed-tables.ts";
+import { feedMigrations, jobQueuesMigration } from "./feed-tables.ts";
 import { keyringMigrations } from "./keyring.ts";
 import { receiptMigrations } from "./receipts.ts";
 import { openingMigrations } from "./restored-copy.ts";
@@ -15,6 +15,7 @@ export const kernelMigrations: readonly Migration[] = [
   ...blobMigrations,
   ...keyringMigrations,
   ...openingMigrations,
+  jobQueuesMigration,
 ];
 
 /** The tables that the kernel creates. Receipts can contain names. They are kept for days and erased by actor. */

@@ -5,7 +5,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import type { Contributors } from "../contributions/point.ts";
-import { jobFor } from "../job.ts";
+import { jobFor, lanes } from "../job.ts";
 import type { Step } from "../step.ts";
 import type { CountColumns, ImporterSpec, LineQuery } from "./spec.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
@@ -49,9 +49,9 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
 
   return jobFor<Tables>()({
     name: spec.names.apply,
-    summary: `Applies an import of ${spec.contents}.`,
+    title: `Import ${spec.contents}`,
     inputSchema: z.strictObject({ importId: z.string() }),
-    leaseMs: 30 * 60_000,
+    lane: lanes.bulk,
     attemptsMax: 20,
     async run({ input, write, signal, services }) {
       while (await write((step) => applyNext(step, input.importId, services.slices))) signal.throwIfAborted();

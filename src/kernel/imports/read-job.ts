@@ -1,7 +1,7 @@
 /** Reads the file of an import into its preview. Starts over if interrupted, because no one has seen the result yet. */
 import { z } from "zod";
 import type { JobRun } from "../job.ts";
-import { jobFor } from "../job.ts";
+import { jobFor, lanes } from "../job.ts";
 import type { CountColumns, ImporterSpec, NewLine } from "./spec.ts";
 import { UnreadableImport, zeroCounts } from "./spec.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
@@ -77,9 +77,9 @@ export function readJobOf<Tables, Row extends ImportColumns, Line extends Import
 
   return jobFor<Tables>()({
     name: spec.names.read,
-    summary: `Reads a file of ${spec.contents} and prepares the preview.`,
+    title: `Check a file of ${spec.contents}`,
     inputSchema: z.strictObject({ importId: z.string() }),
-    leaseMs: 15 * 60_000,
+    lane: lanes.bulk,
     async run(run) {
       const row = await run.read((db) => tables.find(db, run.input.importId));
       if (row?.state !== "reading") return {};

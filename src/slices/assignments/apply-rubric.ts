@@ -16,7 +16,7 @@ export const applyRubric = operation({
   output: Rubric,
   policy: teachesAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
-  async handle({ input, actor, tx, enqueue }) {
+  async handle({ input, found, actor, tx, enqueue }) {
     const { assignmentId, version } = input;
     const proposal = await requireProposal(tx, input);
     await tx
@@ -25,7 +25,8 @@ export const applyRubric = operation({
       .where("assignment_id", "=", assignmentId)
       .where("version", "=", version)
       .execute();
-    await enqueue(applyRubricJob, { assignmentId, version, by: changedBy(actor) });
+    const courseId = found.row.course_id;
+    await enqueue(applyRubricJob, { assignmentId, version, by: changedBy(actor) }, { courseId });
     return rubricOf(tx, { ...proposal, row: { ...proposal.row, state: "applying" } });
   },
 });

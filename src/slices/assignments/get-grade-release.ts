@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
+import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { idField } from "#slices/courses/api.ts";
 import { GradeRelease } from "./grading-schema.ts";
 import { teachesAssignment } from "./policy.ts";
-import { releaseOf } from "./release.ts";
+import { releaseJob, releaseOf } from "./release.ts";
 import { assignmentIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -14,7 +15,10 @@ export const getGradeRelease = operation({
   kind: "read",
   input: z.strictObject({ assignmentId: assignmentIdField, releaseId: idField("the release").optional() }),
   output: z
-    .object({ release: GradeRelease.nullable().meta({ description: "Null if nothing was released." }) })
+    .object({
+      release: GradeRelease.nullable().meta({ description: "Null if nothing was released." }),
+      job: jobField,
+    })
     .meta({ id: "GradeReleaseAnswer" }),
   policy: teachesAssignment,
   async handle({ input, db }) {
@@ -28,6 +32,9 @@ export const getGradeRelease = operation({
     const row = await select.executeTakeFirst();
     if (row === undefined && input.releaseId !== undefined)
       throw new Refusal("not_found", "This assignment doesn't have this release.");
-    return { release: row === undefined ? null : await releaseOf(db, row) };
+    return {
+      release: row === undefined ? null : await releaseOf(db, row),
+      job: row?.finished_at === null ? await jobAbout(db, [releaseJob], row.id) : null,
+    };
   },
 });

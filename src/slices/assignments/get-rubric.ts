@@ -1,7 +1,9 @@
 import { z } from "zod";
+import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { Rubric } from "./grading-schema.ts";
 import { seesAssignment } from "./policy.ts";
+import { applyRubricJob } from "./rubric-job.ts";
 import { rubricOf, rubricsInForce } from "./rubrics.ts";
 import { assignmentIdField } from "./schema.ts";
 import { sightOfRow } from "./seen-assignments.ts";
@@ -22,12 +24,13 @@ export const getRubric = operation({
         description: "A change that was proposed or is being applied. Only for instructors.",
       }),
       version: z.int().meta({ description: "The current version. Send it when you change the rubric." }),
+      job: jobField,
     })
     .meta({ id: "RubricAnswer" }),
   policy: seesAssignment,
   async handle({ input, found: { row: assignment, standing }, db, now }) {
     if (sightOfRow(standing, assignment, now) !== "everything")
-      return { rubric: null, proposal: null, version: 0 };
+      return { rubric: null, proposal: null, version: 0, job: null };
     const { current, next } = await rubricsInForce(db, input.assignmentId);
     const isStaff = teaches(standing);
     const hasCriteria = current !== null && current.criteria.length > 0;
@@ -35,6 +38,10 @@ export const getRubric = operation({
       rubric: hasCriteria ? await rubricOf(db, current) : null,
       proposal: isStaff && next !== null ? await rubricOf(db, next) : null,
       version: (isStaff ? next?.row.version : undefined) ?? current?.row.version ?? 0,
+      job:
+        isStaff && next?.row.state === "applying"
+          ? await jobAbout(db, [applyRubricJob], input.assignmentId)
+          : null,
     };
   },
 });

@@ -21,14 +21,16 @@ type Input = { readonly assignmentId: string; readonly by: string };
  */
 export const lateDeductionsJob = jobFor<AssignmentsTables>()<Input, { changed: number }>({
   name: "assignments.recalculateLateDeductions",
-  summary: "Recalculates the late deductions of an assignment.",
+  title: "Recalculate late deductions",
   inputSchema: z.object({ assignmentId: z.string(), by: z.string() }),
-  async run({ input, write, signal }) {
+  async run({ input, write, signal, progress }) {
     for (let changed = 0; ; ) {
       signal.throwIfAborted();
       const step = await write((context) => recalculate({ ...context, by: input.by }, input.assignmentId));
       changed += step.changed;
       if (step.remaining === 0) return { changed };
+      const total = changed + step.remaining;
+      progress(changed / total, `${changed} of ${total} grades`);
     }
   },
 });
@@ -66,7 +68,8 @@ export const recalculateLateDeductions = operation({
     refuseWhileApplying(await rubricsInForce(tx, assignmentId));
     const by = changedBy(actor);
     const step = await recalculate({ tx, now, newId, emit, by }, assignmentId);
-    if (step.remaining > 0) await enqueue(lateDeductionsJob, { assignmentId, by });
+    if (step.remaining > 0)
+      await enqueue(lateDeductionsJob, { assignmentId, by }, { courseId: assignment.course_id });
     return { assignmentId, ...step };
   },
 });

@@ -101,7 +101,7 @@ export async function beginRelease(
   const row: GradeReleasesTable = { ...release, total: Number(total) };
   await tx.insertInto("grade_releases").values(row).execute();
   const done = await releaseStep(context, row);
-  if (done < row.total) await context.enqueue(releaseJob, { releaseId: row.id });
+  if (done < row.total) await context.enqueue(releaseJob, { releaseId: row.id }, { courseId: row.course_id });
   return { release: row, done };
 }
 
@@ -110,16 +110,17 @@ type Input = { readonly releaseId: string };
 /** Does the rest of a release. */
 export const releaseJob = jobFor<AssignmentsTables>()<Input, { done: number }>({
   name: "assignments.releaseGrades",
-  summary: "Releases the grades of an assignment to its students, or hides them again.",
+  title: "Release or hide grades",
   inputSchema: z.object({ releaseId: z.string() }),
-  async run({ input, write, signal }) {
+  async run({ input, write, signal, progress }) {
     for (let done = 0; ; ) {
       signal.throwIfAborted();
-      const step = await write(async (context) => {
+      const { release, step } = await write(async (context) => {
         const release = await releaseRow(context.tx, input.releaseId);
-        return releaseStep({ ...context, by: release.made_by }, release);
+        return { release, step: await releaseStep({ ...context, by: release.made_by }, release) };
       });
       done += step;
+      progress((release.done + step) / release.total, `${release.done + step} of ${release.total} grades`);
       if (step < releaseStepMax) return { done };
     }
   },

@@ -23,9 +23,9 @@ type Input = { readonly assignmentId: string; readonly version: number; readonly
  */
 export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number }>({
   name: "assignments.applyRubric",
-  summary: "Updates the grades of an assignment to a changed rubric.",
+  title: "Update grades to a changed rubric",
   inputSchema: z.object({ assignmentId: z.string(), version: z.int(), by: z.string() }),
-  async run({ input, read, write, signal }) {
+  async run({ input, read, write, signal, progress }) {
     const row = await read((db) => rubricRow(db, input));
     if (row.state !== "applying") return { moved: 0 };
     const { criteria } = storedRubric(row);
@@ -37,6 +37,8 @@ export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number
       const step: Moved = await write((context) => moveGrades(context, { ...input, criteria, after }));
       moved += step.moved;
       if (step.last === null) break;
+      const { marks_done: done, marks: total } = await read((db) => rubricRow(db, input));
+      progress(done / total, `${done} of ${total} grades`);
       after = step.last;
     }
     let afterMark: MarkKey | null = null;

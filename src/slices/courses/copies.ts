@@ -1,10 +1,14 @@
 /** The records of copies: what was requested, the progress and the result. */
 import type { Kysely } from "kysely";
 import type { CopyNote } from "#kernel/course-life.ts";
+import type { JobType } from "#kernel/job.ts";
+import { type JobProgress, jobAbout } from "#kernel/jobs/progress.ts";
 import type { Step } from "#kernel/step.ts";
 import { courseNameOf } from "./courses.ts";
 import type { CourseCopy } from "./schema.ts";
 import type { CourseCopiesTable, CoursesTables } from "./tables.ts";
+
+export const makeCopyType: JobType<{ copyId: string }> = { name: "courses.makeCopy" };
 
 /** Ends a copy that can't be completed, with a reason for people to read. */
 export async function endCopy(
@@ -38,6 +42,9 @@ export async function copiesOf(
           .where("id", "in", ids)
           .execute();
   const names = new Map(courses.map((course) => [course.id, courseNameOf(course)]));
+  const jobs = new Map<string, JobProgress | null>();
+  for (const { id, ended_at } of rows)
+    if (ended_at === null) jobs.set(id, await jobAbout(db, [makeCopyType], id));
   return rows.map((row) => ({
     copyId: row.id,
     source: names.get(row.source_id) ?? null,
@@ -51,5 +58,6 @@ export async function copiesOf(
     askedAt: row.asked_at,
     endedAt: row.ended_at,
     notes: JSON.parse(row.notes) as CopyNote[],
+    job: jobs.get(row.id) ?? null,
   }));
 }

@@ -89,7 +89,7 @@ export const copyCourse = operation({
       notes: "[]",
     } as const;
     await tx.insertInto("course_copies").values(copy).execute();
-    await enqueue(makeCopy, { copyId: copy.id });
+    await enqueue(makeCopy, { copyId: copy.id }, { courseId: source.id });
     const [output] = await copiesOf(tx, [copy]);
     return output as CourseCopy;
   },

@@ -2,9 +2,9 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { type CopyStep, copiedRowsPerStepMax } from "#kernel/course-life.ts";
-import { type JobRun, jobFor } from "#kernel/job.ts";
+import { type JobRun, jobFor, lanes } from "#kernel/job.ts";
 import type { Step } from "#kernel/step.ts";
-import { choicesOf, endCopy } from "./copies.ts";
+import { choicesOf, endCopy, makeCopyType } from "./copies.ts";
 import { idsOf, notesOf, type PlannedPart, planCopy, relinked } from "./copy-plan.ts";
 import { timed } from "./courses.ts";
 import { enrol } from "./enrolments.ts";
@@ -19,11 +19,11 @@ type Run = JobRun<CoursesTables, { readonly copyId: string }>;
 
 /** Copies what was chosen into the prepared course. A failed attempt is cleaned up and started over. */
 export const makeCopy = jobFor<CoursesTables>()({
-  name: "courses.makeCopy",
-  summary: "Copies a course into a new one.",
+  name: makeCopyType.name,
+  title: "Copy a course",
+  lane: lanes.bulk,
   inputSchema: z.object({ copyId: z.string() }),
   attemptsMax,
-  leaseMs: 30 * 60_000,
   async run(run): Promise<{ items: number }> {
     const { copyId } = run.input;
     const copy = await run.read((db) =>
@@ -85,6 +85,7 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
         await planned.part.write(copyStep(step, facts) as never, rows as never);
         await step.tx.updateTable("course_copies").set({ done }).where("id", "=", copy.id).execute();
       });
+      run.progress(done / total, `${done} of ${total} items`);
     }
   }
   await run.write((step) => openCopy(step, copy, relinked(source.summary, newIds)));
@@ -93,7 +94,8 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
 
 /** Deletes what an earlier attempt left behind. */
 async function clearStaged(run: Run, copy: CourseCopiesTable): Promise<void> {
-  if (run.attempt === 1) return;
+  // The number of the attempt can't tell: interrupted ones don't count.
+  if (copy.state === "waiting") return;
   for (const { course } of [...run.services.slices].reverse())
     while (course !== undefined && (await run.write((step) => course.purge(step as never, copy.course_id))))
       run.signal.throwIfAborted();

@@ -1,6 +1,7 @@
 /** The API's types for courses, and all limits. */
 import { z } from "zod";
 import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts";
+import { jobField } from "#kernel/jobs/progress.ts";
 import { lineField } from "#kernel/line-field.ts";
 import { copyChoicesOf } from "./contributions/course-setup.ts";
 
@@ -216,6 +217,7 @@ export const CourseCopy = z
     askedAt: z.int().meta({ description: "Milliseconds UTC." }),
     endedAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null until it's done." }),
     notes: copyNotesField,
+    job: jobField,
   })
   .meta({ id: "CourseCopy" });
 export type CourseCopy = z.output<typeof CourseCopy>;

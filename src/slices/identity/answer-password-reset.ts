@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { lanes } from "#kernel/job.ts";
 import { answerResetType } from "./answer-reset-type.ts";
 import { insertInvitation, mailInvitation } from "./invitations.ts";
 import { accountMergedMail } from "./mail-texts.ts";
@@ -13,7 +14,8 @@ import { job } from "./tables.ts";
  */
 export const answerPasswordReset = job({
   name: answerResetType.name,
-  summary: "Answers a request for a new password.",
+  title: "Answer a request for a new password",
+  lane: lanes.mail,
   inputSchema: z.strictObject({ requestId: z.string() }),
   async run({ input: { requestId }, write }) {
     await write(async (step) => {

@@ -74,6 +74,6 @@ export const erasePerson = operation({
       .execute();
     emit(personErasureBegun, { erasureId: row.id });
     await enqueue(erasePersonType, { erasureId: row.id });
-    return { ...erasureOfRow(await erasureById(tx, row.id)) };
+    return erasureOfRow(tx, await erasureById(tx, row.id));
   },
 });

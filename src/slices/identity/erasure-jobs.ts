@@ -1,6 +1,6 @@
 /** The jobs of an erasure: counting and erasing. Both go through all slices in small steps and are safe to repeat. */
 import { z } from "zod";
-import type { JobRun } from "#kernel/job.ts";
+import { type JobRun, lanes } from "#kernel/job.ts";
 import { countPerson, type ErasedShare, erasePerson } from "#kernel/person-erasure.ts";
 import type { Read } from "#kernel/person-rows.ts";
 import { eraseTraces } from "#kernel/person-traces.ts";
@@ -10,7 +10,6 @@ import { personErased } from "./events.ts";
 import { gatherKnownAs, type KnownAs, knownAsOf, personWordsOf, wordsWithin } from "./known-as.ts";
 import { type IdentityTables, job, type PersonErasuresTable } from "./tables.ts";
 
-const attemptsMax = 20;
 /** Others may still write something about the person, so we repeat until nothing is found. */
 const roundsMax = 5;
 
@@ -19,9 +18,9 @@ const inputSchema = z.strictObject({ erasureId: z.string() });
 
 export const countErasureJob = job({
   name: countErasureType.name,
-  summary: "Counts what erasing a person would remove.",
+  title: "Count a person's data",
+  lane: lanes.bulk,
   inputSchema,
-  leaseMs: 30 * 60_000,
   async run(run) {
     const row = await rowOf(run, "counting");
     if (row?.person_id == null) return {};
@@ -40,20 +39,25 @@ export const countErasureJob = job({
 
 export const eraseEverywhereJob = job({
   name: erasePersonType.name,
-  summary: "Erases a person's data everywhere.",
+  title: "Delete a person's data",
+  lane: lanes.bulk,
   inputSchema,
-  leaseMs: 60 * 60_000,
-  attemptsMax,
+  attemptsMax: 20,
   async run(run) {
     const row = (await rowOf(run, "erasing")) ?? (await rowOf(run, "failed"));
     if (row?.person_id == null) return {};
-    try {
-      await eraseEverywhere(run, row, knownAsOf(row) ?? (await gatherForGood(run, row)));
-    } catch (error) {
-      if (!run.signal.aborted && run.attempt >= attemptsMax) await fail(run, row);
-      throw error;
-    }
+    await eraseEverywhere(run, row, knownAsOf(row) ?? (await gatherForGood(run, row)));
     return {};
+  },
+  async fail({ tx, input }) {
+    const reason =
+      "The erasure couldn't be finished. An admin can find the cause in the log and start the job again.";
+    await tx
+      .updateTable("person_erasures")
+      .set({ state: "failed", reason })
+      .where("id", "=", input.erasureId)
+      .where("state", "=", "erasing")
+      .execute();
   },
 });
 
@@ -66,6 +70,10 @@ async function eraseEverywhere(run: Run, row: PersonErasuresTable, knownAs: Know
     await erasePerson(parts, async (share) => {
       found += share.removed + share.kept + share.files;
       await note(run, row.id, share);
+      // Slices are erased from the last to the first. Later rounds only check.
+      const total = parts.slices.length;
+      const done = total - parts.slices.findIndex(({ name }) => name === share.slice);
+      if (round === 1) run.progress(done / total, `${done} of ${total} areas`);
     });
     const traces = await eraseTraces({
       ...{ personIds, words, read: run.read as Read },
@@ -114,14 +122,6 @@ async function note({ write }: Run, erasureId: string, share: ErasedShare): Prom
       .where("id", "=", erasureId)
       .execute();
   });
-}
-
-async function fail({ write }: Run, { id }: PersonErasuresTable): Promise<void> {
-  const reason =
-    "The erasure couldn't be finished. An admin can find the cause in the log and start the job again.";
-  await write(({ tx }) =>
-    tx.updateTable("person_erasures").set({ state: "failed", reason }).where("id", "=", id).execute(),
-  );
 }
 
 function rowOf({ read, input }: Run, state: "counting" | "erasing" | "failed") {

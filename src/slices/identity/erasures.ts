@@ -2,6 +2,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { JobType } from "#kernel/job.ts";
+import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import type { ErasedShare } from "#kernel/person-erasure.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/policy.ts";
 import { ErasureRemains } from "./erasure-remains.ts";
@@ -47,6 +48,7 @@ export const Erasure = z
     askedAt: z.int(),
     confirmedAt: z.int().nullable(),
     endedAt: z.int().nullable(),
+    job: jobField,
   })
   .meta({ id: "Erasure" });
 export type Erasure = z.output<typeof Erasure>;
@@ -55,7 +57,7 @@ export function sharesOf(row: Pick<PersonErasuresTable, "shares">): ErasedShare[
   return JSON.parse(row.shares) as ErasedShare[];
 }
 
-export function erasureOfRow(row: PersonErasuresTable): Erasure {
+export async function erasureOfRow(db: Kysely<IdentityTables>, row: PersonErasuresTable): Promise<Erasure> {
   return {
     id: row.id,
     state: row.state,
@@ -68,6 +70,7 @@ export function erasureOfRow(row: PersonErasuresTable): Erasure {
     askedAt: row.asked_at,
     confirmedAt: row.confirmed_at,
     endedAt: row.ended_at,
+    job: row.state === "done" ? null : await jobAbout(db, [countErasureType, erasePersonType], row.id),
   };
 }
 

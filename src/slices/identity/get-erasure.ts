@@ -13,6 +13,6 @@ export const getErasure = operation({
   output: Erasure,
   policy: hasRole("admin"),
   async handle({ input, db }) {
-    return erasureOfRow(await erasureById(db, input.erasureId));
+    return erasureOfRow(db, await erasureById(db, input.erasureId));
   },
 });

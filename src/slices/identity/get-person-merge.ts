@@ -15,6 +15,6 @@ export const getPersonMerge = operation({
   policy: hasRole("admin"),
   async handle({ input, db }) {
     const row = await mergeById(db, input.mergeId);
-    return mergeOfRow(row, present(await findPerson(db, row.into_id), "a merge ends in an account"));
+    return mergeOfRow(db, row, present(await findPerson(db, row.into_id), "a merge ends in an account"));
   },
 });

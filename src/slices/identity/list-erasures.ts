@@ -15,6 +15,8 @@ export const listErasures = operation({
   async handle({ input, db }) {
     const select = db.selectFrom("person_erasures").selectAll();
     const page = await pageById(select, input, "newest first");
-    return { ...page, items: page.items.map(erasureOfRow) };
+    const items = [];
+    for (const row of page.items) items.push(await erasureOfRow(db, row));
+    return { ...page, items };
   },
 });

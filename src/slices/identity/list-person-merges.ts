@@ -21,9 +21,9 @@ export const listPersonMerges = operation({
     const page = await pageById(select, input, "newest first");
     const people = await peopleWhere(db, [...new Set(page.items.map(({ into_id }) => into_id))]);
     const kept = new Map(people.map((person) => [person.id, person]));
-    const items = page.items.map((row) =>
-      mergeOfRow(row, present(kept.get(row.into_id), "a merge ends in an account")),
-    );
+    const items = [];
+    for (const row of page.items)
+      items.push(await mergeOfRow(db, row, present(kept.get(row.into_id), "a merge ends in an account")));
     return { ...page, items };
   },
 });

@@ -4,6 +4,7 @@
  * round or an hour later.
  */
 import { z } from "zod";
+import { lanes } from "#kernel/job.ts";
 import { type MergedShare, type MergeParts, mergePerson } from "#kernel/person-merge.ts";
 import { personMerged } from "./events.ts";
 import { mergePeopleType, type Share } from "./merges.ts";
@@ -15,11 +16,11 @@ const roundsMax = 4;
 
 export const mergePeopleJob = job({
   name: mergePeopleType.name,
-  summary: "Merges two accounts of one person.",
+  title: "Merge two accounts",
+  lane: lanes.bulk,
   inputSchema: z.strictObject({ mergeId: z.string(), sweep: z.boolean() }),
-  leaseMs: 30 * 60_000,
   attemptsMax: 20,
-  async run({ input: { mergeId, sweep }, read, write, services, signal }) {
+  async run({ input: { mergeId, sweep }, read, write, services, signal, progress }) {
     const row = await read((db) =>
       db.selectFrom("person_merges").selectAll().where("id", "=", mergeId).executeTakeFirst(),
     );
@@ -40,6 +41,7 @@ export const mergePeopleJob = job({
         rows += share.moved + share.ended;
         add(shares, share);
         done = Math.min(done + 1, total);
+        progress(done / total, `${done} of ${total} areas`);
         await write(({ tx }) =>
           tx
             .updateTable("person_merges")

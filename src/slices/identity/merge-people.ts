@@ -60,6 +60,6 @@ export const mergePeople = operation({
       })
       .execute();
     await enqueue(mergePeopleType, { mergeId: id, sweep: false });
-    return mergeOfRow(await mergeById(tx, id), into);
+    return mergeOfRow(tx, await mergeById(tx, id), into);
   },
 });

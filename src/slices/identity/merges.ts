@@ -5,6 +5,7 @@ import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { JobType } from "#kernel/job.ts";
+import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/policy.ts";
 import { isBeingErased } from "./erasures.ts";
 import { findPerson } from "./people.ts";
@@ -47,6 +48,7 @@ export const PersonMerge = z
     ),
     askedAt: z.int(),
     endedAt: z.int().nullable(),
+    job: jobField,
   })
   .meta({ id: "PersonMerge" });
 
@@ -116,7 +118,11 @@ export async function mergeById(db: Db, id: string): Promise<PersonMergesTable> 
   return row;
 }
 
-export function mergeOfRow(row: PersonMergesTable, into: Person): z.output<typeof PersonMerge> {
+export async function mergeOfRow(
+  db: Db,
+  row: PersonMergesTable,
+  into: Person,
+): Promise<z.output<typeof PersonMerge>> {
   return {
     id: row.id,
     fromId: row.from_id,
@@ -128,5 +134,6 @@ export function mergeOfRow(row: PersonMergesTable, into: Person): z.output<typeo
     shares: JSON.parse(row.shares) as Share[],
     askedAt: row.asked_at,
     endedAt: row.ended_at,
+    job: row.state === "done" ? null : await jobAbout(db, [mergePeopleType], row.id),
   };
 }

@@ -51,7 +51,7 @@ export const previewErasure = operation({
     };
     await tx.insertInto("person_erasures").values(row).execute();
     await enqueue(countErasureType, { erasureId: row.id });
-    return erasureOfRow(row);
+    return erasureOfRow(tx, row);
   },
 });
 

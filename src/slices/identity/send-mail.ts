@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { type Mail, MailRefused } from "#engines/mail/port.ts";
-import { FinalFailure } from "#kernel/job.ts";
+import { FinalFailure, lanes } from "#kernel/job.ts";
 import type { Services } from "#kernel/services.ts";
 import { confirmationLink } from "./email-changes.ts";
 import { invitationLink } from "./invitations.ts";
@@ -32,10 +32,11 @@ type Draft = NonNullable<Awaited<ReturnType<typeof draftOf>>>;
  */
 export const sendMail = job({
   name: sendMailType.name,
-  summary: "Sends an email to a person.",
+  title: "Send an email",
+  lane: lanes.mail,
   inputSchema: z.strictObject({ mailId: z.string() }),
   attemptsMax,
-  async run({ input: { mailId }, attempt, read, write, services, now }) {
+  async run({ input: { mailId }, read, services, now }) {
     const draft = await read((db) => draftOf(db, mailId, now));
     if (draft === null) return { sent: false };
     const { subject, text } = await wordsOf(draft, services);
@@ -49,11 +50,7 @@ export const sendMail = job({
     try {
       await services.mailer.send(mail);
     } catch (error) {
-      const isFinal = error instanceof MailRefused;
-      const reason = error instanceof Error ? error.message.slice(0, 500) : "unknown";
-      if (isFinal || attempt >= attemptsMax)
-        await write(({ tx, now: failedAt }) => note(tx, mailId, { failed_at: failedAt, reason }));
-      throw isFinal ? new FinalFailure(reason, { cause: error }) : error;
+      throw error instanceof MailRefused ? new FinalFailure(error.message, { cause: error }) : error;
     }
     return { sent: true };
   },
@@ -62,6 +59,7 @@ export const sendMail = job({
     const sent = result.sent === true ? { sent_at: now, failed_at: null, reason: null } : {};
     await note(tx, input.mailId, { ...sent, subject: null, body: null });
   },
+  fail: ({ tx, now, input, reason }) => note(tx, input.mailId, { failed_at: now, reason }),
   discard: ({ tx, now, input, reason }) =>
     note(tx, input.mailId, { failed_at: now, reason, subject: null, body: null }),
 });

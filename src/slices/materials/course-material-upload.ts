@@ -50,7 +50,7 @@ export const courseMaterialUpload = operation({
     await requireStorage(tx, input.courseId, file.bytes);
     const row = await addMaterial(context, { ...input, kind: "file", content });
     await blobs.hold(file, holderOf(row.id));
-    await wantDocument(context, row);
+    await wantDocument(context, row, { courseId: row.course_id });
     return shownToStaff(tx, row, now);
   },
 });

@@ -3,6 +3,7 @@
  * course and restored revisions don't need another conversion.
  */
 import { type DocumentFormat, documentFormatOf } from "#engines/inspector/port.ts";
+import type { EnqueueOptions } from "#kernel/job.ts";
 import type { Step } from "#kernel/step.ts";
 import { readDocumentType } from "./read-document-type.ts";
 import type { MaterialDocumentsTable, MaterialsTables, RevisionColumns } from "./tables.ts";
@@ -27,6 +28,7 @@ export function formatOf({
 export async function wantDocument(
   { tx, now, enqueue }: Pick<Step<MaterialsTables>, "tx" | "now" | "enqueue">,
   file: Pick<RevisionColumns, "sha256" | "media_type" | "file_name">,
+  options: EnqueueOptions = {},
 ): Promise<void> {
   const format = formatOf(file);
   if (format === null) return;
@@ -47,5 +49,5 @@ export async function wantDocument(
     .onConflict((conflict) => conflict.doNothing())
     .returning("sha256")
     .execute();
-  if (added.length > 0) await enqueue(readDocumentType, { sha256: file.sha256 });
+  if (added.length > 0) await enqueue(readDocumentType, { sha256: file.sha256 }, options);
 }

@@ -1,8 +1,10 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
+import { jobAbout } from "#kernel/jobs/progress.ts";
 import { formatOf } from "./documents.ts";
 import { rowAtRevision } from "./materials.ts";
 import { opensMaterial } from "./policy.ts";
+import { readDocumentType } from "./read-document-type.ts";
 import { MaterialDocument, materialIdField, revisionField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { viewerOf } from "./viewing.ts";
@@ -32,7 +34,8 @@ export const getMaterialDocument = operation({
       .where("sha256", "=", row.sha256)
       .executeTakeFirst();
     const { materialId } = input;
-    const about = { materialId, revision: row.revision, format };
+    const job = found?.state === "waiting" ? await jobAbout(db, [readDocumentType], row.sha256) : null;
+    const about = { materialId, revision: row.revision, format, job };
     // Documents older than the reader are requested by the schedule.
     if (found === undefined)
       return { ...about, state: "waiting" as const, problem: null, isCut: false, html: null };

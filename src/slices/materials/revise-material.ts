@@ -45,7 +45,7 @@ export async function reviseMaterial(
     await tx.insertInto("material_page_texts").values({ material_id: row.id, revision, text }).execute();
   if (content.sha256 !== "") {
     await blobs.hold(content, holderOf(row.id));
-    await wantDocument({ tx, now, enqueue }, content);
+    await wantDocument({ tx, now, enqueue }, content, { courseId: row.course_id });
   }
   await forgetOldest(tx, blobs, updated);
   emit(materialUpdated, { materialId: row.id, courseId: row.course_id });

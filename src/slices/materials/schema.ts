@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { documentFormats } from "#engines/inspector/port.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
+import { jobField } from "#kernel/jobs/progress.ts";
 import { lineField } from "#kernel/line-field.ts";
 import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
@@ -231,6 +232,7 @@ export const MaterialDocument = z
       .boolean()
       .meta({ description: "Whether something was left out, such as long sheets or unusual images." }),
     html: FileReference.nullable().meta({ description: "The contents, once they are ready." }),
+    job: jobField,
   })
   .meta({ id: "MaterialDocument" });
 

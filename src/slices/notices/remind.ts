@@ -53,7 +53,7 @@ export const remindOfDueDates = schedule({
 /** Reminds the students with this due date who still owe the work. `assignmentId` is the id of any kind of work. */
 export const remindStudents = job({
   name: "notices.remindStudents",
-  summary: "Reminds students of an assignment that is due within a day.",
+  title: "Remind students of a due date",
   inputSchema: z.strictObject({ assignmentId: z.string(), courseId: z.string(), dueAt: z.int() }),
   async run({ input: { assignmentId: id, courseId, dueAt }, read, write, services: { slices } }) {
     let told = 0;

@@ -2,6 +2,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import { lanes } from "#kernel/job.ts";
 import { type Person, personById, schoolSettings, sendToPerson, timeZonesOf } from "#slices/identity/api.ts";
 import { describe } from "./describe.ts";
 import { kindNamed } from "./kinds.ts";
@@ -12,7 +13,8 @@ import { sealUnsubscribe } from "./unsubscribe-token.ts";
 /** Sends one email. The message id stays the same, so if a repeated attempt sends a copy, programs can recognize it. */
 export const sendNotices = job({
   name: "notices.sendNotices",
-  summary: "Emails someone about their notifications.",
+  title: "Email notifications",
+  lane: lanes.mail,
   inputSchema: z.strictObject({ mailId: z.string() }),
   attemptsMax: 8,
   async run({ input: { mailId }, read, services, now }) {

@@ -65,7 +65,7 @@ const SpreadInput = z.strictObject({
 /** Notifies everyone concerned in a course, a few hundred at a time. */
 export const spreadNotice = job({
   name: "notices.spreadNotice",
-  summary: "Notifies the people in a course.",
+  title: "Notify the people in a course",
   inputSchema: SpreadInput,
   async run({ input, read, write, services: { slices } }) {
     const { roles, except, ...news } = input;

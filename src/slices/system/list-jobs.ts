@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { jobPage } from "#kernel/job-admin.ts";
+import { jobStateField } from "#kernel/jobs/progress.ts";
 import { pageFields, pageOf } from "#kernel/paging.ts";
 import { hasRole } from "#kernel/policy.ts";
-import { Job, jobStateField, operation } from "./schema.ts";
+import { Job, operation, withTitle } from "./schema.ts";
 
 /** Lists jobs, newest first. Parked ones have failed and need attention. */
 export const listJobs = operation({
@@ -16,5 +17,8 @@ export const listJobs = operation({
     { summary: "All jobs", input: {} },
     { summary: "Jobs that failed for good", input: { state: "parked" } },
   ],
-  handle: ({ input, db }) => jobPage(db, input),
+  async handle({ input, db, slices }) {
+    const page = await jobPage(db, input);
+    return { ...page, items: page.items.map((job) => withTitle(slices, job)) };
+  },
 });

@@ -3,7 +3,7 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { findJob, requeueJob } from "#kernel/job-admin.ts";
 import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/policy.ts";
-import { idField, Job, operation } from "./schema.ts";
+import { idField, Job, operation, withTitle } from "./schema.ts";
 
 /** Gives a parked job all its attempts again. If it is waiting or running, nothing changes, so it's safe to repeat. */
 export const retryJob = operation({
@@ -14,12 +14,13 @@ export const retryJob = operation({
   output: Job,
   policy: hasRole("admin"),
   refusals: { job_done: "failed_precondition" },
-  async handle({ input, tx, now }) {
+  prepare: async ({ services }) => services.slices,
+  async handle({ input, tx, now, facts: slices }) {
     const job = await findJob(tx, input.jobId);
     if (job === null) throw refusalOfDecision(denyNotFound("job"));
     if (job.state === "done")
       throw new Refusal("job_done", "This job is already done, so it can't be restarted.");
     await requeueJob(tx, input.jobId, now);
-    return present(await findJob(tx, input.jobId), "the job still exists");
+    return withTitle(slices, present(await findJob(tx, input.jobId), "the job still exists"));
   },
 });

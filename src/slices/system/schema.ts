@@ -1,7 +1,9 @@
 /** The API's types for the system slice. Times are milliseconds UTC. */
 import { z } from "zod";
-import { jobStates } from "#kernel/job-admin.ts";
+import type { JobEntry } from "#kernel/job-admin.ts";
+import { JobProgress, jobStateField } from "#kernel/jobs/progress.ts";
 import { operationFor } from "#kernel/operation.ts";
+import type { Slice } from "#kernel/slice.ts";
 
 /** Operations without tables of their own. Jobs and audit entries belong to the kernel. */
 export const operation = operationFor<Record<never, never>>();
@@ -9,7 +11,6 @@ export const operation = operationFor<Record<never, never>>();
 const instant = z.int().nonnegative();
 
 export const idField = z.uuid().meta({ description: "An id returned by another operation." });
-export const jobStateField = z.enum(jobStates).meta({ id: "JobState", description: "The state of the job." });
 
 export const Job = z
   .object({
@@ -21,5 +22,14 @@ export const Job = z
     reason: z.string().nullable().meta({ description: "Why the last attempt failed. Null if it didn't." }),
     createdAt: instant,
     finishedAt: instant.nullable().meta({ description: "When the job was done, parked or canceled." }),
+    title: z.string().meta({ description: 'What the job does, for people: "Copy a course".' }),
+    fraction: JobProgress.shape.fraction,
+    sentence: JobProgress.shape.sentence,
   })
   .meta({ id: "Job" });
+
+/** Adds the job's title. A job from a newer version only has its name. */
+export function withTitle(slices: readonly Slice[], entry: JobEntry): z.output<typeof Job> {
+  const job = slices.flatMap((slice) => slice.jobs ?? []).find(({ name }) => name === entry.name);
+  return { ...entry, title: job?.title ?? entry.name };
+}

@@ -10,7 +10,7 @@ import type { JsonObject } from "#base/json.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { heldBlobs } from "#kernel/blob-holds.ts";
 import { jobFor } from "#kernel/job.ts";
-import { retryDelayMs } from "#kernel/job-claims.ts";
+import { retryDelayMs } from "#kernel/jobs/dispatcher.ts";
 import { operationFor } from "#kernel/operation.ts";
 import { holdsNobody } from "#kernel/person-life.ts";
 import { anyone } from "#kernel/policy.ts";
@@ -37,7 +37,7 @@ const attemptsMax = 2;
 function printingSlice(fails: () => boolean): Slice {
   const print = jobFor<object>()({
     name: "printing.print",
-    summary: "Prints.",
+    title: "Print a page",
     inputSchema: z.object({ page: z.int() }),
     attemptsMax,
     async run() {

@@ -1,6 +1,7 @@
 /** The progress of the latest release, with a way to undo it. */
 import { useState } from "react";
-import { useCommand, useRead } from "../data.ts";
+import { useCommand } from "../data.ts";
+import { JobProgress, useJob } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { TextField } from "../ui/fields.tsx";
@@ -11,8 +12,6 @@ import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./grading-messages.ts";
 
-const progressEveryMs = 1_000;
-
 export interface ReleaseProgressProps {
   readonly assignmentId: string;
   readonly mayManage: boolean;
@@ -21,28 +20,23 @@ export interface ReleaseProgressProps {
 export function ReleaseProgress({ assignmentId, mayManage }: ReleaseProgressProps) {
   const text = useText();
   const [isHiding, setHiding] = useState(false);
-  const [isRunning, setRunning] = useState(true);
-  const latest = useRead(
-    "assignments.getGradeRelease",
-    { assignmentId },
-    isRunning ? { everyMs: progressEveryMs } : {},
-  );
+  const latest = useJob("assignments.getGradeRelease", { assignmentId });
   const release = latest.data?.release ?? null;
-  const runs = release !== null && !release.isFinished;
-  if (latest.data !== undefined && runs !== isRunning) setRunning(runs);
   if (release === null || release.isUndone || (release.kind === "hide" && release.isFinished)) return null;
+  if (!release.isFinished)
+    return (
+      <JobProgress
+        job={latest.data?.job ?? null}
+        label={text(release.kind === "release" ? "grading.releasing" : "grading.hiding")}
+      />
+    );
   const isUndo = Date.now() < release.undoUntil;
   return (
-    <Notice
-      title={text(release.kind === "release" ? "grading.lastRelease" : "grading.lastHiding", {
-        done: release.done,
-        total: release.total,
-      })}
-    >
+    <Notice title={text("grading.lastRelease", { done: release.done, total: release.total })}>
       <p className="faint">
         {release.madeBy.name}, <DateTime at={release.madeAt} />
       </p>
-      {mayManage && release.isFinished && (
+      {mayManage && (
         <div>
           <Button onPress={() => setHiding(true)}>
             {text(isUndo ? "grading.undoRelease" : "grading.hide")}
@@ -54,10 +48,7 @@ export function ReleaseProgress({ assignmentId, mayManage }: ReleaseProgressProp
           assignmentId={assignmentId}
           releaseId={release.releaseId}
           needsReason={!isUndo}
-          onClose={() => {
-            setHiding(false);
-            setRunning(true);
-          }}
+          onClose={() => setHiding(false)}
         />
       )}
     </Notice>

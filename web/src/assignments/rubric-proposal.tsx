@@ -1,6 +1,7 @@
 /** Shows whose grades a changed rubric would change, before it's applied. */
 import type { Rubric } from "../contract.ts";
-import { useCommand, usePages, useRead } from "../data.ts";
+import { useCommand, usePages } from "../data.ts";
+import { JobProgress, useJob } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { Table } from "../ui/table.tsx";
@@ -8,8 +9,6 @@ import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { pointsText } from "./points-text.ts";
 import "./grading-messages.ts";
-
-const progressEveryMs = 1_000;
 
 export function RubricProposal({
   assignmentId,
@@ -19,7 +18,7 @@ export function RubricProposal({
   readonly proposal: Rubric;
 }) {
   return proposal.state === "applying" ? (
-    <Applying assignmentId={assignmentId} proposal={proposal} />
+    <Applying assignmentId={assignmentId} />
   ) : (
     <Preview assignmentId={assignmentId} proposal={proposal} />
   );
@@ -30,12 +29,10 @@ interface ProposalProps {
   readonly proposal: Rubric;
 }
 
-function Applying({ assignmentId, proposal }: ProposalProps) {
+function Applying({ assignmentId }: Pick<ProposalProps, "assignmentId">) {
   const text = useText();
-  // Polls until the grades have changed. The page above uses the same data.
-  useRead("assignments.getRubric", { assignmentId }, { everyMs: progressEveryMs });
-  const { marksDone: done, marks: total } = proposal;
-  return <Notice title={text("rubric.applying", { done, total })} />;
+  const { data } = useJob("assignments.getRubric", { assignmentId });
+  return <JobProgress job={data?.job ?? null} label={text("rubric.applying")} />;
 }
 
 function Preview({ assignmentId, proposal }: ProposalProps) {

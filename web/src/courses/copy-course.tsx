@@ -6,6 +6,7 @@ import type { CommandInput, Course, ReadOutput } from "../contract.ts";
 import { useCommand, useRead } from "../data.ts";
 import { copyChoices } from "../features.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { JobProgress, useJob } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/choices.tsx";
 import { TextField } from "../ui/fields.tsx";
@@ -13,7 +14,6 @@ import { Form } from "../ui/form.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { NumberField } from "../ui/number-field.tsx";
 import { PageHead } from "../ui/pieces.tsx";
-import { ProgressBar } from "../ui/progress.tsx";
 import { Table } from "../ui/table.tsx";
 import { labelOf, locale, type MessageKey, useText } from "../ui/text.ts";
 import "./course-pages.css";
@@ -23,7 +23,6 @@ type Choice = NonNullable<CommandInput<"courses.copyCourse">["choices"]>[number]
 type Preview = ReadOutput<"courses.previewCourseCopy">;
 const allChoices = copyChoices.map(({ name }) => name);
 const defaultChoices = copyChoices.filter(({ isDefault }) => isDefault).map(({ name }) => name);
-const followMs = 1_000;
 
 export function CopyCoursePage() {
   const { courseId = "" } = useParams({ strict: false });
@@ -248,14 +247,10 @@ function wallText(at: number, timeZone: string): string {
 
 function Progress({ copyId, courseId }: { readonly copyId: string; readonly courseId: string }) {
   const text = useText();
-  const copy = useRead(
-    "courses.getCourseCopy",
-    { copyId },
-    { everyMs: followMs, until: ({ endedAt }) => endedAt !== null },
-  );
+  const copy = useJob("courses.getCourseCopy", { copyId });
   return (
     <Loaded of={copy}>
-      {({ state, done, total, course, reason, notes }) => {
+      {({ state, job, course, reason, notes }) => {
         if (state === "done" && course !== null)
           return (
             <div className="stack">
@@ -286,14 +281,9 @@ function Progress({ copyId, courseId }: { readonly copyId: string; readonly cour
               </div>
             </Notice>
           );
-        const percent = total === null || total === 0 ? 0 : (done / total) * 100;
         return (
           <div className="stack prose">
-            <ProgressBar
-              label={text("copy.under", { title: course?.title ?? "" })}
-              percent={percent}
-              detail={total === null ? "" : text("copy.progress", { done, total })}
-            />
+            <JobProgress job={job} label={text("copy.under", { title: course?.title ?? "" })} />
             <p className="soft">{text("copy.running")}</p>
           </div>
         );

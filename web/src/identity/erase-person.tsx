@@ -2,13 +2,14 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import type { ReadOutput } from "../contract.ts";
-import { useCommand, useRead } from "../data.ts";
+import { useCommand } from "../data.ts";
+import { JobProgress, useJob } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { TextField } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
-import { dateTimeText, Skeleton } from "../ui/pieces.tsx";
+import { dateTimeText } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
 import { type MessageKey, useText } from "../ui/text.ts";
 import { ExportButton } from "./export-person.tsx";
@@ -16,7 +17,6 @@ import type { PersonDetails } from "./get-person.tsx";
 import "./person-data-messages.ts";
 
 type Erasure = ReadOutput<"identity.getErasure">;
-const watchMs = 800;
 
 export function PersonDataSection({
   person,
@@ -87,10 +87,10 @@ function ErasePersonDialog({
   const [isBegun, setBegun] = useState(false);
   // The person's page is updated while they are deleted, and loses the name.
   const [name] = useState(person.name);
-  const erasure = useRead(
+  const erasure = useJob(
     "identity.getErasure",
     { erasureId: erasureId ?? "" },
-    { enabled: erasureId !== null, everyMs: watchMs },
+    { enabled: erasureId !== null },
   ).data;
   const state = erasure?.state ?? "counting";
 
@@ -99,10 +99,7 @@ function ErasePersonDialog({
       <div className="stack">
         {error !== null && <ErrorNotice error={error} />}
         {error === null && state === "counting" && (
-          <>
-            <p role="status">{text("data.counting")}</p>
-            <Skeleton lines={4} />
-          </>
+          <JobProgress job={erasure?.job ?? null} label={text("data.counting")} />
         )}
         {erasure !== undefined && state !== "counting" && <Shares erasure={erasure} />}
         {erasure !== undefined && state === "ready" && !isBegun && (
@@ -114,7 +111,7 @@ function ErasePersonDialog({
           />
         )}
         {(state === "erasing" || (state === "ready" && isBegun)) && (
-          <p role="status">{text("data.erasing")}</p>
+          <JobProgress job={erasure?.job ?? null} label={text("data.erasing")} />
         )}
         {state === "failed" && (
           <Notice tone="danger" title={text("data.failed", { reason: erasure?.reason ?? "" })} />

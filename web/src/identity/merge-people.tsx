@@ -4,11 +4,11 @@ import { useState } from "react";
 import type { Person } from "../contract.ts";
 import { usePages, useRead } from "../data.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
+import { JobProgress, useJob } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/fields.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { Avatar, PageHead } from "../ui/pieces.tsx";
-import { ProgressBar } from "../ui/progress.tsx";
 import { useSettled } from "../ui/settled.ts";
 import { useText } from "../ui/text.ts";
 import { type MergeAddress, readMergeAddress } from "./merge-address.ts";
@@ -16,8 +16,6 @@ import { MergePreview } from "./merge-preview.tsx";
 import "./messages.ts";
 import "./people.css";
 import "./people-messages.ts";
-
-const watchEveryMs = 1_000;
 
 export function MergePeoplePage() {
   const text = useText();
@@ -129,21 +127,13 @@ function OtherAccount({ one, onChoose }: OtherAccountProps) {
 
 function MergeProgress({ mergeId }: { readonly mergeId: string }) {
   const text = useText();
-  const merge = useRead(
-    "identity.getPersonMerge",
-    { mergeId },
-    { everyMs: watchEveryMs, until: ({ state }) => state === "done" },
-  );
+  const merge = useJob("identity.getPersonMerge", { mergeId });
   return (
     <Loaded of={merge}>
-      {({ state, fromName, into, slicesDone, slicesTotal, shares }) =>
+      {({ state, fromName, into, job, shares }) =>
         state === "running" ? (
           <div className="card stack">
-            <ProgressBar
-              label={text("merge.running", { name: fromName })}
-              percent={slicesTotal === 0 ? 0 : Math.round((100 * slicesDone) / slicesTotal)}
-              detail=""
-            />
+            <JobProgress job={job} label={text("merge.running", { name: fromName })} />
             <p className="soft">{text("merge.leave")}</p>
           </div>
         ) : (

@@ -3,8 +3,8 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { read } from "../client.ts";
 import type { Material } from "../contract.ts";
-import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { JobProgress, useJob } from "../job.tsx";
 import { atNode } from "../nodes.ts";
 import { useArrival } from "../ui/arrival.ts";
 import { Notice } from "../ui/notice.tsx";
@@ -16,8 +16,6 @@ import { bytesOf } from "./file-bytes.ts";
 import "./messages.ts";
 import "./reader.css";
 
-const askEveryMs = 1_500;
-
 export interface DocumentInPageProps {
   readonly material: Material;
   readonly onEnd: () => void;
@@ -28,13 +26,8 @@ export interface DocumentInPageProps {
 export function DocumentInPage({ material, onEnd, children }: DocumentInPageProps) {
   const text = useText();
   const { materialId, revision, title } = material;
-  const found = useRead("materials.getMaterialDocument", { materialId, revision });
+  const found = useJob("materials.getMaterialDocument", { materialId, revision });
   const isWaiting = found.data?.state === "waiting";
-  useRead(
-    "materials.getMaterialDocument",
-    { materialId, revision },
-    { enabled: isWaiting, everyMs: askEveryMs },
-  );
   const file = found.data?.html ?? null;
   const getUrl = async () => {
     const { html } = await read("materials.getMaterialDocument", { materialId, revision });
@@ -65,7 +58,7 @@ export function DocumentInPage({ material, onEnd, children }: DocumentInPageProp
     <section className="reader-body" tabIndex={0} aria-label={title}>
       {isWaiting ? (
         <div className="stack" role="status">
-          <p className="soft">{text("document.waiting")}</p>
+          <JobProgress job={found.data.job} label={text("document.waiting")} />
           <Skeleton lines={6} />
         </div>
       ) : (

@@ -3,6 +3,7 @@ import { useState } from "react";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand, usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
+import { JobProgress } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { Select } from "../ui/choices.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
@@ -80,7 +81,7 @@ export function JobsPage() {
           onClose={() => setStep(null)}
           onConfirm={(key) => take(step, key)}
         >
-          <p className="mono">{step.job.name}</p>
+          <p>{step.job.title}</p>
           {step.kind === "cancel" && <p>{text("jobs.cancelText")}</p>}
         </ConfirmDialog>
       )}
@@ -116,7 +117,11 @@ function JobsTable({ jobs, onStep }: JobsTableProps) {
 function NameCell({ job }: { readonly job: Job }) {
   return (
     <div>
-      <span className="mono">{job.name}</span>
+      {job.state === "running" && job.fraction !== null ? (
+        <JobProgress job={job} label={job.title} />
+      ) : (
+        job.title
+      )}
       {job.reason !== null && <p className="faint preserve">{job.reason}</p>}
     </div>
   );
@@ -152,7 +157,7 @@ function ActionsCell({ job, onStep }: { readonly job: Job; readonly onStep: (ste
       {mayRetry && (
         <Button
           onPress={() => onStep({ kind: "retry", job })}
-          aria-label={text("jobs.retryOf", { name: job.name })}
+          aria-label={text("jobs.retryOf", { name: job.title })}
         >
           {text("jobs.retry")}
         </Button>
@@ -161,7 +166,7 @@ function ActionsCell({ job, onStep }: { readonly job: Job; readonly onStep: (ste
         <Button
           look="quiet"
           onPress={() => onStep({ kind: "cancel", job })}
-          aria-label={text("jobs.cancelOf", { name: job.name })}
+          aria-label={text("jobs.cancelOf", { name: job.title })}
         >
           {text("jobs.cancel")}
         </Button>

@@ -6,15 +6,18 @@ import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { type Migration, type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
-import { eventType } from "./event.ts";
-import { readEvents } from "./feed.ts";
-import { type Job, type JobRun, jobFor } from "./job.ts";
-import { findJob, type JobEntry, jobPage, requeueJob, withdrawJob } from "./job-admin.ts";
-import { retryDelayMs } from "./job-claims.ts";
-import { enqueueJob } from "./job-queue.ts";
-import { createJobRunner, type JobRunner } from "./jobs.ts";
-import type { Services } from "./services.ts";
-import { kernelMigrations } from "./tables.ts";
+import { eventType } from "../event.ts";
+import { readEvents } from "../feed.ts";
+import { jobQueuesMigration } from "../feed-tables.ts";
+import { type EnqueueOptions, type Job, type JobRun, jobFor } from "../job.ts";
+import { findJob, type JobEntry, jobPage, requeueJob, withdrawJob } from "../job-admin.ts";
+import { enqueueJob } from "../job-queue.ts";
+import type { Services } from "../services.ts";
+import { kernelMigrations } from "../tables.ts";
+import { createDispatcher, retryDelayMs } from "./dispatcher.ts";
+import { leaseMs } from "./leases.ts";
+import { jobAbout } from "./progress.ts";
+import { createWorker } from "./worker.ts";
 
 interface Tables {
   results: { id: string; doubled: number };
@@ -40,10 +43,10 @@ const migrations: readonly Migration[] = [
 function doubling(run: Run = async ({ input }) => ({ doubled: input.number * 2 })): Job {
   return jobFor<Tables>()({
     name: "results.double",
-    summary: "Doubles a number.",
+    title: "Double a number",
     inputSchema: z.object({ number: z.int() }),
     attemptsMax: 3,
-    leaseMs: 60_000,
+    quietMsMax: 60_000,
     run,
     async finish({ tx, input, result }) {
       await tx
@@ -54,9 +57,9 @@ function doubling(run: Run = async ({ input }) => ({ doubled: input.number * 2 }
   });
 }
 
-async function setUp(t: TestContext, engine: TestEngine) {
+async function setUp(t: TestContext, engine: TestEngine, schema = migrations) {
   const clock = new ManualClock();
-  const store: Store = await engine.open(t, { clock, migrations });
+  const store: Store = await engine.open(t, { clock, migrations: schema });
   const logged: string[] = [];
   let runners = 0;
   let enqueued = 0;
@@ -64,23 +67,30 @@ async function setUp(t: TestContext, engine: TestEngine) {
     store,
     clock,
     logged,
-    runner(...jobs: Job[]): JobRunner {
+    runner(...jobs: Job[]) {
       runners += 1;
       // These jobs don't use the services. One that did would fail immediately.
       const services = Object.freeze({}) as Services;
       const random = seededRandom(runners);
       const log = (_level: string, line: string) => logged.push(line);
-      const runner = createJobRunner({ store, jobs, services, clock, random, log });
+      const runner = createWorker({
+        store,
+        jobs,
+        services,
+        clock,
+        random,
+        log,
+        leadership: null,
+        peers: null,
+      });
       t.after(() => runner.close());
       return runner;
     },
-    async enqueue(number: number, notBefore?: number): Promise<string> {
+    async enqueue(number: number, options: EnqueueOptions & { type?: Job } = {}): Promise<string> {
       enqueued += 1;
       const id = `job-${enqueued}`;
       const job = { id, type: doubling(), input: { number }, now: clock.now() };
-      await store.write((tx) =>
-        enqueueJob(tx.database, notBefore === undefined ? job : { ...job, notBefore }),
-      );
+      await store.write((tx) => enqueueJob(tx.database, { ...job, ...options }));
       return id;
     },
     async job(id: string): Promise<JobEntry> {
@@ -96,6 +106,156 @@ async function setUp(t: TestContext, engine: TestEngine) {
     },
   };
 }
+
+async function until(isTrue: () => boolean | Promise<boolean>): Promise<void> {
+  while (!(await isTrue())) await new Promise((resolve) => setImmediate(resolve));
+}
+
+/** A job in its own lane that records the order of starts. It never ends for the number 0. */
+function inLane(runningMax: number, started: number[]): Job {
+  const job = doubling(async ({ input }) => {
+    started.push(input.number);
+    return input.number === 0 ? new Promise(() => {}) : { doubled: 0 };
+  });
+  return { ...job, name: "results.inLane", lane: { name: "narrow", runningMax } };
+}
+
+eachEngine("lanes and leases", (engine) => {
+  test("a full lane doesn't hold up another", async (t) => {
+    const { runner, enqueue, results } = await setUp(t, engine);
+    const started: number[] = [];
+    const type = inLane(2, started);
+    for (let count = 0; count < 6; count++) await enqueue(0, { type });
+    await enqueue(7);
+    const worker = runner(type, doubling());
+    worker.start();
+    await until(async () => (await results()).includes(14));
+    await worker.close();
+    assert.deepEqual(started, [0, 0]);
+  });
+
+  test("courses take turns, each with its oldest job", async (t) => {
+    const { clock, runner, enqueue } = await setUp(t, engine);
+    const started: number[] = [];
+    const type = inLane(1, started);
+    for (const number of [11, 12, 13, 14, 21, 22, 31]) {
+      await enqueue(number, { type, courseId: `course${Math.floor(number / 10)}` });
+      clock.advance(1);
+    }
+    await runner(type).settle();
+    assert.deepEqual(started, [11, 21, 31, 12, 22, 13, 14]);
+  });
+
+  test("a course with a long job running lets the others go first", async (t) => {
+    const { clock, runner, enqueue } = await setUp(t, engine);
+    const started: number[] = [];
+    const type = inLane(2, started);
+    for (const number of [0, 0, 1, 2, 3]) {
+      await enqueue(number, { type, courseId: number === 0 ? "a" : "b" });
+      clock.advance(1);
+    }
+    const worker = runner(type);
+    worker.start();
+    await until(() => started.lastIndexOf(0) > 0);
+    await worker.close();
+    assert.deepEqual(started, [0, 1, 2, 3, 0]);
+  });
+
+  test("a job that makes progress shows it, and keeps its lease for as long as it takes", async (t) => {
+    const { store, clock, runner, enqueue, job } = await setUp(t, engine);
+    const id = await enqueue(1);
+    const rival = runner(doubling());
+    const slow = doubling(async ({ progress }) => {
+      for (let page = 1; page <= 8; page++) {
+        progress(page / 8, `Page ${page}`);
+        clock.advance(leaseMs / 2);
+        await until(async () => {
+          // The previous renewal may not have been answered yet.
+          clock.advance(1);
+          return (await job(id)).sentence === `Page ${page}`;
+        });
+        await rival.settle();
+        const { value } = await store.read((db) => jobAbout(db, [slow], "number"));
+        assert.deepEqual(value, { id, state: "running", fraction: page / 8, sentence: `Page ${page}` });
+      }
+      return { doubled: 2 };
+    });
+    await runner(slow).settle();
+    assert.partialDeepStrictEqual(await job(id), { state: "done", attempt: 1, reason: null, fraction: 1 });
+  });
+
+  test("reports that come twice, or after the lease, change nothing", async (t) => {
+    const { store, clock, enqueue, results } = await setUp(t, engine);
+    const jobId = await enqueue(1);
+    const saved: unknown[] = [];
+    const job = { ...doubling(), save: async ({ piece }: { piece: unknown }) => void saved.push(piece) };
+    const jobs = new Map([[job.name, job]]);
+    const dispatch = createDispatcher({
+      store,
+      clock,
+      random: seededRandom(1),
+      jobs,
+      nodeId: null,
+      log: () => {},
+    });
+    const lanes = [{ lane: "quick", names: [job.name], free: 1 }];
+    const claim = async (worker: string) =>
+      (await dispatch({ kind: "claim", worker, holding: [], lanes })).claims;
+    const [early, late] = [
+      { jobId, fence: 1 },
+      { jobId, fence: 2 },
+    ];
+    assert.partialDeepStrictEqual(await claim("a"), [early]);
+    for (const copy of [1, 2]) await dispatch({ kind: "save", lease: early, index: 0, piece: { copy } });
+    clock.advance(leaseMs - 1);
+    assert.deepEqual(await claim("b"), []);
+    clock.advance(1);
+    assert.partialDeepStrictEqual(await claim("b"), [{ ...late, piecesSaved: 1 }]);
+    assert.ok((await dispatch({ kind: "save", lease: early, index: 1, piece: {} })).isLost);
+    assert.ok((await dispatch({ kind: "finish", lease: early, result: { doubled: 9 } })).isLost);
+    for (const doubled of [2, 3]) await dispatch({ kind: "finish", lease: late, result: { doubled } });
+    assert.deepEqual([saved, await results()], [[{ copy: 1 }], [2]]);
+  });
+
+  test("a scheduled job runs once per period, however many workers start", async (t) => {
+    const { clock, runner } = await setUp(t, engine);
+    let runs = 0;
+    const hourly = jobFor<Tables>()({
+      name: "results.count",
+      title: "Count",
+      everyMs: 3_600_000,
+      inputSchema: z.object({}),
+      run: async () => ({ runs: ++runs }),
+    });
+    const first = runner(hourly);
+    for (const [minutes, expected] of [
+      [0, 1],
+      [59, 1],
+      [1, 2],
+      [600, 3],
+    ] as const) {
+      clock.advance(minutes * 60_000);
+      await Promise.all([first.settle(), runner(hourly).settle()]);
+      assert.equal(runs, expected);
+    }
+  });
+
+  // PostgreSQL is migrated before new code runs.
+  if (engine.name === "sqlite")
+    test("jobs run on the previous schema, and those that wait survive the upgrade", async (t) => {
+      const previous = migrations.filter((each) => each !== jobQueuesMigration);
+      const { store, clock, runner, enqueue, results } = await setUp(t, engine, previous);
+      await enqueue(1, { courseId: "a" });
+      await enqueue(2, { notBefore: clock.now() + 5_000 });
+      const worker = runner(doubling());
+      await worker.settle();
+      assert.deepEqual(await results(), [2]);
+      await store.migrate(migrations);
+      clock.advance(5_000);
+      await worker.settle();
+      assert.deepEqual(await results(), [2, 4]);
+    });
+});
 
 eachEngine("jobs", (engine) => {
   test("a job's result and its end are written together", async (t) => {
@@ -138,9 +298,15 @@ eachEngine("jobs", (engine) => {
       }
       return { doubled: input.number * 2 };
     });
-    const runner = createJobRunner({
-      ...{ store: slowToRead, jobs: [job], services: Object.freeze({}) as Services },
-      ...{ clock, random: seededRandom(9), log: () => {} },
+    const runner = createWorker({
+      store: slowToRead,
+      jobs: [job],
+      services: Object.freeze({}) as Services,
+      clock,
+      random: seededRandom(9),
+      log: () => {},
+      leadership: null,
+      peers: null,
     });
     t.after(() => runner.close());
     await runner.settle();
@@ -194,7 +360,7 @@ eachEngine("jobs", (engine) => {
 
   test("one that is not due waits, and begins by the clock", async (t) => {
     const { clock, runner, enqueue, results } = await setUp(t, engine);
-    await enqueue(1, clock.now() + 5_000);
+    await enqueue(1, { notBefore: clock.now() + 5_000 });
     const worker = runner(doubling());
     await worker.settle();
     assert.deepEqual(await results(), []);
@@ -234,7 +400,7 @@ eachEngine("jobs", (engine) => {
     assert.deepEqual(await results(), [2]);
   });
 
-  test("a worker that comes back after its lease changes nothing: the job is another's", async (t) => {
+  test("a stuck attempt is stopped, and its late result is never saved", async (t) => {
     const { clock, runner, enqueue, job, results } = await setUp(t, engine);
     const id = await enqueue(1);
     const begun = Promise.withResolvers<AbortSignal>();
@@ -271,7 +437,13 @@ eachEngine("jobs", (engine) => {
         .set({ state: "running", attempt: 3, lease_until: clock.now(), fence: 3 })
         .execute(),
     );
-    await runner(doubling()).settle();
+    const told: string[] = [];
+    const fail = async ({ reason }: { reason: string }) => {
+      told.push(reason);
+      throw new Error("even this fails");
+    };
+    await runner({ ...doubling(), fail }).settle();
+    assert.deepEqual(told, [(await job(id)).reason]);
     assert.equal((await job(id)).state, "parked");
     assert.match((await job(id)).reason ?? "", /3 attempts/);
   });

@@ -1,0 +1,177 @@
+/** One attempt at a job: runs it, renews its lease while it's alive, and reports how it ended. */
+import type { JsonObject } from "#base/json.ts";
+import { Unavailable } from "#engines/errors.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { passes } from "../failover.ts";
+import { type AnyNodeRun, FinalFailure, type Job, type JobRun } from "../job.ts";
+import type { Log } from "../kernel.ts";
+import type { Services } from "../services.ts";
+import { type StepParts, stepsOf } from "../step.ts";
+import { heldJob, leaseMs } from "./leases.ts";
+import type { Claim, Dispatch, JobAnswer, JobRequest, Lease, Progress } from "./messages.ts";
+
+/** How often progress is written, at most, and how long a report waits before it's sent again. */
+const beatMs = 500;
+const renewEveryMs = leaseMs / 4;
+const sentenceLengthMax = 200;
+
+/** The attempt ended through no fault of the job. */
+class Interrupted extends Error {
+  override readonly name = "Interrupted";
+}
+
+export interface AttemptOptions extends StepParts {
+  readonly dispatch: Dispatch;
+  /** The position of the dispatcher's newest answer. This node's own copy can be behind it. */
+  readonly position: () => number;
+  readonly services: Services;
+  readonly log: Log;
+}
+
+export class Attempt {
+  readonly job: Job;
+  readonly lease: Lease;
+  /** Resolves when the end is reported, or can't be. Never rejects. */
+  readonly ended: Promise<void>;
+  readonly #options: AttemptOptions;
+  readonly #abort = new AbortController();
+  readonly #aborted = Promise.withResolvers<never>();
+  #aliveAt: number;
+  #renewedAt: number;
+  #isRenewing = false;
+  #unsentProgress: Progress | null = null;
+  #cancelBeat: () => void;
+
+  constructor(job: Job, claim: Claim, options: AttemptOptions) {
+    this.job = job;
+    this.lease = { jobId: claim.jobId, fence: claim.fence };
+    this.#options = options;
+    this.#aliveAt = options.clock.monotonic();
+    this.#renewedAt = this.#aliveAt;
+    this.#cancelBeat = options.clock.after(beatMs, () => this.#beat());
+    this.ended = this.#work(claim).finally(() => this.#cancelBeat());
+  }
+
+  /** Stops the job. If it's still ours, it goes back to the queue and the attempt doesn't count. */
+  interrupt(): void {
+    this.#stop(new Interrupted("The job was canceled or taken over, or its node is shutting down."));
+  }
+
+  #stop(error: Error): void {
+    this.#aborted.reject(error);
+    this.#abort.abort(error);
+  }
+
+  async #work(claim: Claim): Promise<void> {
+    try {
+      const result = await Promise.race([this.#run(claim), this.#aborted.promise]);
+      await this.#deliver({ kind: "finish", lease: this.lease, result });
+    } catch (error) {
+      await this.#failed(claim, error).catch((err: unknown) => {
+        // The row still says "running". The next claim finds it abandoned.
+        const level = err instanceof Unavailable ? "info" : "error";
+        this.#options.log(level, "the end of a job could not be written", { jobId: claim.jobId, err });
+      });
+    }
+  }
+
+  #failed({ jobId, attempt }: Claim, error: unknown): Promise<JobAnswer> {
+    const { lease, job } = this;
+    const err: unknown = this.#abort.signal.reason ?? error;
+    if (err instanceof Interrupted || passes(err)) return this.#deliver({ kind: "giveBack", lease });
+    const isFinal = attempt >= job.attemptsMax || err instanceof FinalFailure;
+    this.#options.log(isFinal ? "error" : "warn", "a job failed", { jobId, job: job.name, attempt, err });
+    return this.#deliver({
+      kind: "fail",
+      lease,
+      reason: err instanceof Error ? err.message : String(err),
+      isFinal,
+    });
+  }
+
+  async #run({ jobId, input, attempt, piecesSaved }: Claim): Promise<JsonObject> {
+    const { store, clock, services, position } = this.#options;
+    const { signal } = this.#abort;
+    const alive = () => {
+      this.#aliveAt = clock.monotonic();
+    };
+    const steps = stepsOf<never>(this.#options, async (database) => {
+      if ((await heldJob(database, this.lease)) === null) this.interrupt();
+      signal.throwIfAborted();
+      alive();
+    });
+    let index = piecesSaved;
+    const run: JobRun<never, unknown> & AnyNodeRun<never, unknown, JsonObject> = {
+      jobId,
+      input: this.job.inputSchema.parse(JSON.parse(input)),
+      attempt,
+      piecesSaved,
+      now: clock.now(),
+      services,
+      signal,
+      write: steps.write,
+      async read(work) {
+        alive();
+        return (await store.read((database) => work(tablesOf(database)), { atLeast: position() })).value;
+      },
+      save: async (piece) => {
+        alive();
+        const { isLost } = await this.#deliver({ kind: "save", lease: this.lease, index: index++, piece });
+        if (isLost) this.interrupt();
+        signal.throwIfAborted();
+      },
+      progress: (fraction, sentence) => {
+        alive();
+        this.#unsentProgress = {
+          // 0 of 0 isn't a number.
+          fraction: Math.min(1, Math.max(0, fraction || 0)),
+          sentence: sentence.slice(0, sentenceLengthMax),
+        };
+      },
+    };
+    return this.job.run(run as never);
+  }
+
+  /** Sends a report until a leader takes it, so that an election doesn't cost minutes of work. */
+  async #deliver(request: JobRequest): Promise<JobAnswer> {
+    const { dispatch, clock } = this.#options;
+    for (;;) {
+      try {
+        return await dispatch(request);
+      } catch (error) {
+        if (!(error instanceof Unavailable) || this.#abort.signal.aborted) throw error;
+      }
+      const pause = new Promise<void>((resolve) => clock.after(beatMs, resolve));
+      await Promise.race([pause, this.#aborted.promise.catch(() => {})]);
+    }
+  }
+
+  #beat(): void {
+    const { clock } = this.#options;
+    const now = clock.monotonic();
+    if (now - this.#aliveAt >= this.job.quietMsMax) {
+      this.#stop(new Error("The job stopped making progress."));
+      return;
+    }
+    this.#cancelBeat = clock.after(beatMs, () => this.#beat());
+    const isDue = this.#unsentProgress !== null || now - this.#renewedAt >= renewEveryMs;
+    if (isDue && !this.#isRenewing) void this.#renew(now);
+  }
+
+  async #renew(now: number): Promise<void> {
+    const progress = this.#unsentProgress;
+    this.#isRenewing = true;
+    try {
+      const { isLost } = await this.#options.dispatch({ kind: "renew", lease: this.lease, progress });
+      if (isLost) this.interrupt();
+      this.#renewedAt = now;
+      if (this.#unsentProgress === progress) this.#unsentProgress = null;
+    } catch (cause) {
+      // The next beat tries again, until another node may have taken over.
+      if (now - this.#renewedAt >= leaseMs)
+        this.#stop(new Error("The job's node couldn't renew its lease.", { cause }));
+    } finally {
+      this.#isRenewing = false;
+    }
+  }
+}

@@ -1,0 +1,154 @@
+/**
+ * Gives jobs to workers and commits what they report, on the node that writes. Each request is one transaction that
+ * checks the fence first, so an effect is committed once, however often or late it's reported.
+ */
+import { assert } from "#base/assert.ts";
+import { createIdSource } from "#base/ids.ts";
+import type { JsonObject } from "#base/json.ts";
+import { Unavailable } from "#engines/errors.ts";
+import type { WriteTransaction } from "#engines/store/port.ts";
+import { hasJobQueues, type JobsTable } from "../feed-tables.ts";
+import type { Job } from "../job.ts";
+import type { Log } from "../kernel.ts";
+import { type StepParts, takeStep } from "../step.ts";
+import {
+  completeJob,
+  endLease,
+  grantLease,
+  heldJob,
+  isAbandoned,
+  leaseMs,
+  runningJobs,
+  updateJob,
+} from "./leases.ts";
+import type { Claim, ClaimRequest, Dispatch, JobRequest } from "./messages.ts";
+import { nextInTurn } from "./turns.ts";
+
+const reasonLengthMax = 500;
+const retryMsMin = 2_000;
+const retryMsMax = 3_600_000;
+/** Keeps a claim a small transaction. */
+const rowsPerClaimMax = 128;
+
+/** The delay before the next attempt: 2 s, 8 s, 32 s, and so on, up to an hour. */
+export function retryDelayMs(attempt: number): number {
+  return Math.min(retryMsMax, retryMsMin * 4 ** (attempt - 1));
+}
+
+export interface DispatcherOptions extends StepParts {
+  readonly jobs: ReadonlyMap<string, Job>;
+  /** This node in its cluster. Null with PostgreSQL. */
+  readonly nodeId: string | null;
+  readonly log: Log;
+}
+
+/** Returns the function that commits a worker's request on this node. */
+export function createDispatcher({ store, clock, random, jobs, nodeId, log }: DispatcherOptions): Dispatch {
+  const nextId = createIdSource(random);
+  /** By lane. A new leader starts from the beginning, which is fair enough. */
+  const lastTurns = new Map<string, string>();
+
+  function jobOf({ name }: JobsTable): Job {
+    const job = jobs.get(name);
+    if (job === undefined) throw new Unavailable(`The leader's version doesn't know the job ${name}.`);
+    return job;
+  }
+
+  async function runHook(
+    tx: WriteTransaction,
+    row: JobsTable,
+    name: "save" | "finish" | "fail",
+    given: JsonObject,
+  ) {
+    const hook = jobOf(row)[name];
+    if (hook === undefined) return;
+    const input: unknown = JSON.parse(row.input);
+    await takeStep(tx, { clock, random, nextId }, (step) => hook({ ...step, ...given, input } as never));
+  }
+
+  async function park(tx: WriteTransaction, row: JobsTable, reason: string): Promise<void> {
+    await endLease(tx.database, row.id, { state: "parked", reason, finished_at: clock.now() });
+    // One broken job must not block the claims of all others.
+    await tx
+      .attempt(() => runHook(tx, row, "fail", { reason }))
+      .catch((err: unknown) => log("error", "a job couldn't record its failure", { jobId: row.id, err }));
+  }
+
+  async function claim(tx: WriteTransaction, { worker, holding, lanes }: ClaimRequest): Promise<Claim[]> {
+    const { database } = tx;
+    const now = clock.now();
+    const seeker = { worker, holding: new Set(holding), isLeader: worker === nodeId, now };
+    const { abandoned = [], alive = [] } = Object.groupBy(await runningJobs(database), (row) =>
+      isAbandoned(row, jobs.get(row.name), seeker) ? "abandoned" : "alive",
+    );
+    for (const { id } of abandoned.slice(0, rowsPerClaimMax))
+      await endLease(database, id, { state: "waiting" });
+    const isUpgraded = await hasJobQueues(database);
+    const mayRun = (job: Job | undefined) =>
+      job !== undefined &&
+      (job.where === "anyNode" || nodeId === null || seeker.isLeader) &&
+      (job.save === undefined || isUpgraded);
+    const claims: Claim[] = [];
+    for (const { lane, names, free } of lanes) {
+      const rows = await nextInTurn(database, {
+        names: names.filter((name) => mayRun(jobs.get(name))),
+        running: alive.filter(({ name }) => jobs.get(name)?.lane.name === lane),
+        after: lastTurns.get(lane) ?? "",
+        limit: Math.min(free, rowsPerClaimMax - claims.length),
+        now,
+      });
+      for (const row of rows) {
+        lastTurns.set(lane, row.queue ?? "");
+        const { attemptsMax } = jobOf(row);
+        if (row.attempt < attemptsMax) claims.push(await grantLease(database, row, seeker));
+        else await park(tx, row, `The last of ${attemptsMax} attempts was interrupted.`);
+      }
+    }
+    return claims;
+  }
+
+  async function report(
+    tx: WriteTransaction,
+    row: JobsTable,
+    request: Exclude<JobRequest, ClaimRequest>,
+  ): Promise<void> {
+    const { database } = tx;
+    const { id, attempt } = row;
+    const now = clock.now();
+    switch (request.kind) {
+      case "renew": {
+        const progress = (await hasJobQueues(database)) ? request.progress : null;
+        return updateJob(database, id, { lease_until: now + leaseMs, ...progress });
+      }
+      case "save": {
+        const { index, piece } = request;
+        // The answer was lost, and the worker asks again.
+        if (index < (row.pieces_saved ?? 0)) return;
+        assert(index === row.pieces_saved, "a job saves its pieces one after the other");
+        await updateJob(database, id, { pieces_saved: index + 1 });
+        return runHook(tx, row, "save", { piece });
+      }
+      case "finish":
+        await completeJob(database, { id, now });
+        return runHook(tx, row, "finish", { result: request.result });
+      case "fail": {
+        // PostgreSQL can't store a zero byte, and an error can quote anything.
+        const reason = request.reason.slice(0, reasonLengthMax).replaceAll("\0", "");
+        if (request.isFinal) return park(tx, row, reason);
+        return endLease(database, id, { state: "waiting", reason, due_at: now + retryDelayMs(attempt) });
+      }
+      case "giveBack":
+        return endLease(database, id, { state: "waiting", attempt: attempt - 1 });
+    }
+  }
+
+  return async (request) => {
+    const { value, position } = await store.write(async (tx) => {
+      if (request.kind === "claim") return { claims: await claim(tx, request), isLost: false };
+      const row = await heldJob(tx.database, request.lease);
+      if (row !== null) await report(tx, row, request);
+      return { claims: [], isLost: row === null };
+    });
+    return { ...value, position };
+  };
+}

@@ -1,0 +1,81 @@
+/**
+ * Who is next in a lane. Each course has its own queue. The queue with the fewest running jobs goes first, and equal
+ * ones take turns. Every look-up is one step in an index, however many jobs are waiting.
+ */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { type FeedTables, hasJobQueues, type JobsTable } from "../feed-tables.ts";
+import { type Parameter, prepared } from "../prepared.ts";
+
+export interface TurnOptions {
+  /** The kinds of jobs to choose from. */
+  readonly names: readonly string[];
+  /** The lane's running jobs, on all nodes. */
+  readonly running: readonly JobsTable[];
+  /** The queue that had the last turn. */
+  readonly after: string;
+  readonly limit: number;
+  readonly now: number;
+}
+
+const dueJobs = (database: Database, now: number) =>
+  tablesOf<FeedTables>(database).selectFrom("jobs").where("state", "=", "waiting").where("due_at", "<=", now);
+
+const firstAfter = prepared<FeedTables>()((db, p: Parameter<{ name: string; after: string; now: number }>) =>
+  dueJobs(db, p("now"))
+    .select("queue")
+    .where("name", "=", p("name"))
+    .where("queue", ">", p("after"))
+    .orderBy("queue")
+    .limit(1),
+);
+
+const oldestIn = prepared<FeedTables>()(
+  (db, p: Parameter<{ name: string; queue: string; now: number; limit: number }>) =>
+    dueJobs(db, p("now"))
+      .selectAll()
+      .where("name", "=", p("name"))
+      .where("queue", "=", p("queue"))
+      .orderBy("due_at")
+      .limit(p("limit")),
+);
+
+/** Up to `limit` jobs that are due, in the order in which they should start. */
+export async function nextInTurn(database: Database, options: TurnOptions): Promise<JobsTable[]> {
+  const { names, running, limit, now } = options;
+  if (!(await hasJobQueues(database)))
+    return dueJobs(database, now)
+      .selectAll()
+      .where("name", "in", names)
+      .orderBy("due_at")
+      .limit(limit)
+      .execute();
+  const busy = Map.groupBy(running, (row) => row.queue);
+  // Enough queues to fill every free place from an idle one.
+  const queues = await queuesInTurn(database, options, limit + busy.size);
+  // If short queues leave places free, the worker asks again at once.
+  const share = Math.min(limit, Math.ceil((limit + running.length) / queues.length));
+  const candidates: { row: JobsTable; ahead: number }[] = [];
+  for (const queue of queues) {
+    const rows: JobsTable[] = [];
+    for (const name of names) rows.push(...(await oldestIn(database, { name, queue, now, limit: share })));
+    rows.sort((a, b) => a.due_at - b.due_at);
+    candidates.push(...rows.map((row, index) => ({ row, ahead: (busy.get(queue)?.length ?? 0) + index })));
+  }
+  candidates.sort((a, b) => a.ahead - b.ahead);
+  return candidates.slice(0, limit).map(({ row }) => row);
+}
+
+/** Up to `count` queues with due jobs: those after the last turn, then those from the beginning. */
+async function queuesInTurn(database: Database, options: TurnOptions, count: number): Promise<string[]> {
+  const { names, now } = options;
+  const queues = new Set<string>();
+  for (let { after } = options; queues.size < count; ) {
+    const firsts: (string | undefined)[] = [];
+    for (const name of names) firsts.push((await firstAfter(database, { name, after, now }))[0]?.queue);
+    const [next] = firsts.sort();
+    if (next === undefined ? after === "" : queues.has(next)) break;
+    if (next !== undefined) queues.add(next);
+    after = next ?? "";
+  }
+  return [...queues];
+}

@@ -1,0 +1,197 @@
+/**
+ * The worker of a node. It looks for due jobs in the node's own copy of the store, so an idle cluster sends nothing.
+ * Then it claims as many as its lanes have room for.
+ */
+import { assert, present } from "#base/assert.ts";
+import { uuidv7 } from "#base/ids.ts";
+import { Unavailable } from "#engines/errors.ts";
+import type { Peers } from "#engines/peer/port.ts";
+import type { FeedTables } from "../feed-tables.ts";
+import type { Job } from "../job.ts";
+import type { Log } from "../kernel.ts";
+import type { Background } from "../leader-work.ts";
+import type { Leadership } from "../leadership.ts";
+import { type Parameter, prepared } from "../prepared.ts";
+import type { RestoredCopy } from "../restored-copy.ts";
+import type { Services } from "../services.ts";
+import type { StepParts } from "../step.ts";
+import { createWorkLoop } from "../work-loop.ts";
+import { Attempt, type AttemptOptions } from "./attempt.ts";
+import { createDispatcher } from "./dispatcher.ts";
+import { isAbandoned, runningJobs } from "./leases.ts";
+import type { Claim, ClaimRequest } from "./messages.ts";
+import { dispatchOnLeader } from "./remote.ts";
+import { createScheduler, discardHeld } from "./upkeep.ts";
+
+export interface WorkerOptions extends StepParts {
+  readonly jobs: readonly Job[];
+  readonly services: Services;
+  readonly log: Log;
+  /** Null with PostgreSQL, where every node writes. */
+  readonly leadership: Leadership | null;
+  /** Null without other nodes. */
+  readonly peers: Peers | null;
+  /** Missing for a school that was never restored. */
+  readonly restoredCopy?: Pick<RestoredCopy, "closedSince" | "discardBefore">;
+}
+
+/** How often to look without a commit, because jobs also become due and leases end as time passes. */
+const restMs = 1_000;
+
+/** Creates the worker. Closing it stops its jobs and returns them to the queue. */
+export function createWorker(options: WorkerOptions): Background {
+  const { store, clock, log, leadership, peers, restoredCopy } = options;
+  const jobs = new Map(options.jobs.map((job) => [job.name, job]));
+  assert(jobs.size === options.jobs.length, "no two jobs have the same name");
+  const lanes = [...Map.groupBy(options.jobs, (job) => job.lane)];
+  assert(new Set(lanes.map(([{ name }]) => name)).size === lanes.length, "no two lanes have the same name");
+  const nodeId = leadership?.selfId ?? null;
+  // With the node's id, a restarted node finds its old jobs at once.
+  const worker = nodeId ?? uuidv7(clock.now(), options.random);
+  const here = createDispatcher({ ...options, jobs, nodeId });
+  const dispatch =
+    leadership === null || peers === null
+      ? here
+      : dispatchOnLeader(here, { peers, leadership, cluster: store.cluster, log });
+  const enqueueScheduled = createScheduler(options, options.jobs);
+  const selectDue = dueQuery(options.jobs);
+  const attempts = new Set<Attempt>();
+  const subscriptions: (() => void)[] = [];
+  let position = 0;
+  let endedCount = 0;
+  let isHeldDiscarded = false;
+  let isWaitingForLeader = false;
+
+  const forAttempts: AttemptOptions = {
+    ...options,
+    position: () => position,
+    async dispatch(request) {
+      const answer = await dispatch(request);
+      position = Math.max(position, answer.position);
+      return answer;
+    },
+  };
+
+  const loop = createWorkLoop({
+    clock,
+    async step() {
+      try {
+        const hasClaimed = jobs.size > 0 && (await claim());
+        isWaitingForLeader = false;
+        return hasClaimed ? 0 : restMs;
+      } catch (err) {
+        // An election, or a leader with the previous version. Growing delays would keep jobs waiting afterwards.
+        if (!(err instanceof Unavailable)) throw err;
+        if (!isWaitingForLeader) log("info", "this node can't claim jobs right now", { reason: err.message });
+        isWaitingForLeader = true;
+        return restMs;
+      }
+    },
+    failed: (err, retryInMs) => log("error", "the queue of jobs failed", { retryInMs, err }),
+  });
+
+  /** Claims what this node can start now. Returns whether to look again at once. */
+  async function claim(): Promise<boolean> {
+    const writes = leadership?.isLeader ?? true;
+    const isClosed = (restoredCopy?.closedSince() ?? null) !== null;
+    const discardBefore = restoredCopy?.discardBefore() ?? null;
+    if (writes && discardBefore !== null && !isHeldDiscarded) {
+      await discardHeld(options, options.jobs, discardBefore);
+      isHeldDiscarded = true;
+    }
+    if (writes) await enqueueScheduled();
+    // Jobs that reach people outside only start where the held ones were discarded first.
+    const request = await look((job) =>
+      job.discard === undefined ? writes || job.where === "anyNode" : writes && !isClosed,
+    );
+    if (request === null) return false;
+    const { claims } = await forAttempts.dispatch(request);
+    for (const each of claims) begin(each);
+    // A claim without lanes has returned abandoned jobs to the queue, unless the leader's clock disagrees.
+    return claims.length > 0 || (writes && request.lanes.length === 0);
+  }
+
+  /** Stops attempts that have lost their job. Returns what to claim, or null if there is nothing. */
+  async function look(mayRun: (job: Job) => boolean): Promise<ClaimRequest | null> {
+    const now = clock.now();
+    const { value } = await store.read(
+      async (database) => ({ running: await runningJobs(database), due: await selectDue(database, { now }) }),
+      { atLeast: position },
+    );
+    const fences = new Map(value.running.map(({ id, fence }) => [id, fence]));
+    const own = [...attempts];
+    for (const attempt of own)
+      if (fences.get(attempt.lease.jobId) !== attempt.lease.fence) attempt.interrupt();
+    const wanted = lanes
+      .map(([lane, inLane]) => ({
+        lane: lane.name,
+        names: inLane
+          .filter((job) => value.due[0]?.[job.name] !== null && mayRun(job))
+          .map(({ name }) => name),
+        free: lane.runningMax - own.filter(({ job }) => job.lane === lane).length,
+      }))
+      .filter(({ names, free }) => names.length > 0 && free > 0);
+    const holding = own.map(({ lease }) => lease.jobId);
+    const seeker = { worker, holding: new Set(holding), isLeader: leadership?.isLeader ?? false, now };
+    const hasWork =
+      wanted.length > 0 || value.running.some((row) => isAbandoned(row, jobs.get(row.name), seeker));
+    return hasWork ? { kind: "claim", worker, holding, lanes: wanted } : null;
+  }
+
+  function begin(claimed: Claim): void {
+    const attempt = new Attempt(
+      present(jobs.get(claimed.name), "we asked for this job"),
+      claimed,
+      forAttempts,
+    );
+    attempts.add(attempt);
+    void attempt.ended.then(() => {
+      attempts.delete(attempt);
+      endedCount += 1;
+      loop.wake();
+    });
+  }
+
+  const allEnded = () => Promise.all([...attempts].map(({ ended }) => ended));
+
+  return {
+    start() {
+      subscriptions.push(store.onCommit(loop.wake));
+      if (leadership !== null) subscriptions.push(leadership.onChange(loop.wake));
+      loop.start();
+    },
+    async settle() {
+      // A job that ends while the queue is being read can have enqueued another one, which that read didn't see.
+      let endedBefore: number;
+      do {
+        await allEnded();
+        endedBefore = endedCount;
+        await loop.settle();
+      } while (attempts.size > 0 || endedCount > endedBefore);
+    },
+    async close() {
+      for (const unsubscribe of subscriptions.splice(0)) unsubscribe();
+      await loop.close();
+      for (const attempt of attempts) attempt.interrupt();
+      await allEnded();
+    },
+  };
+}
+
+/** One row with a column for each kind of job, which is null if none is due. It runs after every commit. */
+function dueQuery(jobs: readonly Job[]) {
+  return prepared<FeedTables>()((db, p: Parameter<{ now: number }>) =>
+    db.selectNoFrom((eb) =>
+      jobs.map(({ name }) =>
+        eb
+          .selectFrom("jobs")
+          .select("due_at")
+          .where("state", "=", "waiting")
+          .where("name", "=", name)
+          .where("due_at", "<=", p("now"))
+          .limit(1)
+          .as(name),
+      ),
+    ),
+  );
+}
