@@ -21,19 +21,23 @@ const quickImports = `--import=${new URL("./quick-imports.js", import.meta.url)}
 /** The folder where Lyceum is installed. */
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
-/** Runs the pinned Node with these arguments, and ends with the same status. */
-export function runPinnedNode(words, environment = {}) {
+/**
+ * Runs the pinned Node with these arguments, and ends with the same status. A server replaces this process where Node
+ * can do that, which saves 50 MB. It then watches npm itself.
+ */
+export function runPinnedNode(words, { environment = {}, isServer = false } = {}) {
   const node = chooseNode();
+  // The path is for programs with "#!/usr/bin/env node".
+  const env = { ...environment, ...process.env, ...pathWith(dirname(node)) };
+  if (isServer && process.execve !== undefined && process.platform !== "win32")
+    process.execve(node, [node, quickImports, ...words], {
+      ...env,
+      LYCEUM_LAUNCHER_PID: npmProcesses().join(),
+    });
   const child = spawn(node, [quickImports, ...words], {
     stdio: "inherit",
-    env: {
-      ...process.env,
-      ...environment,
-      // So that programs with "#!/usr/bin/env node" also use the pinned Node.
-      ...pathWith(dirname(node)),
-      // A server ends when this process does, even if it can't forward the signal.
-      LYCEUM_LAUNCHER_PID: String(process.pid),
-    },
+    // A server ends when this process does, even if it can't forward the signal.
+    env: { ...env, LYCEUM_LAUNCHER_PID: String(process.pid) },
   });
   for (const signal of signals) process.on(signal, () => child.kill(signal));
   onNpmEnd(() => child.kill("SIGTERM"));
@@ -48,15 +52,20 @@ export function runPinnedNode(words, environment = {}) {
  * without this, killing `npm start` or `npx lyceum serve` would leave the server running.
  */
 function onNpmEnd(then) {
-  if (process.env.npm_command === undefined) return;
-  const parent = process.ppid;
-  const npm = shellsParent(parent);
+  const starters = npmProcesses();
+  if (starters.length === 0) return;
   const look = setInterval(() => {
-    if (process.ppid === parent && (npm === null || isRunning(npm))) return;
+    if (process.ppid === starters[0] && starters.every(isRunning)) return;
     clearInterval(look);
     then();
   }, lookMs);
   look.unref();
+}
+
+/** The ids of npm's shell and of npm, if they started this process. */
+function npmProcesses() {
+  if (process.env.npm_command === undefined) return [];
+  return [process.ppid, shellsParent(process.ppid)].filter(Boolean);
 }
 
 /** The parent of the process `pid` if that is a shell, otherwise null. */

@@ -2,6 +2,8 @@
  * Every process starts here. It reads the command line and runs the command. The server's code is only loaded when
  * needed, because all commands start here.
  */
+
+import { flushCompileCache } from "node:module";
 import type { JsonValue } from "#base/json.ts";
 import { confirm } from "#doors/cli/composed-command.ts";
 import { CliFailure } from "#doors/cli/failure.ts";
@@ -124,6 +126,8 @@ async function main(words: readonly string[]): Promise<number> {
   const rest = words.slice(command.name.split(" ").length);
   const { operand, flags, sources } = readCommandLine(command.name, rest, command.takes ?? {});
   const { config, provenance } = readConfig(sources);
+  // Node would keep the compiled code in memory, and only save it at a clean exit.
+  flushCompileCache();
   return command.run(config, { provenance, operand, flags, given: sources.flags });
 }
 

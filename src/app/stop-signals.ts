@@ -6,9 +6,12 @@
 /** A second signal within this time is the same one again. Impatient people take longer. */
 const sameSignalMs = 2_000;
 const lookMs = 250;
-/** The process id from `bin/pinned-node.js`. Not a number without a launcher. */
-const launcher = Number(process.env.LYCEUM_LAUNCHER_PID);
-const isChildOfLauncher = process.ppid === launcher;
+/** From `bin/pinned-node.js`: its process id, or those of npm if this process has replaced it. */
+const launchers = (process.env.LYCEUM_LAUNCHER_PID ?? "")
+  .split(",")
+  .map(Number)
+  .filter((pid) => pid > 0);
+const isChildOfLauncher = process.ppid === launchers[0];
 
 export interface StopHandlers {
   /** Called once, with the reason. */
@@ -37,9 +40,9 @@ export function onStopSignals({ stop, stopAtOnce }: StopHandlers): void {
 
 function onLauncherEnd(then: () => void): void {
   // Without a launcher, a server can outlive the shell that started it.
-  if (Number.isNaN(launcher)) return;
+  if (launchers.length === 0) return;
   const look = setInterval(() => {
-    if (isRunning(launcher) && (process.ppid === launcher || !isChildOfLauncher)) return;
+    if (launchers.every(isRunning) && (process.ppid === launchers[0] || !isChildOfLauncher)) return;
     clearInterval(look);
     then();
   }, lookMs);

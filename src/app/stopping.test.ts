@@ -13,6 +13,8 @@ import { bareEnvironment } from "./testing/environment.ts";
 
 const launcher = join(import.meta.dirname, "../../bin/lyceum.js");
 const direct = [process.execPath, launcher];
+/** Before Node 22.15, the launcher stays as the server's parent. */
+const onOldNode = [process.execPath, "--import=data:text/javascript,delete process.execve", launcher];
 const throughNpm = ["npm", "exec", "--no", "--", "node", launcher];
 const limit = { timeout: 120_000 };
 
@@ -70,7 +72,7 @@ async function withFolder(use: (folder: string) => Promise<void>): Promise<void>
 
 test("systemctl stop reaches launcher and server, and both let requests end", limit, () =>
   withFolder(async (folder) => {
-    const { starter, server, port, logged, log } = await serve(folder, direct);
+    const { starter, server, port, logged, log } = await serve(folder, onOldNode);
     const letGo = await slowRequest(port);
     process.kill(server, "SIGTERM");
     await logged('"stopping"');
@@ -86,7 +88,8 @@ test("systemctl stop reaches launcher and server, and both let requests end", li
 
 test("a second signal from an impatient person stops the server at once", limit, () =>
   withFolder(async (folder) => {
-    const { starter, port, logged, log } = await serve(folder, direct);
+    const { starter, server, port, logged, log } = await serve(folder, direct);
+    assert.equal(server, starter.pid, "the server has replaced the launcher");
     await slowRequest(port);
     starter.kill("SIGTERM");
     await logged('"stopping"');
@@ -97,7 +100,7 @@ test("a second signal from an impatient person stops the server at once", limit,
 );
 
 for (const [name, command] of [
-  ["the launcher", direct],
+  ["the launcher", onOldNode],
   ["npm", throughNpm],
 ] as const)
   for (const signal of ["SIGTERM", "SIGKILL"] as const)
