@@ -133,10 +133,10 @@ export function attachments<Tables, Row extends FileColumns>(spec: AttachmentSpe
       return key.reduce((rows, column) => rows.orderBy(column), select(db, match)).execute();
     },
 
-    /** One file, for operations whose policy has already found it. */
+    /** One file that is known to exist. */
     async get(db: Db, match: Match<Row>): Promise<Row> {
       const [row] = await select(db, match).execute();
-      return present(row, "the policy has found the file");
+      return present(row, "the file exists");
     },
 
     /** Deletes as many matching files as fit into a step. Returns how many. */

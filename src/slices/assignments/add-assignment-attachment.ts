@@ -3,7 +3,6 @@ import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { changedBy, requireCourseRoom } from "#slices/courses/api.ts";
-import { assignmentRow } from "./assignments.ts";
 import {
   attachmentOf,
   attachmentRefusals,
@@ -26,16 +25,13 @@ export const addAssignmentAttachment = operation({
   output: Attachment,
   policy: teachesAssignment,
   refusals: { ...attachmentRefusals, too_many_attachments: "failed_precondition" },
-  async prepare({ input, blob, read, services }) {
+  async prepare({ found: { courseId }, blob, read, services }) {
     await requireAttachable({ blob, services }, attachmentRule);
     const { slices } = services;
-    await read(async (db) => {
-      const { course_id: courseId } = await assignmentRow(db, input.assignmentId);
-      await requireCourseRoom(db, { slices, courseId, more: uploadOf({ blob }).bytes });
-    });
+    await read((db) => requireCourseRoom(db, { slices, courseId, more: uploadOf({ blob }).bytes }));
   },
-  async handle({ input, actor, tx, now, newId, emit, blob, blobs }) {
-    const { id: assignmentId, course_id: courseId } = await assignmentRow(tx, input.assignmentId);
+  async handle({ found: { row: assignment }, actor, tx, now, newId, emit, blob, blobs }) {
+    const { id: assignmentId, course_id: courseId } = assignment;
     if ((await attachmentsOf(tx, assignmentId)).length >= attachmentsMax)
       throw new Refusal(
         "too_many_attachments",

@@ -3,9 +3,8 @@ import { fileRefusals, pagesOf } from "#kernel/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { personOf } from "#kernel/policy.ts";
 import { requireAccepted } from "./accepted-files.ts";
-import { assignmentRow } from "./assignments.ts";
 import { draftFiles, draftOf, draftRow, touchDraft } from "./drafts.ts";
-import { openRefusals, requireOpen, standingOf } from "./handing-in.ts";
+import { loadSubmissionContext, openRefusals, requireOpen } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, Draft } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -24,18 +23,18 @@ export const addDraftFile = operation({
     too_many_files: "failed_precondition",
     ...openRefusals,
   },
-  async prepare({ input, blob, read, services }) {
+  async prepare({ found, blob, services }) {
     const file = uploadOf({ blob });
-    requireAccepted(file, await read((db) => assignmentRow(db, input.assignmentId)));
+    requireAccepted(file, found.row);
     // Opened only to refuse a file now that graders couldn't open later.
     await pagesOf(file, services);
   },
   async handle(context) {
-    const { input, actor, tx, now, newId } = context;
+    const { found, actor, tx, now, newId } = context;
     const { personId } = personOf(actor);
-    const standing = await standingOf(tx, input.assignmentId, personId);
-    const { assignment, owner } = standing;
-    requireOpen(standing, now);
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    const { assignment, owner } = submitter;
+    requireOpen(submitter, now);
     requireAccepted(uploadOf(context), assignment);
     const max = assignment.files_max;
     await draftFiles.add(
@@ -43,9 +42,9 @@ export const addDraftFile = operation({
       { id: newId(), assignment_id: assignment.id, owner_key: owner.key, added_by: personId, added_at: now },
       { per: ["assignment_id", "owner_key"], max, code: "too_many_files", message: tooMany(max) },
     );
-    const row = await draftRow(tx, standing);
-    await touchDraft({ tx, now }, standing, personId, row, row?.text ?? "");
-    return draftOf(tx, standing);
+    const row = await draftRow(tx, submitter);
+    await touchDraft({ tx, now }, submitter, personId, row, row?.text ?? "");
+    return draftOf(tx, submitter);
   },
 });
 

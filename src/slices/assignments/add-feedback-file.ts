@@ -28,18 +28,13 @@ export const addFeedbackFile = operation({
     feedback_files_full: "failed_precondition",
     file_empty: "invalid_input",
   },
-  async handle({ input, actor, tx, now, newId, blob, blobs }) {
+  async handle({ input, found: { row: work }, actor, tx, now, newId, blob, blobs }) {
     const file = uploadOf({ blob });
     if (file.bytes === 0)
       throw new Refusal("file_empty", `${file.fileName} is empty. Save it again, then upload it.`, {
         kind: "invalid_input",
         problems: [{ field: "uploadId", message: "This file is empty." }],
       });
-    const work = await tx
-      .selectFrom("submissions")
-      .selectAll()
-      .where("id", "=", input.submissionId)
-      .executeTakeFirstOrThrow();
     const names = await nameView(tx, work.assignment_id, [work.student_id]);
     requireGradable(work, { studentId: input.studentId, names });
     const row = await feedbackFiles.add(

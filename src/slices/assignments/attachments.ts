@@ -58,15 +58,6 @@ export function attachmentOf(row: AssignmentAttachmentVersionsTable): Attachment
   };
 }
 
-/** For operations whose policy has already found it. */
-export function attachmentRow(db: Db, attachmentId: string): Promise<AssignmentAttachmentsTable> {
-  return db
-    .selectFrom("assignment_attachments")
-    .selectAll()
-    .where("id", "=", attachmentId)
-    .executeTakeFirstOrThrow();
-}
-
 /** Refuses the change if someone else has replaced or removed the attachment. */
 export function requireAttachmentVersion(row: AssignmentAttachmentsTable, seen: number): void {
   if (row.removed_at !== null)

@@ -2,9 +2,9 @@ import { z } from "zod";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
-import { loadStanding, teaches } from "#slices/courses/api.ts";
+import { teaches } from "#slices/courses/api.ts";
 import { attachmentIdField, seesAttachment } from "./attachment-policy.ts";
-import { attachmentRow, attachmentVersions } from "./attachments.ts";
+import { attachmentVersions } from "./attachments.ts";
 import { operation } from "./tables.ts";
 
 /**
@@ -24,10 +24,10 @@ export const downloadAssignmentAttachment = operation({
   }),
   output: FileReference,
   policy: seesAttachment,
-  async handle({ input, actor, db }) {
-    const { id, version: newest, course_id } = await attachmentRow(db, input.attachmentId);
+  async handle({ input, found, db }) {
+    const { id, version: newest } = found.row;
     const version = input.version ?? newest;
-    const mayOpen = version === newest || teaches(await loadStanding(db, actor, course_id));
+    const mayOpen = version === newest || teaches(found.standing);
     const [row] = mayOpen ? await attachmentVersions.list(db, { attachment_id: id, version }) : [];
     if (row === undefined)
       throw new Refusal(

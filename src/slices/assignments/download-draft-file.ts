@@ -4,7 +4,7 @@ import { Refusal } from "#kernel/errors.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
 import { personOf } from "#kernel/policy.ts";
 import { filesInDraft } from "./drafts.ts";
-import { standingOf } from "./handing-in.ts";
+import { loadSubmissionContext } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, draftFileIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -18,9 +18,9 @@ export const downloadDraftFile = operation({
   input: z.strictObject({ assignmentId: assignmentIdField, fileId: draftFileIdField }),
   output: FileReference,
   policy: handsInAssignment,
-  async handle({ input, actor, db }) {
-    const standing = await standingOf(db, input.assignmentId, personOf(actor).personId);
-    const file = (await filesInDraft(db, standing)).find(({ id }) => id === input.fileId);
+  async handle({ input, found, actor, db }) {
+    const submitter = await loadSubmissionContext(db, found.row, personOf(actor).personId);
+    const file = (await filesInDraft(db, submitter)).find(({ id }) => id === input.fileId);
     if (file === undefined) throw new Refusal("not_found", "Your draft doesn't have this file.");
     return fileOf(file);
   },

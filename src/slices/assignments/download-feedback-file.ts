@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
-import { feedbackFiles } from "./feedback-files.ts";
 import { feedbackFileIdField, seesFeedbackFile } from "./grading-policy.ts";
 import { operation } from "./tables.ts";
 
@@ -14,5 +13,5 @@ export const downloadFeedbackFile = operation({
   input: z.strictObject({ feedbackFileId: feedbackFileIdField }),
   output: FileReference,
   policy: seesFeedbackFile,
-  handle: async ({ input, db }) => fileOf(await feedbackFiles.get(db, { id: input.feedbackFileId })),
+  handle: async ({ found }) => fileOf(found.row),
 });

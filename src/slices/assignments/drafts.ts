@@ -7,7 +7,7 @@ import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { CommandContext } from "#kernel/operation.ts";
-import type { Standing } from "./handing-in.ts";
+import type { SubmissionContext } from "./handing-in.ts";
 import type { Draft } from "./schema.ts";
 import type { AssignmentsTables, SubmissionDraftFilesTable, SubmissionDraftsTable } from "./tables.ts";
 
@@ -65,7 +65,7 @@ export function requireDraftVersion(row: SubmissionDraftsTable | undefined, vers
 /** Saves the draft's text, or only records that its files have changed. */
 export async function touchDraft(
   { tx, now }: Pick<CommandContext<AssignmentsTables, unknown, unknown>, "tx" | "now">,
-  { assignment, owner }: Standing,
+  { assignment, owner }: SubmissionContext,
   personId: string,
   row: SubmissionDraftsTable | undefined,
   text: string,

@@ -11,7 +11,13 @@ import { isLate, windowAt } from "./dates.ts";
 import { draftOf } from "./drafts.ts";
 import { datesOfWork } from "./extensions.ts";
 import { gradingRow } from "./grading-settings.ts";
-import { allowanceOf, requireOpen, type Standing, standingOf, stateOf } from "./handing-in.ts";
+import {
+  allowanceOf,
+  loadSubmissionContext,
+  requireOpen,
+  type SubmissionContext,
+  stateOf,
+} from "./handing-in.ts";
 import { latePercentAt } from "./late-now.ts";
 import { submissionOf } from "./owners.ts";
 import { handsInAssignment } from "./policy.ts";
@@ -43,9 +49,9 @@ export const getMySubmission = operation({
     })
     .meta({ id: "MySubmissionAnswer" }),
   policy: handsInAssignment,
-  async handle({ input, actor, db, now }) {
+  async handle({ input, found, actor, db, now }) {
     const { personId } = personOf(actor);
-    const standing = await standingOf(db, input.assignmentId, personId);
+    const submitter = await loadSubmissionContext(db, found.row, personId);
     const { assignmentId } = input;
     const counted = await workThatCounts(db, { assignments: [assignmentId], studentIds: [personId] });
     const submissionId = counted.get(markKey(assignmentId, personId))?.submissionId;
@@ -54,10 +60,10 @@ export const getMySubmission = operation({
         ? undefined
         : await db.selectFrom("submissions").selectAll().where("id", "=", submissionId).executeTakeFirst();
     return {
-      submission: row === undefined ? null : await mySubmissionOf(db, standing, row, { personId, now }),
-      draft: await draftOf(db, standing),
+      submission: row === undefined ? null : await mySubmissionOf(db, submitter, row, { personId, now }),
+      draft: await draftOf(db, submitter),
       // What may still be submitted depends on what the group has submitted, with or without this student.
-      terms: await termsOf(db, standing, await submissionOf(db, assignmentId, standing.owner), {
+      terms: await termsOf(db, submitter, await submissionOf(db, assignmentId, submitter.owner), {
         now,
         countedId: submissionId,
       }),
@@ -67,7 +73,7 @@ export const getMySubmission = operation({
 
 async function mySubmissionOf(
   db: Kysely<AssignmentsTables>,
-  { assignment }: Pick<Standing, "assignment">,
+  { assignment }: Pick<SubmissionContext, "assignment">,
   row: SubmissionsTable,
   { personId, now }: { readonly personId: string; readonly now: number },
 ): Promise<MySubmission> {
@@ -147,15 +153,15 @@ const joinedLater =
 
 async function termsOf(
   db: Kysely<AssignmentsTables>,
-  standing: Standing,
+  submitter: SubmissionContext,
   row: SubmissionsTable | undefined,
   { now, countedId }: { readonly now: number; readonly countedId: string | undefined },
 ): Promise<MyTerms> {
-  const { assignment, owner, extension, dates } = standing;
+  const { assignment, owner, extension, dates } = submitter;
   const state = row === undefined ? null : await stateOf(db, row);
   const allowance = await allowanceOf(db, assignment, extension, dates, row);
   const whyNot = refusalOf(() => {
-    requireOpen(standing, now);
+    requireOpen(submitter, now);
     handIn(state, allowance);
   });
   const isOfOthers = row !== undefined && row.withdrawn_at === null && row.id !== countedId;
@@ -166,11 +172,11 @@ async function termsOf(
     isOwnDate: dueAt !== assignment.due_at || untilAt !== assignment.until_at,
     attemptsUsed: allowance.used,
     window: windowAt(dates, now),
-    latePercentNow: (await latePercentAt(db, standing, now)) ?? 0,
+    latePercentNow: (await latePercentAt(db, submitter, now)) ?? 0,
     mayHandIn: whyNot === null,
     whyNot: whyNot !== null && isOfOthers ? joinedLater : whyNot,
     mayWithdraw:
-      state !== null && !isOfOthers && refusalOf(() => withdrawn(standing, state, allowance, now)) === null,
+      state !== null && !isOfOthers && refusalOf(() => withdrawn(submitter, state, allowance, now)) === null,
     members: owner.memberIds.map((id) => personName(id, people)),
   };
 }

@@ -6,7 +6,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { HeldBlobs } from "#kernel/held-blobs.ts";
 import type { CommandContext } from "#kernel/operation.ts";
-import { assignmentRow, holderOfAttempt } from "./assignments.ts";
+import { holderOfAttempt } from "./assignments.ts";
 import { type AssignmentDates, isLate, windowAt } from "./dates.ts";
 import { submissionReceived } from "./events.ts";
 import { datesOf, extensionOf } from "./extensions.ts";
@@ -46,26 +46,26 @@ type Context = Pick<
 };
 
 /** The state of one student or group in an assignment. */
-export interface Standing {
+export interface SubmissionContext {
   readonly assignment: AssignmentsTable;
   readonly owner: Owner;
   readonly extension: AssignmentExtensionsTable | undefined;
   readonly dates: AssignmentDates;
 }
 
-export async function standingOf(
+/** Who the person submits as, and which dates apply to them. */
+export async function loadSubmissionContext(
   tx: Context["tx"],
-  assignmentId: string,
+  assignment: AssignmentsTable,
   personId: string,
-): Promise<Standing> {
-  const assignment = await assignmentRow(tx, assignmentId);
+): Promise<SubmissionContext> {
   const owner = await ownerOf(tx, assignment, personId);
-  const extension = await extensionOf(tx, assignmentId, owner.key);
+  const extension = await extensionOf(tx, assignment.id, owner.key);
   return { assignment, owner, extension, dates: datesOf(assignment, extension) };
 }
 
 /** Refuses work before the assignment opens, after it closes for this student, and from students without a group. */
-export function requireOpen({ owner, dates }: Pick<Standing, "owner" | "dates">, now: number): void {
+export function requireOpen({ owner, dates }: Pick<SubmissionContext, "owner" | "dates">, now: number): void {
   const window = windowAt(dates, now);
   if (window === "upcoming")
     throw new Refusal("not_open", "This assignment isn't open yet. Nothing was submitted.");
@@ -89,7 +89,7 @@ export interface Work {
 /** Makes `work` the next attempt. The caller has checked the content; this checks whether it can be submitted now. */
 export async function takeAttempt(
   { tx, now, newId, random, emit, blobs }: Context,
-  { assignment, owner, extension, dates }: Standing,
+  { assignment, owner, extension, dates }: SubmissionContext,
   personId: string,
   { files, text }: Work,
   sign: Sign,

@@ -3,14 +3,14 @@ import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/errors.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { isLate } from "./dates.ts";
-import type { Standing } from "./handing-in.ts";
+import type { SubmissionContext } from "./handing-in.ts";
 import { latePolicyOf, reductionPercent } from "./late-policy.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 /** The late deduction in percent, or null if the work would be on time. */
 export async function latePercentAt(
   db: Kysely<AssignmentsTables>,
-  { assignment, dates: { dueAt } }: Pick<Standing, "assignment" | "dates">,
+  { assignment, dates: { dueAt } }: Pick<SubmissionContext, "assignment" | "dates">,
   now: number,
 ): Promise<number | null> {
   if (!isLate(dueAt, now)) return null;

@@ -2,13 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { attachmentIdField, teachesAttachment } from "./attachment-policy.ts";
-import {
-  attachmentOf,
-  attachmentRow,
-  attachmentsOf,
-  attachmentVersions,
-  requireAttachmentVersion,
-} from "./attachments.ts";
+import { attachmentOf, attachmentsOf, attachmentVersions, requireAttachmentVersion } from "./attachments.ts";
 import { assignmentUpdated } from "./events.ts";
 import { Attachment, attachmentsMax } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -30,8 +24,7 @@ export const removeAssignmentAttachment = operation({
     attachment_removed: "failed_precondition",
     too_many_attachments: "failed_precondition",
   },
-  async handle({ input, tx, now, emit }) {
-    const row = await attachmentRow(tx, input.attachmentId);
+  async handle({ input, found: { row }, tx, now, emit }) {
     const { assignment_id: assignmentId, course_id: courseId } = row;
     if (input.restore) {
       requireAttachmentVersion({ ...row, removed_at: null }, input.version);

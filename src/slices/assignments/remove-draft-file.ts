@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
 import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "./drafts.ts";
-import { standingOf } from "./handing-in.ts";
+import { loadSubmissionContext } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, Draft, draftFileIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -15,14 +15,14 @@ export const removeDraftFile = operation({
   input: z.strictObject({ assignmentId: assignmentIdField, fileId: draftFileIdField }),
   output: Draft,
   policy: handsInAssignment,
-  async handle({ input, actor, tx, now, blobs }) {
+  async handle({ input, found, actor, tx, now, blobs }) {
     const { personId } = personOf(actor);
-    const standing = await standingOf(tx, input.assignmentId, personId);
-    const file = (await filesInDraft(tx, standing)).find(({ id }) => id === input.fileId);
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    const file = (await filesInDraft(tx, submitter)).find(({ id }) => id === input.fileId);
     if (file === undefined) throw new Refusal("not_found", "Your draft doesn't have this file.");
     await draftFiles.remove({ tx, blobs }, [file]);
-    const row = await draftRow(tx, standing);
-    await touchDraft({ tx, now }, standing, personId, row, row?.text ?? "");
-    return draftOf(tx, standing);
+    const row = await draftRow(tx, submitter);
+    await touchDraft({ tx, now }, submitter, personId, row, row?.text ?? "");
+    return draftOf(tx, submitter);
   },
 });

@@ -12,8 +12,7 @@ export const removeFeedbackFile = operation({
   input: z.strictObject({ feedbackFileId: feedbackFileIdField }),
   output: FeedbackFile,
   policy: gradesFeedbackFile,
-  async handle({ input, tx, blobs }) {
-    const row = await feedbackFiles.get(tx, { id: input.feedbackFileId });
+  async handle({ found: { row }, tx, blobs }) {
     await feedbackFiles.remove({ tx, blobs }, [row]);
     return feedbackFileOf(row);
   },

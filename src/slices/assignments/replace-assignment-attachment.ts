@@ -6,7 +6,6 @@ import { attachmentIdField, teachesAttachment } from "./attachment-policy.ts";
 import {
   attachmentOf,
   attachmentRefusals,
-  attachmentRow,
   attachmentRule,
   attachmentVersions,
   requireAttachmentVersion,
@@ -33,16 +32,12 @@ export const replaceAssignmentAttachment = operation({
     stale_version: "conflict",
     attachment_removed: "failed_precondition",
   },
-  async prepare({ input, blob, read, services }) {
+  async prepare({ found: { courseId }, blob, read, services }) {
     await requireAttachable({ blob, services }, attachmentRule);
     const { slices } = services;
-    await read(async (db) => {
-      const { course_id: courseId } = await attachmentRow(db, input.attachmentId);
-      await requireCourseRoom(db, { slices, courseId, more: uploadOf({ blob }).bytes });
-    });
+    await read((db) => requireCourseRoom(db, { slices, courseId, more: uploadOf({ blob }).bytes }));
   },
-  async handle({ input, actor, tx, now, emit, blob, blobs }) {
-    const row = await attachmentRow(tx, input.attachmentId);
+  async handle({ input, found: { row }, actor, tx, now, emit, blob, blobs }) {
     requireAttachmentVersion(row, input.version);
     const { assignment_id: assignmentId, course_id: courseId } = row;
     const version = row.version + 1;

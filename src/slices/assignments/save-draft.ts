@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
 import { draftOf, draftRow, requireDraftVersion, touchDraft } from "./drafts.ts";
-import { openRefusals, requireOpen, standingOf } from "./handing-in.ts";
+import { loadSubmissionContext, openRefusals, requireOpen } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, Draft, draftVersionField, textAnswerField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -24,16 +24,16 @@ export const saveDraft = operation({
     no_text: "failed_precondition",
     ...openRefusals,
   },
-  async handle({ input, actor, tx, now }) {
+  async handle({ input, found, actor, tx, now }) {
     const { personId } = personOf(actor);
-    const standing = await standingOf(tx, input.assignmentId, personId);
-    requireOpen(standing, now);
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    requireOpen(submitter, now);
     // A text from when it was still accepted can be removed.
-    if (standing.assignment.accepts_text === 0 && input.text.trim() !== "")
+    if (submitter.assignment.accepts_text === 0 && input.text.trim() !== "")
       throw new Refusal("no_text", "This assignment accepts only files, no text.");
-    const row = await draftRow(tx, standing);
+    const row = await draftRow(tx, submitter);
     requireDraftVersion(row, input.version);
-    await touchDraft({ tx, now }, standing, personId, row, input.text);
-    return draftOf(tx, standing);
+    await touchDraft({ tx, now }, submitter, personId, row, input.text);
+    return draftOf(tx, submitter);
   },
 });

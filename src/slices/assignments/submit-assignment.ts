@@ -5,7 +5,7 @@ import { fileRefusals, pagesOf } from "#kernel/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { personOf } from "#kernel/policy.ts";
 import { requireAccepted } from "./accepted-files.ts";
-import { handInRefusals, standingOf, takeAttempt } from "./handing-in.ts";
+import { handInRefusals, loadSubmissionContext, takeAttempt } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, SubmissionReceipt } from "./schema.ts";
 import { signerOf } from "./signing.ts";
@@ -31,14 +31,14 @@ export const submitAssignment = operation({
     await pagesOf(file, services);
     return { sign: signerOf(services) };
   },
-  async handle({ input, actor, tx, now, newId, random, emit, blob, blobs, facts }) {
+  async handle({ found, actor, tx, now, newId, random, emit, blob, blobs, facts }) {
     const file = uploadOf({ blob });
     const { personId } = personOf(actor);
-    const standing = await standingOf(tx, input.assignmentId, personId);
-    if (standing.assignment.files_max === 0)
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    if (submitter.assignment.files_max === 0)
       throw new Refusal("no_files", "This assignment accepts only text, no files.");
-    requireAccepted(file, standing.assignment);
+    requireAccepted(file, submitter.assignment);
     const work = { files: [columnsOfFile(file)], text: null };
-    return takeAttempt({ tx, now, newId, random, emit, blobs }, standing, personId, work, facts.sign);
+    return takeAttempt({ tx, now, newId, random, emit, blobs }, submitter, personId, work, facts.sign);
   },
 });

@@ -4,7 +4,7 @@ import { Refusal } from "#kernel/errors.ts";
 import { personOf } from "#kernel/policy.ts";
 import { requireAccepted } from "./accepted-files.ts";
 import { draftFiles, draftRow, filesInDraft, requireDraftVersion, touchDraft } from "./drafts.ts";
-import { handInRefusals, requireOpen, standingOf, takeAttempt } from "./handing-in.ts";
+import { handInRefusals, loadSubmissionContext, requireOpen, takeAttempt } from "./handing-in.ts";
 import { latePercentAt, requireSeen } from "./late-now.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, draftVersionField, SubmissionReceipt, seenLatePercentField } from "./schema.ts";
@@ -37,21 +37,21 @@ export const submitDraft = operation({
     upload_expired: "failed_precondition",
   },
   prepare: async ({ services }) => ({ sign: signerOf(services) }),
-  async handle({ input, actor, tx, now, newId, random, emit, blobs, facts }) {
+  async handle({ input, found, actor, tx, now, newId, random, emit, blobs, facts }) {
     const { personId } = personOf(actor);
-    const standing = await standingOf(tx, input.assignmentId, personId);
-    requireOpen(standing, now);
-    const row = await draftRow(tx, standing);
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    requireOpen(submitter, now);
+    const row = await draftRow(tx, submitter);
     requireDraftVersion(row, input.version);
-    const files = await filesInDraft(tx, standing);
+    const files = await filesInDraft(tx, submitter);
     const text = row === undefined || row.text.trim() === "" ? null : row.text;
-    requireWork(standing.assignment, files, text);
+    requireWork(submitter.assignment, files, text);
     if (input.seenLatePercent !== undefined)
-      requireSeen(await latePercentAt(tx, standing, now), input.seenLatePercent);
+      requireSeen(await latePercentAt(tx, submitter, now), input.seenLatePercent);
     const context = { tx, now, newId, random, emit, blobs };
-    const receipt = await takeAttempt(context, standing, personId, { files, text }, facts.sign);
+    const receipt = await takeAttempt(context, submitter, personId, { files, text }, facts.sign);
     await draftFiles.remove({ tx, blobs }, files);
-    await touchDraft({ tx, now }, standing, personId, row, "");
+    await touchDraft({ tx, now }, submitter, personId, row, "");
     return receipt;
   },
 });

@@ -7,7 +7,7 @@ import { markKey } from "#slices/courses/api.ts";
 import { workThatCounts } from "./belonging.ts";
 import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "./drafts.ts";
 import { submissionWithdrawn } from "./events.ts";
-import { allowanceOf, standingOf, stateOf } from "./handing-in.ts";
+import { allowanceOf, loadSubmissionContext, stateOf } from "./handing-in.ts";
 import { submissionOf } from "./owners.ts";
 import { handsInAssignment } from "./policy.ts";
 import { assignmentIdField, Draft } from "./schema.ts";
@@ -40,10 +40,10 @@ export const withdrawSubmission = operation({
     withdrawal_closed: "failed_precondition",
     upload_expired: "failed_precondition",
   },
-  async handle({ input, actor, tx, now, newId, emit, blobs }) {
+  async handle({ input, found, actor, tx, now, newId, emit, blobs }) {
     const { personId } = personOf(actor);
-    const standing = await standingOf(tx, input.assignmentId, personId);
-    const { assignment, owner, extension, dates } = standing;
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    const { assignment, owner, extension, dates } = submitter;
     const row = await submissionOf(tx, assignment.id, owner);
     const counted = await workThatCounts(tx, { assignments: [assignment.id], studentIds: [personId] });
     if (row === undefined || counted.get(markKey(assignment.id, personId))?.submissionId !== row.id)
@@ -54,7 +54,7 @@ export const withdrawSubmission = operation({
         `Attempt ${row.attempt} was submitted in the meantime. Check it first.`,
       );
     const allowance = await allowanceOf(tx, assignment, extension, dates, row);
-    const next = withdrawn(standing, await stateOf(tx, row), allowance, now);
+    const next = withdrawn(submitter, await stateOf(tx, row), allowance, now);
     const changes = { withdrawn_at: now, version: next.version, updated_by: personId, updated_at: now };
     await tx.updateTable("submissions").set(changes).where("id", "=", row.id).execute();
     const ofAttempt = { submission_id: row.id, attempt: row.attempt };
@@ -69,8 +69,8 @@ export const withdrawSubmission = operation({
     const studentIds = await studentsOfAttempt(tx, row, personId);
     emit(submissionWithdrawn, { ...facts, studentId: personId, studentIds, attempt: row.attempt });
 
-    const draft = await draftRow(tx, standing);
-    const isEmpty = (draft?.text ?? "") === "" && (await filesInDraft(tx, standing)).length === 0;
+    const draft = await draftRow(tx, submitter);
+    const isEmpty = (draft?.text ?? "") === "" && (await filesInDraft(tx, submitter)).length === 0;
     if (isEmpty) {
       const further = await tx
         .selectFrom("submission_files")
@@ -87,9 +87,9 @@ export const withdrawSubmission = operation({
       };
       for (const file of [...firstOf(attempt), ...further].map(fileOf))
         await draftFiles.insert({ tx, blobs }, { id: newId(), ...inDraft, ...columnsOfFile(file) });
-      await touchDraft({ tx, now }, standing, personId, draft, attempt.text_answer ?? "");
+      await touchDraft({ tx, now }, submitter, personId, draft, attempt.text_answer ?? "");
     }
-    return draftOf(tx, standing);
+    return draftOf(tx, submitter);
   },
 });
 

@@ -1,18 +1,18 @@
 /** Whether a submission can be withdrawn. The page that offers it and the command both ask here. */
 import { isLate } from "./dates.ts";
-import { requireOpen, type Standing } from "./handing-in.ts";
+import { requireOpen, type SubmissionContext } from "./handing-in.ts";
 import { type Allowance, handIn, refusalOf, type SubmissionState, withdraw } from "./submission.ts";
 
 /** Returns the next state, or throws the refusal that the person sees. */
 export function withdrawn(
-  standing: Standing,
+  submitter: SubmissionContext,
   state: SubmissionState,
   allowance: Allowance,
   now: number,
 ): SubmissionState {
-  const { assignment, dates } = standing;
+  const { assignment, dates } = submitter;
   const whyNoOther = refusalOf(() => {
-    requireOpen(standing, now);
+    requireOpen(submitter, now);
     handIn(state, { ...allowance, used: allowance.used - 1 });
   });
   return withdraw(state, {

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { FileReference } from "#kernel/held-blobs.ts";
-import { announcementFiles } from "./announcement-files.ts";
 import { seesAnnouncementFile } from "./announcement-policy.ts";
 import { idField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -15,5 +14,5 @@ export const getAnnouncementFile = operation({
   input: z.strictObject({ fileId: idField("the file") }),
   output: FileReference,
   policy: seesAnnouncementFile,
-  handle: async ({ input, db }) => fileOf(await announcementFiles.get(db, { id: input.fileId })),
+  handle: async ({ found }) => fileOf(found.row),
 });

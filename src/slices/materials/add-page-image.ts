@@ -3,7 +3,7 @@ import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { fileRefusals } from "#kernel/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { materialRow, requireThere } from "./materials.ts";
+import { requireThere } from "./materials.ts";
 import { pageImageOf, pageImages } from "./page-images.ts";
 import { requirePage } from "./pages.ts";
 import { changesMaterial } from "./policy.ts";
@@ -34,8 +34,8 @@ export const addPageImage = operation({
       tooLarge: `An image in a page can have at most ${pageImageBytesMax} bytes.`,
     }),
   async handle(context) {
-    const { input, actor, tx, now, newId } = context;
-    const row = await materialRow(tx, input.materialId);
+    const { actor, tx, now, newId } = context;
+    const { row } = context.found;
     requireThere(row);
     requirePage(row);
     await requireStorage(tx, row.course_id, uploadOf(context).bytes);

@@ -10,11 +10,6 @@ import type { MaterialRevisionsTable, MaterialsTable, MaterialsTables } from "./
 
 type Db = Kysely<MaterialsTables>;
 
-/** The row of a material. For operations whose policy has already found it. */
-export function materialRow(db: Db, materialId: string): Promise<MaterialsTable> {
-  return db.selectFrom("materials").selectAll().where("id", "=", materialId).executeTakeFirstOrThrow();
-}
-
 /** The material for the API, without what depends on the reader. */
 export function materialOf(
   row: MaterialsTable,

@@ -18,8 +18,8 @@ export const getGradeImportReport = operation({
   input: z.strictObject({ importId: idField("the import") }),
   output: TextFile,
   policy: keepsGradebookOfImport,
-  async handle({ input, db }) {
-    const { file_name, default_choice } = await gradeImporter.find(db, input.importId);
+  async handle({ input, found, db }) {
+    const { file_name, default_choice } = found.row;
     const columns: ReportColumns<GradeImportCell> = {
       line: (cell) => cell.line,
       student: (cell) => cell.student.name,

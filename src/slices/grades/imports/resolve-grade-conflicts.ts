@@ -25,8 +25,7 @@ export const resolveGradeConflicts = operation({
   output: GradeImport,
   policy: keepsGradebookOfImport,
   refusals: { not_ready: "failed_precondition" },
-  async handle({ input: { importId, choice, positions }, tx, actor }) {
-    const row = await gradeImporter.find(tx, importId);
+  async handle({ input: { importId, choice, positions }, found: { row }, tx, actor }) {
     if (row.state !== "ready")
       throw new Refusal(
         "not_ready",
