@@ -124,8 +124,8 @@ test("an access token for one course can't change it in the archive", async (t) 
     "identity.createAccessToken",
     { name: "One course", courseIds: [courseId] },
   );
-  await school.moveOn("courses.archiveCourse");
-  t.after(() => school.moveOn("courses.reopenCourse"));
+  await school.setCourseState("courses.archiveCourse");
+  t.after(() => school.setCourseState("courses.reopenCourse"));
   const answer = await kernel.call(secret, "courses.createSection", { courseId, title: "Too late" });
   assert.equal("failure" in answer && answer.failure.code, "course_archived");
 });
@@ -142,7 +142,7 @@ test("who may do what, also in a course that is archived, or in the trash", asyn
     ...live.map(lineOf),
   ]);
 
-  await school.moveOn("courses.archiveCourse");
+  await school.setCourseState("courses.archiveCourse");
   const archived = await rows();
   const isChanged = ({ cells }: Row, index: number) => cells.join() !== live[index]?.cells.join();
   // If only members of a course may do something, it is about that course, so people outside get "not found".
@@ -159,7 +159,7 @@ test("who may do what, also in a course that is archived, or in the trash", asyn
     ...archived.filter(goesOn).map(lineOf),
   ]);
 
-  await school.moveOn("courses.trashCourse");
+  await school.setCourseState("courses.trashCourse");
   const trashed = await rows();
   agree("authorization-matrix-trashed.txt", [
     "# Generated with authorization-matrix.txt: the same course, in the trash. What about it anybody may still do.",

@@ -22,7 +22,7 @@ test("nothing is left of a course 30 days after it was thrown away", async () =>
   const input = school.inputs["courses.getCourse"]?.() ?? {};
   const courseId = String(input.courseId);
   assert((await tablesNaming(courseId)).length > 5, "the school has a course with something in it");
-  await school.moveOn("courses.trashCourse");
+  await school.setCourseState("courses.trashCourse");
   kernel.clock.advance(31 * day);
   await kernel.kernel.settle();
   // A copy remembers its original for another 30 days.

@@ -26,7 +26,7 @@ export interface MatrixSchool {
     readonly input: JsonObject;
   }[];
   /** Changes the state of the course: `courses.archiveCourse`, `courses.trashCourse`. */
-  readonly moveOn: (operation: string) => Promise<unknown>;
+  readonly setCourseState: (operation: string) => Promise<unknown>;
 }
 
 const year2030 = Date.UTC(2030, 0, 1);
@@ -559,7 +559,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       ...{ double, colleague: school.otherInstructor, outsider: school.thirdStudent },
     },
     inputs,
-    moveOn: (operation) => make(operation, instructor, { courseId }),
+    setCourseState: (operation) => make(operation, instructor, { courseId }),
     furtherRows: [
       {
         operation: "progress.getCourseProgress",

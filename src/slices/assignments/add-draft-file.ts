@@ -6,7 +6,8 @@ import { requireAccepted } from "./accepted-files.ts";
 import { draftFiles, draftOf, draftRow, touchDraft } from "./drafts.ts";
 import { loadSubmissionContext, openRefusals, requireOpen } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
-import { assignmentIdField, Draft } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { Draft } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Adds a file to the draft. Nothing is submitted yet, and the file is now on all of the student's devices. */

@@ -7,7 +7,7 @@ import { requireGradable } from "./grade-writer.ts";
 import { FeedbackFile, feedbackFilesMax } from "./grading-schema.ts";
 import { gradesSubmission } from "./policy.ts";
 import { nameView } from "./pseudonyms.ts";
-import { submissionIdField } from "./schema.ts";
+import { submissionIdField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Adds a feedback file, such as annotated work. The student sees it with the released grade. */

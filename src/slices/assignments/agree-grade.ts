@@ -4,7 +4,7 @@ import { givenMark } from "./grade-writer.ts";
 import { gradeWork, MarkInput, markedWork, markRefusals, marksGiven, workToMark } from "./mark-work.ts";
 import { requireBothMarks } from "./marking.ts";
 import { gradesSubmission } from "./policy.ts";
-import { SubmittedWork } from "./schema.ts";
+import { SubmittedWork } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Turns two different grades into one, or changes the final grade. Either grader or an instructor can do it. */

@@ -11,9 +11,9 @@ import { tokenOf } from "#kernel/testing.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { buildAssignment } from "./fixtures.ts";
-import type { RosterLine } from "./roster-schema.ts";
-import type { SubmissionReceipt } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
+import type { SubmissionListLine } from "./submission-list-schema.ts";
+import type { SubmissionReceipt } from "./submission-schema.ts";
 
 const names = [
   { name: "ليلى 🌙", file: "تقريري 🌙.md", folder: "ليلى 🌙", inZip: "تقريري 🌙.md" },
@@ -54,7 +54,7 @@ eachCourse("names in any letters", [assignmentsSlice], (built) => {
 
     const search = async (words: string) =>
       (
-        await kernel.must<{ items: RosterLine[] }>(assistant.token, "assignments.listSubmissions", {
+        await kernel.must<{ items: SubmissionListLine[] }>(assistant.token, "assignments.listSubmissions", {
           ...{ assignmentId, search: words },
         })
       ).items.map(({ studentName }) => studentName);

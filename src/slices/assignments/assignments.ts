@@ -8,11 +8,12 @@ import { fromHundredths } from "./points.ts";
 import type { Sight } from "./policy.ts";
 import { type NameView, openNames, withoutLateness } from "./pseudonyms.ts";
 import { levelReader } from "./rubrics.ts";
-import type { Assignment, Grade } from "./schema.ts";
+import type { Assignment } from "./schema.ts";
 import { settingsOf } from "./settings.ts";
+import type { Grade } from "./submission-schema.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable } from "./tables.ts";
 
-/** The row of an assignment. For operations whose policy has already found it. */
+/** The row of an assignment that is known to exist, such as that of a submission. */
 export function assignmentRow(
   db: Kysely<AssignmentsTables>,
   assignmentId: string,

@@ -9,8 +9,8 @@ import { eachCourse } from "../courses/testing.ts";
 import { sendFile } from "../materials/fixtures.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "./fixtures.ts";
 import type { Rubric } from "./grading-schema.ts";
-import type { SubmittedWork } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
+import type { SubmittedWork } from "./submission-schema.ts";
 import { type AssignmentsTables, assignmentsTables } from "./tables.ts";
 import { deskOf, setting } from "./testing.ts";
 

@@ -5,8 +5,9 @@ import { assignmentOf } from "./assignments.ts";
 import { assignmentCreated, assignmentPublished } from "./events.ts";
 import { hideNames } from "./grading-settings.ts";
 import { requireGroupSet } from "./group-work.ts";
-import { Assignment, assignmentsMax, newSettingsFields, publishedField } from "./schema.ts";
+import { Assignment, assignmentsMax } from "./schema.ts";
 import { columnsOf } from "./settings.ts";
+import { newSettingsFields, publishedField } from "./settings-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Adds an assignment to a course. It is a draft unless you publish it. */

@@ -6,7 +6,8 @@ import { personOf } from "#kernel/policy.ts";
 import { filesInDraft } from "./drafts.ts";
 import { loadSubmissionContext } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
-import { assignmentIdField, draftFileIdField } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { draftFileIdField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Returns a file of your own draft. */

@@ -5,7 +5,7 @@ import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { membersOf } from "./grade-writer.ts";
 import { seesSubmission } from "./policy.ts";
 import { nameView } from "./pseudonyms.ts";
-import { submissionIdField } from "./schema.ts";
+import { submissionIdField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Returns a file of the latest attempt, or of an earlier one. */

@@ -6,11 +6,11 @@ import { Refusal } from "#kernel/errors.ts";
 import { safeName, uniqueNames } from "./archive-names.ts";
 import { attachmentsOf } from "./attachments.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
-import { rosterFields } from "./list-submissions.ts";
+import { submissionListFields } from "./list-submissions.ts";
 import { teachesAssignment } from "./policy.ts";
 import { hiddenNames, openNames, pseudonymKeyOf } from "./pseudonyms.ts";
-import { rosterPage } from "./roster.ts";
 import { assignmentIdField } from "./schema.ts";
+import { submissionListPage } from "./submission-list.ts";
 import {
   type AssignmentsTable,
   type AssignmentsTables,
@@ -41,7 +41,7 @@ export const downloadSubmissions = operation({
     "Downloads the submissions for an assignment as a ZIP archive, with a folder for each student and a list of all files.",
   kind: "read",
   returns: "archive",
-  input: z.strictObject({ assignmentId: assignmentIdField, ...rosterFields }),
+  input: z.strictObject({ assignmentId: assignmentIdField, ...submissionListFields }),
   output: Archive,
   policy: teachesAssignment,
   refusals: { archive_too_long: "failed_precondition" },
@@ -49,7 +49,7 @@ export const downloadSubmissions = operation({
     const key = await pseudonymKeyOf(db, assignment.id);
     const names = key === null ? openNames(new Map()) : hiddenNames(key);
     const { filter, sort, search } = input;
-    const entries = await rosterPage(db, assignment, {
+    const entries = await submissionListPage(db, assignment, {
       ...{ filter, sort, search, after: null, limit: null },
       onlyWork: true,
     });

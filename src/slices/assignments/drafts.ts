@@ -8,7 +8,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { CommandContext } from "#kernel/operation.ts";
 import type { SubmissionContext } from "./handing-in.ts";
-import type { Draft } from "./schema.ts";
+import type { Draft } from "./submission-schema.ts";
 import type { AssignmentsTables, SubmissionDraftFilesTable, SubmissionDraftsTable } from "./tables.ts";
 
 export const draftFiles = attachments<AssignmentsTables, SubmissionDraftFilesTable>({

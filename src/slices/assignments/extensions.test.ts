@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildBareCourse } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
+import type { Extension } from "./extension-schema.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "./fixtures.ts";
-import type { Assignment, Extension } from "./schema.ts";
+import type { Assignment } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
 import { deskOf, setting } from "./testing.ts";
 

@@ -7,7 +7,7 @@ import { fromHundredths } from "./points.ts";
 import { gradesSubmission } from "./policy.ts";
 import { nameView, pseudonymKeyOf } from "./pseudonyms.ts";
 import { levelReader } from "./rubrics.ts";
-import { submissionIdField } from "./schema.ts";
+import { submissionIdField } from "./submission-schema.ts";
 import { type AssignmentsTables, operation } from "./tables.ts";
 
 /** The points before each change, without the late deduction, for graders who don't see names. */

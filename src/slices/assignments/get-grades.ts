@@ -7,7 +7,8 @@ import { gradeOf, gradeParts } from "./assignments.ts";
 import { workThatCounts } from "./belonging.ts";
 import { takesPartInCourse } from "./policy.ts";
 import { hiddenAssignments, hiddenNames, openNames, pseudonymKeys } from "./pseudonyms.ts";
-import { assignmentIdField, GradeEntry } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { GradeEntry } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Lists grades: all of the course for instructors, and for students their own released ones. */

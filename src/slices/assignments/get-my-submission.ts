@@ -21,8 +21,9 @@ import {
 import { latePercentAt } from "./late-now.ts";
 import { submissionOf } from "./owners.ts";
 import { handsInAssignment } from "./policy.ts";
-import { assignmentIdField, Draft, MySubmission, MyTerms } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
 import { handIn, refusalOf } from "./submission.ts";
+import { Draft, MySubmission, MyTerms } from "./submission-schema.ts";
 import {
   type AssignmentsTable,
   type AssignmentsTables,

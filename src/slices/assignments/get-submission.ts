@@ -8,14 +8,15 @@ import { feedbackFilesOf } from "./feedback-files.ts";
 import { latenessOf, membersOf } from "./grade-writer.ts";
 import { Appeal, FeedbackFile, GradingSettings, Mark, Rubric } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf } from "./grading-settings.ts";
-import { rosterFields } from "./list-submissions.ts";
+import { submissionListFields } from "./list-submissions.ts";
 import { placesSeenBy } from "./marking.ts";
 import { fromHundredths } from "./points.ts";
 import { gradesSubmission } from "./policy.ts";
 import { nameView } from "./pseudonyms.ts";
-import { neighboursOf } from "./roster.ts";
 import { currentRubric, levelReader, rubricOf } from "./rubrics.ts";
-import { Assignment, SubmittedWork, submissionIdField } from "./schema.ts";
+import { Assignment } from "./schema.ts";
+import { neighboursOf } from "./submission-list.ts";
+import { SubmittedWork, submissionIdField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 import { workOf } from "./work.ts";
 
@@ -25,7 +26,7 @@ export const getSubmission = operation({
   summary:
     "Returns a submission for grading, with the rubric, its grades, and the previous and next submissions in the list.",
   kind: "read",
-  input: z.strictObject({ submissionId: submissionIdField, ...rosterFields }),
+  input: z.strictObject({ submissionId: submissionIdField, ...submissionListFields }),
   output: z
     .object({
       assignment: Assignment,

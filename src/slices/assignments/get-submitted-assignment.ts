@@ -3,7 +3,8 @@ import { pageById, pageFields } from "#kernel/paging.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { assignmentOf } from "./assignments.ts";
 import { teachesAssignment } from "./policy.ts";
-import { assignmentIdField, SubmittedAssignment } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { SubmittedAssignment } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 import { workOf } from "./work.ts";
 

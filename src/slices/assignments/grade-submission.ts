@@ -6,8 +6,8 @@ import { markersOf } from "./grading-settings.ts";
 import { gradeWork, MarkInput, markedWork, markRefusals, marksGiven, workToMark } from "./mark-work.ts";
 import { placeFor } from "./marking.ts";
 import { gradesSubmission } from "./policy.ts";
-import { SubmittedWork } from "./schema.ts";
 import { alreadyAgreed } from "./submission.ts";
+import { SubmittedWork } from "./submission-schema.ts";
 import { type AssignmentsTables, operation, type SubmissionsTable } from "./tables.ts";
 
 /**

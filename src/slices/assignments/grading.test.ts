@@ -6,11 +6,13 @@ import type { Archive } from "#kernel/archive.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { sendFile } from "../materials/fixtures.ts";
+import type { Extension } from "./extension-schema.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "./fixtures.ts";
 import type { Appeal, GradeChange, GradingSettings, Mark, Rubric } from "./grading-schema.ts";
-import type { RosterLine } from "./roster-schema.ts";
-import type { Assignment, Extension, MySubmission, SubmissionReceipt, SubmittedWork } from "./schema.ts";
+import type { Assignment } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
+import type { SubmissionListLine } from "./submission-list-schema.ts";
+import type { MySubmission, SubmissionReceipt, SubmittedWork } from "./submission-schema.ts";
 
 interface ToGrade {
   readonly work: SubmittedWork;
@@ -228,9 +230,13 @@ eachCourse("grading", [assignmentsSlice], (built) => {
       const text = JSON.stringify(what);
       for (const secret of secrets) assert(!text.includes(secret), `${secret} in ${text}`);
     };
-    const list = await must<{ hidesNames: boolean; items: RosterLine[] }>("admin", "listSubmissions", {
-      assignmentId,
-    });
+    const list = await must<{ hidesNames: boolean; items: SubmissionListLine[] }>(
+      "admin",
+      "listSubmissions",
+      {
+        assignmentId,
+      },
+    );
     assert.equal(list.hidesNames, true);
     hides(list);
     const found = await must<{ matching: number }>("instructor", "listSubmissions", {
@@ -512,7 +518,9 @@ eachCourse("grading", [assignmentsSlice], (built) => {
     const left = await buildSubmission(built(), assignment, { as: "outsider" });
     await kernel.must(people.instructor.token, "courses.endEnrolment", { enrolmentId });
     assert.equal((await grade(left, { points: 2, version: 1 })).grade?.points, 2);
-    const list = await must<{ items: RosterLine[] }>("assistant", "listSubmissions", { assignmentId });
+    const list = await must<{ items: SubmissionListLine[] }>("assistant", "listSubmissions", {
+      assignmentId,
+    });
     const states = new Map(list.items.map((line) => [line.studentName, [line.state, line.isEnrolled]]));
     assert.deepEqual(states.get(people.outsider.name), ["graded", false]);
     // A withdrawn submission is a draft again.
@@ -527,7 +535,7 @@ eachCourse("grading", [assignmentsSlice], (built) => {
     const two = await buildSubmission(built(), assignment, { as: "classmate" });
     await grade(one, { points: 2, version: 1 });
     const page = (more: JsonObject) =>
-      must<{ items: RosterLine[]; nextCursor: string | null; matching: number }>(
+      must<{ items: SubmissionListLine[]; nextCursor: string | null; matching: number }>(
         "assistant",
         "listSubmissions",
         { assignmentId, filter: "work", limit: 1, ...more },

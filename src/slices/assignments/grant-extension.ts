@@ -5,17 +5,12 @@ import { invalidField, Refusal } from "#kernel/errors.ts";
 import { changedBy, groupsByIds, idField, nextVersion } from "#slices/courses/api.ts";
 import { type AssignmentDates, datesGained } from "./dates.ts";
 import { extensionGranted } from "./events.ts";
+import { Extension, extensionReasonField, extraAttemptsMax } from "./extension-schema.ts";
 import { datesOf, extensionOf } from "./extensions.ts";
 import { extensionsAsSeen } from "./list-extensions.ts";
 import { teachesAssignment } from "./policy.ts";
-import {
-  assignmentIdField,
-  dueAtField,
-  Extension,
-  extensionReasonField,
-  extraAttemptsMax,
-  untilAtField,
-} from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { dueAtField, untilAtField } from "./settings-schema.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "./tables.ts";
 import { studentsOf } from "./work-states.ts";
 

@@ -13,8 +13,8 @@ import { datesOf, extensionOf } from "./extensions.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
 import { pseudonymKeyOf } from "./pseudonyms.ts";
 import { type Sign, writeReceipt } from "./receipt.ts";
-import type { SubmissionReceipt } from "./schema.ts";
 import { type Allowance, handIn, type SubmissionState } from "./submission.ts";
+import type { SubmissionReceipt } from "./submission-schema.ts";
 import type {
   AssignmentExtensionsTable,
   AssignmentsTable,

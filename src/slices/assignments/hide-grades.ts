@@ -4,7 +4,8 @@ import { changedBy, idField } from "#slices/courses/api.ts";
 import { reasonField, undoMs } from "./grading-schema.ts";
 import { managesAssignment } from "./policy.ts";
 import { beginRelease } from "./release.ts";
-import { assignmentIdField, releaseMax, submissionIdField } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { releaseMax, submissionIdField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /**

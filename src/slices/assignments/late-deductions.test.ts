@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { eachCourse } from "../courses/testing.ts";
 import { buildExtension, buildGrade, buildSubmission } from "./fixtures.ts";
 import type { GradeChange } from "./grading-schema.ts";
-import type { SubmittedWork } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
+import type { SubmittedWork } from "./submission-schema.ts";
 import { setting } from "./testing.ts";
 
 interface Preview {

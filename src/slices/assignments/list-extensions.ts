@@ -4,8 +4,9 @@ import { pageById, pageFields, pageOf } from "#kernel/paging.ts";
 import { groupsByIds } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { datesGained } from "./dates.ts";
+import { Extension } from "./extension-schema.ts";
 import { teachesAssignment } from "./policy.ts";
-import { assignmentIdField, Extension } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
 import {
   type AssignmentExtensionsTable,
   type AssignmentsTable,

@@ -8,7 +8,7 @@ import { gradeOf, gradeParts } from "./assignments.ts";
 import { workThatCounts } from "./belonging.ts";
 import { fromHundredths } from "./points.ts";
 import { hiddenAssignments } from "./pseudonyms.ts";
-import { ObservedWork } from "./schema.ts";
+import { ObservedWork } from "./submission-schema.ts";
 import { type AssignmentsTables, type GradesTable, operation } from "./tables.ts";
 import { factColumns, statesOf } from "./work-states.ts";
 

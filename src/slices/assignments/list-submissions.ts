@@ -5,14 +5,19 @@ import { assignmentOf } from "./assignments.ts";
 import { searchLengthMax } from "./grading-schema.ts";
 import { teachesAssignment } from "./policy.ts";
 import { pseudonymKeyOf } from "./pseudonyms.ts";
-import { rosterCounts, rosterMatching, rosterPage } from "./roster.ts";
-import { RosterCounts, RosterFilter, RosterLine, RosterSort } from "./roster-schema.ts";
 import { Assignment, assignmentIdField } from "./schema.ts";
+import { countMatching, submissionListCounts, submissionListPage } from "./submission-list.ts";
+import {
+  SubmissionListCounts,
+  SubmissionListFilter,
+  SubmissionListLine,
+  SubmissionListSort,
+} from "./submission-list-schema.ts";
 import { operation } from "./tables.ts";
 
-export const rosterFields = {
-  filter: RosterFilter.default("all"),
-  sort: RosterSort.default("name"),
+export const submissionListFields = {
+  filter: SubmissionListFilter.default("all"),
+  sort: SubmissionListSort.default("name"),
   search: z
     .string()
     .trim()
@@ -27,25 +32,25 @@ export const listSubmissions = operation({
   summary:
     "Lists everyone an assignment is for, and the state of their work: missing, submitted, graded or released.",
   kind: "read",
-  input: z.strictObject({ assignmentId: assignmentIdField, ...rosterFields, ...pageFields }),
+  input: z.strictObject({ assignmentId: assignmentIdField, ...submissionListFields, ...pageFields }),
   output: z
     .object({
       assignment: Assignment,
       hidesNames: z.boolean().meta({ description: "Whether the names and ids of students are pseudonyms." }),
-      counts: RosterCounts,
+      counts: SubmissionListCounts,
       matching: z.int().meta({ description: "The number of results after filtering." }),
-      items: z.array(RosterLine),
+      items: z.array(SubmissionListLine),
       nextCursor: z.string().nullable(),
     })
     .meta({ id: "SubmissionList" }),
   policy: teachesAssignment,
   async handle({ input, found: { row: assignment }, db, now }) {
     const { filter, sort, search, limit } = input;
-    const wish = { filter, sort, search };
+    const options = { filter, sort, search };
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);
-    const { of, ...counts } = await rosterCounts(db, assignment);
+    const { of, ...counts } = await submissionListCounts(db, assignment);
     const page = cutPage(
-      await rosterPage(db, assignment, { ...wish, after, limit: limit + 1 }),
+      await submissionListPage(db, assignment, { ...options, after, limit: limit + 1 }),
       limit,
       ({ place }) => place,
       ({ line }) => line,
@@ -55,7 +60,7 @@ export const listSubmissions = operation({
       assignment: assignmentOf(assignment, { now, timeZone, sight: "everything" }),
       hidesNames: (await pseudonymKeyOf(db, assignment.id)) !== null,
       counts,
-      matching: search === "" ? of(filter) : await rosterMatching(db, assignment, wish),
+      matching: search === "" ? of(filter) : await countMatching(db, assignment, options),
       ...page,
     };
   },

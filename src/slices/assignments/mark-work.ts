@@ -22,7 +22,7 @@ import {
 } from "./grading-schema.ts";
 import { gradingRow } from "./grading-settings.ts";
 import { type NameView, nameView } from "./pseudonyms.ts";
-import { feedbackField, pointsField, type SubmittedWork, submissionIdField } from "./schema.ts";
+import { feedbackField, pointsField, type SubmittedWork, submissionIdField } from "./submission-schema.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "./tables.ts";
 import { workOf } from "./work.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { standingGrade } from "./merge-marks.ts";
 import { unitedText } from "./merge-person.ts";
-import { textAnswerLengthMax } from "./schema.ts";
+import { textAnswerLengthMax } from "./submission-schema.ts";
 
 const grade = (points_hundredths: number, released_at: number | null = null) => ({
   points_hundredths,

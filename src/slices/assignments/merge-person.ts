@@ -4,7 +4,7 @@ import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kerne
 import type { Step } from "#kernel/step.ts";
 import { standingGrade } from "./merge-marks.ts";
 import { bothHandedIn, mergeWork } from "./merge-work.ts";
-import { textAnswerLengthMax } from "./schema.ts";
+import { textAnswerLengthMax } from "./submission-schema.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 type Db = Kysely<AssignmentsTables>;

@@ -7,7 +7,7 @@ import { appealOpened } from "./events.ts";
 import { ownsGrade } from "./grading-policy.ts";
 import { Appeal, reasonField } from "./grading-schema.ts";
 import { gradingRow } from "./grading-settings.ts";
-import { submissionIdField } from "./schema.ts";
+import { submissionIdField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Opens an appeal against your own released grade: once per release, within the allowed days. */

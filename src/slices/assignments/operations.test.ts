@@ -1,4 +1,5 @@
 /** Assignments from the users' view: submitting, grading, releasing, and who doesn't see what. */
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
@@ -6,8 +7,9 @@ import { type BuiltCourse, type Persona, personas } from "../courses/fixtures.ts
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../courses/testing.ts";
 import { pdfOf, sendFile } from "../materials/fixtures.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission, matrixInputs } from "./fixtures.ts";
-import type { Assignment, GradeEntry, MySubmission, SubmissionReceipt, SubmittedWork } from "./schema.ts";
+import type { Assignment } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
+import type { GradeEntry, MySubmission, SubmissionReceipt, SubmittedWork } from "./submission-schema.ts";
 
 interface Given {
   readonly assignment: Assignment;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
-import { pointsMaxMax } from "./schema.ts";
+import { pointsMaxMax } from "./settings-schema.ts";
 
 test("every mark that can be written is stored exactly and given back as it was", () => {
   for (let hundredths = 0; hundredths <= pointsMaxMax * 100; hundredths++) {

@@ -4,7 +4,8 @@ import { datesGained, isLate, requireConsistentDates } from "./dates.ts";
 import { datesOf, extensionKey, extensionsOf } from "./extensions.ts";
 import { teachesAssignment } from "./policy.ts";
 import { nameView } from "./pseudonyms.ts";
-import { assignmentIdField, dueAtField, namesInPreviewMax, untilAtField } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { dueAtField, namesInPreviewMax, untilAtField } from "./settings-schema.ts";
 import { operation } from "./tables.ts";
 import { ownerKey } from "./work.ts";
 

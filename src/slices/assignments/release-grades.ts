@@ -4,7 +4,8 @@ import { invalidField, Refusal } from "#kernel/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { managesAssignment } from "./policy.ts";
 import { beginRelease } from "./release.ts";
-import { assignmentIdField, releaseMax, submissionIdField } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { releaseMax, submissionIdField } from "./submission-schema.ts";
 import { type AssignmentsTables, operation } from "./tables.ts";
 
 /**

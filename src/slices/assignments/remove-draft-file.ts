@@ -4,7 +4,8 @@ import { personOf } from "#kernel/policy.ts";
 import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "./drafts.ts";
 import { loadSubmissionContext } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
-import { assignmentIdField, Draft, draftFileIdField } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { Draft, draftFileIdField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Removes a file from the draft. Submitted files aren't affected. */

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
 import { extensionRevoked } from "./events.ts";
+import { extensionIdField } from "./extension-schema.ts";
 import { extensionRows, teachesExtension } from "./policy.ts";
-import { extensionIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
 /** Revokes an extension. The dates for everyone apply again. Existing submissions aren't affected. */

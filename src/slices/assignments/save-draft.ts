@@ -4,7 +4,8 @@ import { personOf } from "#kernel/policy.ts";
 import { draftOf, draftRow, requireDraftVersion, touchDraft } from "./drafts.ts";
 import { loadSubmissionContext, openRefusals, requireOpen } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
-import { assignmentIdField, Draft, draftVersionField, textAnswerField } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { Draft, draftVersionField, textAnswerField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /** Saves the text of a draft. The version protects changes from another window or device. */

@@ -4,7 +4,7 @@ import { type Problem, Refusal } from "#kernel/errors.ts";
 import type { FileKindName } from "#kernel/file-kinds.ts";
 import { requireConsistentDates } from "./dates.ts";
 import { fromHundredths, toHundredths } from "./points.ts";
-import type { SettingsInput } from "./schema.ts";
+import type { SettingsInput } from "./settings-schema.ts";
 import type { AssignmentsTable } from "./tables.ts";
 
 /** After all real due dates, so that assignments without one come last. */

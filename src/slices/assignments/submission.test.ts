@@ -6,7 +6,7 @@ import { type Command, runTranscript } from "#base/data-driven.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { isLate } from "./dates.ts";
 import { fromHundredths, toHundredths } from "./points.ts";
-import type { Withdrawal } from "./schema.ts";
+import type { Withdrawal } from "./settings-schema.ts";
 import { grade, handIn, release, type SubmissionState, withdraw } from "./submission.ts";
 
 test("the life of a submission", () => {

@@ -4,7 +4,7 @@
  */
 import { invalidField, Refusal } from "#kernel/errors.ts";
 import { fromHundredths } from "./points.ts";
-import { attemptsMax, type Withdrawal } from "./schema.ts";
+import { attemptsMax, type Withdrawal } from "./settings-schema.ts";
 
 export interface SubmissionState {
   /** The number of the latest attempt. */

@@ -7,8 +7,9 @@ import { personOf } from "#kernel/policy.ts";
 import { requireAccepted } from "./accepted-files.ts";
 import { handInRefusals, loadSubmissionContext, takeAttempt } from "./handing-in.ts";
 import { handsInAssignment } from "./policy.ts";
-import { assignmentIdField, SubmissionReceipt } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
 import { signerOf } from "./signing.ts";
+import { SubmissionReceipt } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /**

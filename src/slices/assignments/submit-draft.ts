@@ -7,8 +7,9 @@ import { draftFiles, draftRow, filesInDraft, requireDraftVersion, touchDraft } f
 import { handInRefusals, loadSubmissionContext, requireOpen, takeAttempt } from "./handing-in.ts";
 import { latePercentAt, requireSeen } from "./late-now.ts";
 import { handsInAssignment } from "./policy.ts";
-import { assignmentIdField, draftVersionField, SubmissionReceipt, seenLatePercentField } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
 import { signerOf } from "./signing.ts";
+import { draftVersionField, SubmissionReceipt, seenLatePercentField } from "./submission-schema.ts";
 import { type AssignmentsTable, operation, type SubmissionDraftFilesTable } from "./tables.ts";
 
 /**

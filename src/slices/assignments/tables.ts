@@ -3,7 +3,7 @@ import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { operationFor } from "#kernel/operation.ts";
 import type { TableFacts } from "#kernel/slice.ts";
 import { type GradingTables, gradingTables } from "./grading-tables.ts";
-import type { LatePolicyKind, Resubmission, Withdrawal } from "./schema.ts";
+import type { LatePolicyKind, Resubmission, Withdrawal } from "./settings-schema.ts";
 
 export interface AssignmentsTable {
   id: string;

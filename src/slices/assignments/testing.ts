@@ -2,7 +2,8 @@
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { sendFile } from "../materials/fixtures.ts";
 import { buildAssignment } from "./fixtures.ts";
-import type { Assignment, Draft, MySubmission, MyTerms, SubmissionReceipt } from "./schema.ts";
+import type { Assignment } from "./schema.ts";
+import type { Draft, MySubmission, MyTerms, SubmissionReceipt } from "./submission-schema.ts";
 
 interface Mine {
   readonly submission: MySubmission | null;

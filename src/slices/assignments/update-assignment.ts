@@ -15,8 +15,9 @@ import { requireNoWorkOfOthers } from "./group-work.ts";
 import { fromHundredths } from "./points.ts";
 import { assignmentRows, teachesAssignment } from "./policy.ts";
 import { currentRubric } from "./rubrics.ts";
-import { Assignment, assignmentIdField, changedSettingsFields, publishedField } from "./schema.ts";
+import { Assignment, assignmentIdField } from "./schema.ts";
 import { columnsOf, settingsOf, withChanges } from "./settings.ts";
+import { changedSettingsFields, publishedField } from "./settings-schema.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "./tables.ts";
 
 /**

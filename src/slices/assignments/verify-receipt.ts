@@ -2,8 +2,8 @@ import { z } from "zod";
 import { signedIn } from "#kernel/policy.ts";
 import { placeOfAttempt } from "./merge-work.ts";
 import { readReceipt } from "./receipt.ts";
-import { receiptTextField } from "./schema.ts";
 import { signerOf } from "./signing.ts";
+import { receiptTextField } from "./submission-schema.ts";
 import { operation } from "./tables.ts";
 
 /**

@@ -10,7 +10,8 @@ import { submissionWithdrawn } from "./events.ts";
 import { allowanceOf, loadSubmissionContext, stateOf } from "./handing-in.ts";
 import { submissionOf } from "./owners.ts";
 import { handsInAssignment } from "./policy.ts";
-import { assignmentIdField, Draft } from "./schema.ts";
+import { assignmentIdField } from "./schema.ts";
+import { Draft } from "./submission-schema.ts";
 import {
   type AssignmentsTables,
   operation,

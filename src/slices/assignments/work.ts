@@ -6,7 +6,7 @@ import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { isLate } from "./dates.ts";
 import { datesOf, extensionKey, extensionsOf } from "./extensions.ts";
 import { nameView } from "./pseudonyms.ts";
-import type { SubmittedWork } from "./schema.ts";
+import type { SubmittedWork } from "./submission-schema.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "./tables.ts";
 
 /** The submissions in `rows`, all for `assignment`, in the same order. */

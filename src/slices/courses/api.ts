@@ -3,7 +3,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, isWithinCourses } from "#kernel/actor.ts";
 import type { TaughtCourse } from "#slices/identity/api.ts";
 import { belongs, roleInScope, standingInLife, standingOf } from "./course-access.ts";
-import { courseNameOf, timed } from "./courses.ts";
+import { courseNameOf, withTimeZone } from "./courses.ts";
 import { foldKey } from "./keys.ts";
 import type { CourseName, CourseRole } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
@@ -150,7 +150,7 @@ export async function courseTimeZone(database: Database, courseId: string): Prom
     .select("time_zone")
     .where("id", "=", courseId)
     .executeTakeFirstOrThrow();
-  const [{ time_zone }] = (await timed(db, [row])) as [{ time_zone: string }];
+  const [{ time_zone }] = (await withTimeZone(db, [row])) as [{ time_zone: string }];
   return time_zone;
 }
 

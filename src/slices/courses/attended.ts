@@ -10,7 +10,7 @@ import {
   studies,
   teaches,
 } from "./course-access.ts";
-import { timed } from "./courses.ts";
+import { withTimeZone } from "./courses.ts";
 import { loadStanding } from "./load-course-access.ts";
 import type { CourseRole } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
@@ -41,7 +41,7 @@ export async function attendedCourses(
     const standing = await loadStanding(database, actor, courseId);
     const row = await db.selectFrom("courses").selectAll().where("id", "=", courseId).executeTakeFirst();
     if (row === undefined || !belongs(standing)) return [];
-    return (await timed(db, [row])).map((course) => attendedOf(course, standing));
+    return (await withTimeZone(db, [row])).map((course) => attendedOf(course, standing));
   }
   if (actor.kind !== "person") return [];
   return enrolledCourses(database, actor.personId, (role) => standingOf(actor, role));
@@ -68,7 +68,7 @@ async function enrolledCourses(
     .where("enrolments.ended_at", "is", null)
     .orderBy("courses.id")
     .execute();
-  return (await timed(db, rows)).flatMap((row) => {
+  return (await withTimeZone(db, rows)).flatMap((row) => {
     const facts = { published: row.published, staged: row.staged, trashedAt: row.trashed_at };
     const standing = standingInLife(standingFor(row.role), facts);
     return belongs(standing) ? [attendedOf(row, standing)] : [];

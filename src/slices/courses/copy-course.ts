@@ -3,7 +3,7 @@ import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { chosenOf } from "./contributions/course-setup.ts";
 import { copiesOf } from "./copies.ts";
-import { freshLife, timed } from "./courses.ts";
+import { freshLife, withTimeZone } from "./courses.ts";
 import { codeTaken } from "./create-course.ts";
 import { newJoinCode } from "./join-code.ts";
 import { foldKey } from "./keys.ts";
@@ -48,7 +48,7 @@ export const copyCourse = operation({
       .selectAll()
       .where("id", "=", input.courseId)
       .executeTakeFirstOrThrow();
-    const [source = { ...row, time_zone: "UTC" }] = await timed(tx, [row]);
+    const [source = { ...row, time_zone: "UTC" }] = await withTimeZone(tx, [row]);
     const course = {
       ...source,
       ...freshLife(false),

@@ -231,14 +231,14 @@ async function purgeAroundAnnouncements(
 async function purgeMemberImports(step: Step<CoursesTables>, courseId: string): Promise<boolean> {
   if (await memberImporter.purge(step, courseId)) return true;
   const { tx } = step;
-  const said = await tx
+  const imported = await tx
     .selectFrom("course_roster")
     .select("person_id")
     .where("course_id", "=", courseId)
     .limit(purgedAtOnce)
     .execute();
-  if (said.length === 0) return false;
-  const ids = said.map(({ person_id }) => person_id);
+  if (imported.length === 0) return false;
+  const ids = imported.map(({ person_id }) => person_id);
   await tx
     .deleteFrom("course_roster")
     .where("course_id", "=", courseId)

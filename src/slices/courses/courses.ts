@@ -18,7 +18,7 @@ export interface TimedCourse extends CoursesTable {
 }
 
 /** Courses older than this setting use the school's time zone. */
-export async function timed<Row extends { readonly time_zone: string | null }>(
+export async function withTimeZone<Row extends { readonly time_zone: string | null }>(
   db: Db,
   rows: readonly Row[],
 ): Promise<(Row & { readonly time_zone: string })[]> {
@@ -35,7 +35,7 @@ export async function timeZoneFor(database: Database, courseId: string | null): 
     .select("time_zone")
     .where("id", "=", courseId ?? "")
     .executeTakeFirst();
-  const [{ time_zone }] = (await timed(db, [row ?? { time_zone: null }])) as [{ time_zone: string }];
+  const [{ time_zone }] = (await withTimeZone(db, [row ?? { time_zone: null }])) as [{ time_zone: string }];
   return time_zone;
 }
 
@@ -87,7 +87,7 @@ export function courseNameOf(row: Pick<CoursesTable, "id" | "code" | "term" | "t
 /** The course as `actor` sees it. For operations whose policy has already found it. */
 export async function findCourse(db: Db, actor: Actor, courseId: string): Promise<Course> {
   const personId = actor.kind === "person" ? actor.personId : "";
-  const [row] = await timed(db, await courseWithRole(db, { courseId, personId }));
+  const [row] = await withTimeZone(db, await courseWithRole(db, { courseId, personId }));
   const { role, ...course } = present(row, "a course that the policy has found");
   return courseOf(course, actor, previewsCourse(actor, courseId) ? "student" : role);
 }

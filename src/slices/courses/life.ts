@@ -15,7 +15,7 @@ type LifeColumns = Pick<
 /**
  * Changes the state unless the course already has it. Then neither version nor events change, so it's safe to repeat.
  */
-export async function moveOn(
+export async function setCourseState(
   {
     tx,
     actor,

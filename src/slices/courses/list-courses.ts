@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/paging.ts";
 import { scopeTeaches, seesDrafts, teachingRoles } from "./course-access.ts";
-import { courseOf, timed } from "./courses.ts";
+import { courseOf, withTimeZone } from "./courses.ts";
 import { foldKey } from "./keys.ts";
 import { maySeeCourses } from "./policy.ts";
 import { Course, CourseState } from "./schema.ts";
@@ -59,7 +59,7 @@ export const listCourses = operation({
     if (input.state === "draft" || input.state === "published")
       select = select.where("courses.published", "=", input.state === "draft" ? 0 : 1);
     const page = await pageById(select, input, "newest first", "courses.id");
-    const rows = await timed(db, page.items);
+    const rows = await withTimeZone(db, page.items);
     return {
       ...page,
       items: rows.map(({ role, ...row }) => courseOf(row, actor, isPreview ? "student" : role)),

@@ -6,7 +6,7 @@ import { type JobRun, jobFor, lanes } from "#kernel/job.ts";
 import type { Step } from "#kernel/step.ts";
 import { choicesOf, endCopy, makeCopyType } from "./copies.ts";
 import { idsOf, notesOf, type PlannedPart, planCopy, relinked } from "./copy-plan.ts";
-import { timed } from "./courses.ts";
+import { withTimeZone } from "./courses.ts";
 import { enrol } from "./enrolments.ts";
 import { courseCopied, courseCreated } from "./events.ts";
 import { purgeStep } from "./purge.ts";
@@ -54,7 +54,7 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
       .where("id", "=", copy.source_id)
       .executeTakeFirst();
     if (row === undefined || row.trashed_at !== null) return { source: null, plan: [] };
-    const [source = null] = await timed(db, [row]);
+    const [source = null] = await withTimeZone(db, [row]);
     return { source, plan: await planCopy(db, { slices, courseId: row.id, choices: choicesOf(copy) }) };
   });
   if (source === null) {

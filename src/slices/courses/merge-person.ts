@@ -107,14 +107,15 @@ export async function conflictsInCourses(db: Db, merge: AccountMerge): Promise<M
           .where("course_groups.id", "in", groupIds)
           .execute();
   const groupOf = (id: string) => groups.find((group) => group.id === id);
-  const said = ({ role, ended_at }: EnrolmentsTable) => (ended_at === null ? role : `${role} (ended)`);
+  const describeRole = ({ role, ended_at }: EnrolmentsTable) =>
+    ended_at === null ? role : `${role} (ended)`;
   return [
     ...enrolled.map(({ from, into }) => ({
       code: "roles_differ",
       about: titles.get(into.course_id) ?? "",
-      into: said(into),
-      from: said(from),
-      result: said(betterEnrolment(into, from)),
+      into: describeRole(into),
+      from: describeRole(from),
+      result: describeRole(betterEnrolment(into, from)),
     })),
     ...grouped.map(({ from, into }) => ({
       code: "groups_differ",

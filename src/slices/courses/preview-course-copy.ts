@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { chosenOf } from "./contributions/course-setup.ts";
 import { datesOf, notesOf, planCopy } from "./copy-plan.ts";
-import { timed } from "./courses.ts";
+import { withTimeZone } from "./courses.ts";
 import { copiesCourse } from "./policy.ts";
 import { CourseCopyPreview, copyFields, copyNotesMax, datesShownMax } from "./schema.ts";
 import { shiftedBy, wholeWeeks } from "./shifted-dates.ts";
@@ -24,7 +24,7 @@ export const previewCourseCopy = operation({
       .selectAll()
       .where("id", "=", courseId)
       .executeTakeFirstOrThrow();
-    const [course] = await timed(db, [row]);
+    const [course] = await withTimeZone(db, [row]);
     const timeZone = course?.time_zone ?? "UTC";
     const plan = await planCopy(db, { slices, courseId, choices });
     const dates = datesOf(plan);

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { moveOn } from "./life.ts";
+import { setCourseState } from "./life.ts";
 import { managesCourse } from "./policy.ts";
 import { Course, courseIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -14,7 +14,7 @@ export const publishCourse = operation({
   policy: managesCourse,
   async handle(context) {
     const { input } = context;
-    return moveOn(context, input.courseId, {
+    return setCourseState(context, input.courseId, {
       isThere: (row) => row.published === 1,
       changes: { published: 1 },
     });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { moveOn } from "./life.ts";
+import { setCourseState } from "./life.ts";
 import { managesWholeCourse } from "./policy.ts";
 import { Course, courseIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -14,7 +14,7 @@ export const reopenCourse = operation({
   policy: managesWholeCourse,
   async handle(context) {
     const { input } = context;
-    return moveOn(context, input.courseId, {
+    return setCourseState(context, input.courseId, {
       isThere: (row) => row.archived_at === null,
       changes: { archived_at: null, archived_by: null },
     });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { moveOn } from "./life.ts";
+import { setCourseState } from "./life.ts";
 import { managesWholeCourse } from "./policy.ts";
 import { CourseName, courseIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -15,7 +15,7 @@ export const trashCourse = operation({
   policy: managesWholeCourse,
   async handle(context) {
     const { input, actor, now } = context;
-    return moveOn(context, input.courseId, {
+    return setCourseState(context, input.courseId, {
       isThere: (row) => row.trashed_at !== null,
       changes: { trashed_at: now, trashed_by: changedBy(actor) },
     });

@@ -38,7 +38,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     .where("course_id", "=", courseId)
     .orderBy("position")
     .execute();
-  const said = await db
+  const savedColumns = await db
     .selectFrom("grade_columns")
     .selectAll()
     .where("course_id", "=", courseId)
@@ -49,7 +49,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     (await source.columns(db, courseId)).map((column) => ({ ...column, source })),
   );
   const scheme = row ?? usualScheme;
-  const saidOf = new Map(said.map((column) => [column.id, column]));
+  const savedById = new Map(savedColumns.map((column) => [column.id, column]));
   return {
     courseId,
     scheme: {
@@ -69,7 +69,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     missingAfter: new Map(work.map((each) => [each.id, each.missingAfter])),
     columns: [
       ...work.map(({ id, title, hundredthsMax, dueAt, hidesNames, source }) => ({
-        ...settingsOf(saidOf.get(id)),
+        ...settingsOf(savedById.get(id)),
         columnId: id,
         assignmentId: id,
         title,
@@ -82,7 +82,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
           gradingPath: source.gradingPath({ courseId, id }),
         },
       })),
-      ...said
+      ...savedColumns
         .filter(({ assignment_id }) => assignment_id === null)
         .map((column) => ({
           ...settingsOf(column),

@@ -201,19 +201,19 @@ export function baseText(
   exportedAt: number,
   cells: readonly (CellValue & { readonly columnId: string })[],
 ): string {
-  const said = cells.flatMap((cell) => {
+  const pairs = cells.flatMap((cell) => {
     const text = valueText(cell);
     return text === "" ? [] : [`${keyOf(cell.columnId)}=${text}`];
   });
-  return [baseMark, exportedAt, ...said].join(" ");
+  return [baseMark, exportedAt, ...pairs].join(" ");
 }
 
 /** The exported values of a row, or null if they are missing or were edited. */
 export function readBase(text: string): Base | null {
-  const [mark, at = "", ...said] = text.trim().split(" ");
+  const [mark, at = "", ...pairs] = text.trim().split(" ");
   if (mark !== baseMark || !/^\d{1,15}$/.test(at)) return null;
   const values = new Map<string, CellValue>();
-  for (const each of said) {
+  for (const each of pairs) {
     const [key = "", value = ""] = each.split("=");
     const hundredths = /^\d+(\.\d+)?$/.test(value) ? Math.round(Number(value) * 100) : null;
     if (hundredths === null && value !== excusedWord) return null;

@@ -68,13 +68,13 @@ export async function conflictsInGradebooks(db: Db, merge: AccountMerge): Promis
   return pairs.map(({ from, into }) => ({
     code: "marks_differ",
     about: columns.find(({ id }) => id === into.column_id)?.title ?? "",
-    into: said(into),
-    from: said(from),
-    result: said(betterMark(into, from)),
+    into: describeMark(into),
+    from: describeMark(from),
+    result: describeMark(betterMark(into, from)),
   }));
 }
 
-function said({ hundredths, excused }: Mark): string {
+function describeMark({ hundredths, excused }: Mark): string {
   const mark = hundredths === null ? "–" : String(hundredths / 100);
   return excused === 1 ? `${mark} (excused)` : mark;
 }

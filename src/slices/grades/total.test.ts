@@ -29,10 +29,10 @@ test("what marks come to", () => {
   });
 });
 
-function cellOf(said: string): Cell {
+function cellOf(written: string): Cell {
   const [, category, columnId = "", mark, max, excused] = present(
-    /^(?:(\w+)\.)?(\w+):([\d.]+|-|m)\/([\d.]+)(x?)$/.exec(said),
-    `not a cell: ${said}`,
+    /^(?:(\w+)\.)?(\w+):([\d.]+|-|m)\/([\d.]+)(x?)$/.exec(written),
+    `not a cell: ${written}`,
   );
   return {
     columnId,
@@ -48,5 +48,5 @@ function pairs(command: Command, name: string): [string, string][] {
   return (command.optional(name)?.split(" ") ?? []).map((pair) => pair.split("=") as [string, string]);
 }
 
-const hundred = (said: string | undefined) => Math.round(Number(said) * 100);
+const hundred = (written: string | undefined) => Math.round(Number(written) * 100);
 const percent = (value: number | null) => (value === null ? "nothing" : `${value / 100} %`);

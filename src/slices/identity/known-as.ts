@@ -26,8 +26,8 @@ export async function gatherKnownAs(
   const personIds = [person_id ?? "", ...merged.map(({ id }) => id)];
   const addresses = [email ?? "", ...merged.map((account) => account.email)];
   const names = [...new Set([name ?? "", ...merged.map((account) => account.name)])];
-  const said = await wordsOf({ ...parts, personIds });
-  const others = said.filter((word) => !addresses.includes(word) && !names.includes(word));
+  const words = await wordsOf({ ...parts, personIds });
+  const others = words.filter((word) => !addresses.includes(word) && !names.includes(word));
   return { personIds, addresses, names, others };
 }
 

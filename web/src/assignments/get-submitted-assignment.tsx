@@ -3,7 +3,7 @@
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { read } from "../client.ts";
-import type { RosterLine } from "../contract.ts";
+import type { SubmissionListLine } from "../contract.ts";
 import { isOpen } from "../courses/course-context.ts";
 import { usePages, useRead } from "../data.ts";
 import { PlaceLink, places } from "../materials/place-link.tsx";
@@ -199,7 +199,7 @@ function Figure({ term, value }: { readonly term: string; readonly value: string
   );
 }
 
-const toneOf: Readonly<Partial<Record<RosterLine["state"], Tone>>> = {
+const toneOf: Readonly<Partial<Record<SubmissionListLine["state"], Tone>>> = {
   handed_in: "warm",
   one_mark: "warm",
   to_agree: "warm",
@@ -217,7 +217,7 @@ function choosing(
     chosenIds,
     onChange,
   }: { readonly chosenIds: ReadonlySet<string>; readonly onChange: (chosen: ReadonlySet<string>) => void },
-): Column<RosterLine> {
+): Column<SubmissionListLine> {
   return {
     title: text("grading.choose"),
     cell: ({ submissionId, state, studentName }) =>
@@ -241,7 +241,7 @@ function choosing(
 function columnsOf(
   text: ReturnType<typeof useText>,
   { courseId, assignmentId }: { readonly courseId: string; readonly assignmentId: string },
-): readonly Column<RosterLine>[] {
+): readonly Column<SubmissionListLine>[] {
   return [
     {
       title: text("grading.student"),

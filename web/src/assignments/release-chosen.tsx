@@ -1,6 +1,6 @@
 /** Releases or hides the grades of the selected students. */
 import { useState } from "react";
-import type { RosterLine } from "../contract.ts";
+import type { SubmissionListLine } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../ui/dialog.tsx";
@@ -13,7 +13,7 @@ import "./grading-messages.ts";
 export interface ChosenBarProps {
   readonly assignmentId: string;
   /** Students without a grade are skipped. */
-  readonly chosen: readonly RosterLine[];
+  readonly chosen: readonly SubmissionListLine[];
   readonly onDone: () => void;
 }
 
@@ -22,7 +22,7 @@ export function ChosenBar({ assignmentId, chosen, onDone }: ChosenBarProps) {
   const [open, setOpen] = useState<"release" | "hide" | null>(null);
   const release = useCommand("assignments.releaseGrades");
   const hide = useCommand("assignments.hideGrades");
-  const idsOf = (state: RosterLine["state"]) =>
+  const idsOf = (state: SubmissionListLine["state"]) =>
     chosen.flatMap((line) => (line.state === state && line.submissionId !== null ? [line.submissionId] : []));
   const graded = idsOf("graded");
   const released = idsOf("released");

@@ -204,7 +204,7 @@ async function remember(
   line: Line,
   personId: string,
 ): Promise<Applied> {
-  const said = {
+  const imported = {
     import_id: row.id,
     role: line.said_role ?? line.role ?? "student",
     group_name: line.said_group,
@@ -212,8 +212,8 @@ async function remember(
   } as const;
   await tx
     .insertInto("course_roster")
-    .values({ course_id: row.course_id, person_id: personId, ...said })
-    .onConflict((conflict) => conflict.columns(["course_id", "person_id"]).doUpdateSet(said))
+    .values({ course_id: row.course_id, person_id: personId, ...imported })
+    .onConflict((conflict) => conflict.columns(["course_id", "person_id"]).doUpdateSet(imported))
     .execute();
   return applied;
 }

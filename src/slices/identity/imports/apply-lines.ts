@@ -128,11 +128,16 @@ async function unchanged({ tx }: ImportStep, line: Line) {
 async function remember({ tx }: ImportStep, line: Line): Promise<Applied> {
   const personId = line.person_id ?? (await personIdOfEmail(tx, line.email));
   if (personId === null) return applied;
-  const said = { import_id: line.import_id, name: line.said_name, roles: line.said_roles, deactivated: 0 };
+  const imported = {
+    import_id: line.import_id,
+    name: line.said_name,
+    roles: line.said_roles,
+    deactivated: 0,
+  };
   await tx
     .insertInto("people_roster")
-    .values({ person_id: personId, ...said })
-    .onConflict((conflict) => conflict.column("person_id").doUpdateSet(said))
+    .values({ person_id: personId, ...imported })
+    .onConflict((conflict) => conflict.column("person_id").doUpdateSet(imported))
     .execute();
   return applied;
 }

@@ -1,16 +1,16 @@
 /** The API's types for the list of submissions. */
 import { z } from "zod";
 
-export const RosterState = z
+export const SubmissionListState = z
   .enum(["missing", "draft", "withdrawn", "handed_in", "one_mark", "to_agree", "graded", "released"])
   .meta({
     id: "RosterState",
     description:
       "The state of the work. `one_mark` and `to_agree` are for work with two graders. Students see a grade when it's `released`, not when it's `graded`.",
   });
-export type RosterState = z.output<typeof RosterState>;
+export type SubmissionListState = z.output<typeof SubmissionListState>;
 
-export const RosterFilter = z
+export const SubmissionListFilter = z
   .enum([
     "all",
     "work",
@@ -30,17 +30,17 @@ export const RosterFilter = z
     id: "RosterFilter",
     description: "`work`: everything that was submitted. `to_grade`: submissions to grade.",
   });
-export type RosterFilter = z.output<typeof RosterFilter>;
+export type SubmissionListFilter = z.output<typeof SubmissionListFilter>;
 
-export const RosterSort = z.enum(["name", "state", "received", "points"]).meta({ id: "RosterSort" });
-export type RosterSort = z.output<typeof RosterSort>;
+export const SubmissionListSort = z.enum(["name", "state", "received", "points"]).meta({ id: "RosterSort" });
+export type SubmissionListSort = z.output<typeof SubmissionListSort>;
 
-export const RosterLine = z
+export const SubmissionListLine = z
   .object({
     studentId: z.string(),
     studentName: z.string(),
     submissionId: z.string().nullable().meta({ description: "Null if nothing was submitted." }),
-    state: RosterState,
+    state: SubmissionListState,
     isLate: z.boolean(),
     isRegrade: z.boolean().meta({ description: "Whether there is a new attempt since the last grade." }),
     hasAppeal: z.boolean().meta({ description: "Whether there is an unanswered regrade request." }),
@@ -54,9 +54,9 @@ export const RosterLine = z
     pointsMax: z.number(),
   })
   .meta({ id: "RosterLine" });
-export type RosterLine = z.output<typeof RosterLine>;
+export type SubmissionListLine = z.output<typeof SubmissionListLine>;
 
-export const RosterCounts = z
+export const SubmissionListCounts = z
   .object({
     all: z.int(),
     work: z.int(),
@@ -68,4 +68,4 @@ export const RosterCounts = z
     appeals: z.int(),
   })
   .meta({ id: "RosterCounts" });
-export type RosterCounts = z.output<typeof RosterCounts>;
+export type SubmissionListCounts = z.output<typeof SubmissionListCounts>;

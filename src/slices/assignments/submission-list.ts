@@ -6,27 +6,33 @@ import { courseStudents } from "#slices/courses/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { fromHundredths } from "./points.ts";
 import { type NameView, nameView, pseudonymKeyOf, pseudonymOf } from "./pseudonyms.ts";
-import { rosterLines, type StatedRow } from "./roster-query.ts";
-import type { RosterCounts, RosterFilter, RosterLine, RosterSort, RosterState } from "./roster-schema.ts";
+import { type StatedRow, submissionListLines } from "./submission-list-query.ts";
+import type {
+  SubmissionListCounts,
+  SubmissionListFilter,
+  SubmissionListLine,
+  SubmissionListSort,
+  SubmissionListState,
+} from "./submission-list-schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "./tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
 /** Which rows to return, and in which order. */
-export interface RosterWish {
-  readonly filter: RosterFilter;
-  readonly sort: RosterSort;
+export interface SubmissionListOptions {
+  readonly filter: SubmissionListFilter;
+  readonly sort: SubmissionListSort;
   readonly search: string;
 }
 
 /** The position of a row in the order. Pages and neighbors continue from here. */
-export type RosterPlace = readonly [sortKey: number, nameKey: string, lineKey: string];
+export type SubmissionListCursor = readonly [sortKey: number, nameKey: string, lineKey: string];
 
 export interface PlacedLine {
-  readonly line: RosterLine;
+  readonly line: SubmissionListLine;
   /** The real id, which graders may not see. */
   readonly studentId: string;
-  readonly place: RosterPlace;
+  readonly place: SubmissionListCursor;
 }
 
 interface NamedRow extends StatedRow {
@@ -38,7 +44,7 @@ interface NamedRow extends StatedRow {
 
 type Lines = SelectQueryBuilder<{ lines: NamedRow }, "lines", NamedRow>;
 
-const states: readonly RosterState[] = [
+const states: readonly SubmissionListState[] = [
   "handed_in",
   "one_mark",
   "to_agree",
@@ -48,23 +54,25 @@ const states: readonly RosterState[] = [
   "withdrawn",
   "missing",
 ];
-const toGrade: readonly RosterState[] = ["handed_in", "one_mark", "to_agree"];
-const work: readonly RosterState[] = [...toGrade, "graded", "released"];
+const toGrade: readonly SubmissionListState[] = ["handed_in", "one_mark", "to_agree"];
+const work: readonly SubmissionListState[] = [...toGrade, "graded", "released"];
 
 /** The states that match a filter. */
-function statesFor(filter: Exclude<RosterFilter, "all" | "late" | "appeal">): readonly RosterState[] {
+function statesFor(
+  filter: Exclude<SubmissionListFilter, "all" | "late" | "appeal">,
+): readonly SubmissionListState[] {
   if (filter === "work") return work;
   return filter === "to_grade" ? toGrade : [filter];
 }
 
 /** The number of rows of each kind, regardless of the filter. */
-export async function rosterCounts(
+export async function submissionListCounts(
   db: Db,
   assignment: AssignmentsTable,
-): Promise<RosterCounts & { readonly of: (filter: RosterFilter) => number }> {
+): Promise<SubmissionListCounts & { readonly of: (filter: SubmissionListFilter) => number }> {
   const hidesNames = (await pseudonymKeyOf(db, assignment.id)) !== null;
   const rows = await db
-    .selectFrom(rosterLines(db, assignment, { hidesNames }).as("lines"))
+    .selectFrom(submissionListLines(db, assignment, { hidesNames }).as("lines"))
     .select(({ fn }) => [
       "state",
       fn.countAll<number>().as("count"),
@@ -73,9 +81,9 @@ export async function rosterCounts(
     ])
     .groupBy("state")
     .execute();
-  const sum = (of: "count" | "late" | "appeals", among: readonly RosterState[] = states) =>
+  const sum = (of: "count" | "late" | "appeals", among: readonly SubmissionListState[] = states) =>
     rows.filter(({ state }) => among.includes(state)).reduce((total, row) => total + Number(row[of]), 0);
-  const of = (filter: RosterFilter): number => {
+  const of = (filter: SubmissionListFilter): number => {
     if (filter === "all") return sum("count");
     if (filter === "late") return sum("late");
     if (filter === "appeal") return sum("appeals");
@@ -95,22 +103,22 @@ export async function rosterCounts(
 }
 
 /** The matching rows after `after`, in order. */
-export async function rosterPage(
+export async function submissionListPage(
   db: Db,
   assignment: AssignmentsTable,
   {
     after,
     limit,
     onlyWork = false,
-    ...wish
-  }: RosterWish & {
-    readonly after: RosterPlace | null;
+    ...options
+  }: SubmissionListOptions & {
+    readonly after: SubmissionListCursor | null;
     readonly limit: number | null;
     /** Leaves out students without a standing submission, whatever the filter. */
     readonly onlyWork?: boolean;
   },
 ): Promise<PlacedLine[]> {
-  let select = filtered(await namedLines(db, assignment, wish.sort), wish);
+  let select = filtered(await namedLines(db, assignment, options.sort), options);
   if (onlyWork) select = select.where("state", "in", work);
   if (after !== null) select = beyond(select, after);
   select = inOrder(select);
@@ -119,12 +127,12 @@ export async function rosterPage(
 }
 
 /** The number of matching rows. */
-export async function rosterMatching(
+export async function countMatching(
   db: Db,
   assignment: AssignmentsTable,
-  wish: RosterWish,
+  options: SubmissionListOptions,
 ): Promise<number> {
-  const select = filtered(await namedLines(db, assignment, wish.sort), wish);
+  const select = filtered(await namedLines(db, assignment, options.sort), options);
   const { count } = await select
     .clearSelect()
     .select(({ fn }) => fn.countAll<number>().as("count"))
@@ -145,10 +153,10 @@ export async function neighboursOf(
   db: Db,
   assignment: AssignmentsTable,
   submissionId: string,
-  wish: RosterWish,
+  options: SubmissionListOptions,
 ): Promise<Neighbours> {
-  const named = await namedLines(db, assignment, wish.sort);
-  const there = filtered(named, wish).where("submissionId", "is not", null);
+  const named = await namedLines(db, assignment, options.sort);
+  const there = filtered(named, options).where("submissionId", "is not", null);
   const inLine = there.clearSelect().select(({ fn }) => [
     "submissionId",
     fn
@@ -181,18 +189,18 @@ export async function neighboursOf(
     (await inOrder(select).limit(1).executeTakeFirst())?.submissionId ?? null;
   return {
     place: 0,
-    count: await rosterMatching(db, assignment, wish),
+    count: await countMatching(db, assignment, options),
     previousSubmissionId: null,
     nextSubmissionId: (await first(beyond(there, placeOf(own)))) ?? (await first(there)),
   };
 }
 
 /** The rows with their sort keys and names, as graders see them. They may be pseudonyms. */
-async function namedLines(db: Db, assignment: AssignmentsTable, sort: RosterSort): Promise<Lines> {
+async function namedLines(db: Db, assignment: AssignmentsTable, sort: SubmissionListSort): Promise<Lines> {
   const key = await pseudonymKeyOf(db, assignment.id);
   const names = key === null ? namesQuery(db) : pseudonymsQuery(db, await everybodysIds(db, assignment), key);
   const named = db
-    .selectFrom(rosterLines(db, assignment, { hidesNames: key !== null }).as("stated"))
+    .selectFrom(submissionListLines(db, assignment, { hidesNames: key !== null }).as("stated"))
     .leftJoin(names.as("names"), "names.personId", "stated.studentId")
     .selectAll("stated")
     .select([
@@ -214,7 +222,7 @@ const sortKeys = {
   received: sql<number>`coalesce("stated"."receivedAt", ${last})`,
   // Highest first, ungraded last.
   points: sql<number>`coalesce(-"stated"."hundredths", ${last})`,
-} as const satisfies Record<RosterSort, unknown>;
+} as const satisfies Record<SubmissionListSort, unknown>;
 
 /** Everyone who can have a row. */
 async function everybodysIds(db: Db, assignment: AssignmentsTable): Promise<readonly string[]> {
@@ -246,7 +254,7 @@ function pseudonymsQuery(db: Db, studentIds: readonly string[], key: string) {
     .select(["column1 as personId", "column2 as shownId", "column3 as nameKey", "column3 as searchKey"]);
 }
 
-function filtered(select: Lines, { filter, search }: RosterWish): Lines {
+function filtered(select: Lines, { filter, search }: SubmissionListOptions): Lines {
   const found =
     search === ""
       ? select
@@ -267,12 +275,12 @@ function escaped(text: string): string {
   return text.replaceAll(/[\\%_]/g, (sign) => `\\${sign}`);
 }
 
-function placeOf(row: NamedRow): RosterPlace {
+function placeOf(row: NamedRow): SubmissionListCursor {
   return [Number(row.sortKey), row.nameKey, row.lineKey];
 }
 
 /** The rows after a position. */
-function beyond(select: Lines, [sortKey, key, lineKey]: RosterPlace): Lines {
+function beyond(select: Lines, [sortKey, key, lineKey]: SubmissionListCursor): Lines {
   return select.where((each) =>
     each.or([
       each("sortKey", ">", sortKey),
@@ -304,7 +312,7 @@ async function placed(
   }));
 }
 
-function lineOf(row: NamedRow, names: NameView, pointsMax: number): RosterLine {
+function lineOf(row: NamedRow, names: NameView, pointsMax: number): SubmissionListLine {
   const hundredths = row.hundredths === null ? null : Number(row.hundredths);
   return {
     studentId: names.idOf(row.studentId),

@@ -7,12 +7,12 @@ import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "./fixtures.ts";
-import type { RosterLine } from "./roster-schema.ts";
 import type { Assignment } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
+import type { SubmissionListLine } from "./submission-list-schema.ts";
 
 interface List {
-  readonly items: RosterLine[];
+  readonly items: SubmissionListLine[];
   readonly nextCursor: string | null;
   readonly matching: number;
   readonly counts: Readonly<Record<string, number>>;
@@ -24,8 +24,8 @@ eachCourse("the list of submissions", [assignmentsSlice], (built) => {
   const must = <Output>(as: Persona, operation: string, input: JsonObject) =>
     built().test.must<Output>(built().people[as].token, `assignments.${operation}`, input);
   /** All rows, one per page. */
-  const walk = async (wish: JsonObject): Promise<RosterLine[]> => {
-    const lines: RosterLine[] = [];
+  const walk = async (wish: JsonObject): Promise<SubmissionListLine[]> => {
+    const lines: SubmissionListLine[] = [];
     for (let cursor: string | null = null; ; ) {
       const page: List = await must("assistant", "listSubmissions", {
         ...wish,

@@ -6,14 +6,14 @@
 import { type Kysely, type RawBuilder, sql } from "kysely";
 import { studentsQuery } from "#slices/courses/api.ts";
 import { dueAtInQuery } from "./extensions.ts";
-import type { RosterState } from "./roster-schema.ts";
+import type { SubmissionListState } from "./submission-list-schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "./tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
 type Flag = 0 | 1;
 
 /** A row without names. */
-export interface RosterRow {
+export interface SubmissionListRow {
   readonly submissionId: string | null;
   readonly studentId: string;
   readonly attempt: number;
@@ -31,15 +31,15 @@ export interface RosterRow {
   readonly releasedAt: number | null;
 }
 
-export interface StatedRow extends RosterRow {
-  readonly state: RosterState;
+export interface StatedRow extends SubmissionListRow {
+  readonly state: SubmissionListState;
 }
 
 /**
  * All rows with their state, as a query to build on. While names are hidden it contains no times, lateness or
  * departures, so that neither a row nor the order reveals whose work it is.
  */
-export function rosterLines(
+export function submissionListLines(
   db: Db,
   assignment: AssignmentsTable,
   { hidesNames }: { readonly hidesNames: boolean },
@@ -51,9 +51,9 @@ export function rosterLines(
       each
         .case()
         .when("submissionId", "is", null)
-        .then(sql<RosterState>`case when "hasDraft" = 1 then 'draft' else 'missing' end`)
+        .then(sql<SubmissionListState>`case when "hasDraft" = 1 then 'draft' else 'missing' end`)
         .when("isWithdrawn", "=", 1)
-        .then(sql<RosterState>`case when "hasDraft" = 1 then 'draft' else 'withdrawn' end`)
+        .then(sql<SubmissionListState>`case when "hasDraft" = 1 then 'draft' else 'withdrawn' end`)
         .when(
           each.or([
             each("gradeAttempt", "is", null),
@@ -61,11 +61,11 @@ export function rosterLines(
           ]),
         )
         .then(
-          sql<RosterState>`case "marks" when 0 then 'handed_in' when 1 then 'one_mark' else 'to_agree' end`,
+          sql<SubmissionListState>`case "marks" when 0 then 'handed_in' when 1 then 'one_mark' else 'to_agree' end`,
         )
         .when("releasedAt", "is", null)
-        .then(sql<RosterState>`'graded'`)
-        .else(sql<RosterState>`'released'`)
+        .then(sql<SubmissionListState>`'graded'`)
+        .else(sql<SubmissionListState>`'released'`)
         .end()
         .as("state"),
     )
@@ -160,7 +160,7 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean) {
       ).as("hundredths"),
       "grade.released_at as releasedAt",
     ])
-    .$castTo<RosterRow>();
+    .$castTo<SubmissionListRow>();
 }
 
 /** Current students without a submission that counts, as defined in `belonging.ts`. */
@@ -215,7 +215,7 @@ function missingLines(db: Db, assignment: AssignmentsTable) {
         sql<number | null>`null`.as("hundredths"),
         sql<number | null>`null`.as("releasedAt"),
       ])
-      .$castTo<RosterRow>()
+      .$castTo<SubmissionListRow>()
   );
 }
 
