@@ -249,7 +249,8 @@ test("numbers are read by one function, not by the browser in its own language",
 
 test("policies get a role from the function that also closes archived courses", () => {
   const wrong = sources.filter(
-    (file) => file.endsWith("policy.ts") && readFileSync(join(root, file), "utf8").includes("loadStanding("),
+    (file) =>
+      file.endsWith("policy.ts") && readFileSync(join(root, file), "utf8").includes("loadCourseAccess("),
   );
   assert.deepEqual(wrong, [], "Use coursePolicy, courseRow or decideInCourse.");
 });

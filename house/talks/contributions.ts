@@ -7,10 +7,10 @@ import {
   belongs,
   calendarDates,
   gradeColumns,
+  loadAccessByCourse,
   markKey,
   notification,
   type Subject,
-  standingsIn,
   unmarked,
 } from "#slices/courses/api.ts";
 import { talkAdded } from "./events.ts";
@@ -31,8 +31,8 @@ export const talk = {
   async seenBy({ database, actor }, ids) {
     const rows = await talksWith(database, "id", ids);
     const courseIds = rows.map(({ courseId }) => courseId);
-    const standings = await standingsIn(database, actor, courseIds);
-    const seen = rows.filter(({ courseId }) => belongs(standings.get(courseId) ?? { kind: "outsider" }));
+    const accessByCourse = await loadAccessByCourse(database, actor, courseIds);
+    const seen = rows.filter(({ courseId }) => belongs(accessByCourse.get(courseId) ?? { kind: "outsider" }));
     return new Map(seen.map((row) => [row.id, row]));
   },
 } satisfies Subject;

@@ -33,8 +33,8 @@ export function policiesOf(things: readonly ThingKind[]) {
     if (thing === null) return denyNotFound(input.kind);
     if (isAdministration(actor)) return allow;
     if (thing.courseId === null) return denyForbidden("Only admins can see this.");
-    return decideInCourse(question, { courseId: thing.courseId, noun: input.kind }, ({ standing }) =>
-      withFact(teaches(standing) ? allow : denyNotFound(input.kind), input.kind, input.id, { exists: true }),
+    return decideInCourse(question, { courseId: thing.courseId, noun: input.kind }, ({ access }) =>
+      withFact(teaches(access) ? allow : denyNotFound(input.kind), input.kind, input.id, { exists: true }),
     );
   }
 

@@ -16,7 +16,7 @@ export const agreeGrade = operation({
   output: SubmittedWork,
   policy: gradesSubmission,
   refusals: { ...markRefusals, marks_missing: "failed_precondition", single_marking: "failed_precondition" },
-  async handle({ input, found: { row, standing }, actor, tx, now, newId, emit }) {
+  async handle({ input, found: { row, access }, actor, tx, now, newId, emit }) {
     const toMark = await workToMark(tx, row, input);
     const { work, assignment } = toMark;
     if (toMark.marking === "single")
@@ -27,7 +27,7 @@ export const agreeGrade = operation({
     const given = await marksGiven(tx, work.id);
     const by = changedBy(actor);
     const isMarker = given.some(({ markerId }) => markerId === by);
-    if (!isMarker && !manages(standing))
+    if (!isMarker && !manages(access))
       throw new Refusal("not_marker", "Only the two graders or an instructor can set the agreed grade.", {
         kind: "forbidden",
       });

@@ -22,10 +22,10 @@ export const teachesAttachment = attachmentRows.policy("teaches the course of th
 export const seesAttachment = attachmentRows.policy(
   "can see the assignment once it is open, or teaches its course",
   (found, { now }) => {
-    const { row, parent, standing } = found;
+    const { row, parent, access } = found;
     const seen = maySeeAssignment({ ...found, row: parent });
-    if (!seen.allowed || teaches(standing)) return seen;
-    const isWhole = sightOfRow(standing, parent, now) === "everything";
+    if (!seen.allowed || teaches(access)) return seen;
+    const isWhole = sightOfRow(access, parent, now) === "everything";
     return both(seen, isWhole && row.removed_at === null ? allow : denyNotFound("file"));
   },
 );

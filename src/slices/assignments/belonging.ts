@@ -122,7 +122,7 @@ function partKey({ studentId, submissionId }: Pick<Part, "studentId" | "submissi
 
 /**
  * Whether `one` counts rather than `other`. A grade stays with the student: the one that they saw first, or the one for
- * the earlier attempt. Without grades, a standing submission wins over a withdrawn one, then the later one wins.
+ * the earlier attempt. Without grades, a current submission wins over a withdrawn one, then the later one wins.
  */
 function counts(one: Part, other: Part): boolean {
   if (one.grade !== null && other.grade !== null) {

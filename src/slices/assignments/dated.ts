@@ -61,8 +61,8 @@ export async function datedAssignments({
     .execute();
   const attending = new Map(courses.map((course) => [course.courseId, course]));
   const seen = rows.filter((row) => {
-    const standing = attending.get(row.course_id)?.standing ?? { kind: "outsider" };
-    return sightOfRow(standing, row, now) !== "nothing";
+    const access = attending.get(row.course_id)?.access ?? { kind: "outsider" };
+    return sightOfRow(access, row, now) !== "nothing";
   });
   const extensions = await extensionsOf(
     db,

@@ -27,7 +27,7 @@ export const downloadAssignmentAttachment = operation({
   async handle({ input, found, db }) {
     const { id, version: newest } = found.row;
     const version = input.version ?? newest;
-    const mayOpen = version === newest || teaches(found.standing);
+    const mayOpen = version === newest || teaches(found.access);
     const [row] = mayOpen ? await attachmentVersions.list(db, { attachment_id: id, version }) : [];
     if (row === undefined)
       throw new Refusal(

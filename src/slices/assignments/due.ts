@@ -42,7 +42,7 @@ export async function datesDueBetween(
   return [...common, ...own].flatMap(({ dueAt, ...rest }) => (dueAt === null ? [] : [{ ...rest, dueAt }]));
 }
 
-/** The students with this due date who have no standing submission. */
+/** The students with this due date who have no current submission. */
 export async function studentsOwing(
   database: Database,
   { id, courseId, dueAt }: DueDate,

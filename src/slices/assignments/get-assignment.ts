@@ -16,11 +16,11 @@ export const getAssignment = operation({
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: Assignment,
   policy: seesAssignment,
-  async handle({ found: { row, standing }, actor, db, now }) {
+  async handle({ found: { row, access }, actor, db, now }) {
     const timeZone = await courseTimeZone(db, row.course_id);
-    const isTeacher = teaches(standing);
-    const sight = sightOfRow(standing, row, now);
-    const states = studies(standing)
+    const isTeacher = teaches(access);
+    const sight = sightOfRow(access, row, now);
+    const states = studies(access)
       ? await ownStatesOf(db, [row], { courseId: row.course_id, actor, now })
       : null;
     const counts = isTeacher ? await countsOf(db, row.course_id, [row], now) : null;

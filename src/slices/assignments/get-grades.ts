@@ -24,7 +24,7 @@ export const getGrades = operation({
   }),
   output: pageOf(GradeEntry),
   policy: takesPartInCourse,
-  async handle({ input, found: { standing }, actor, db }) {
+  async handle({ input, found: { access }, actor, db }) {
     const { courseId, assignmentId, studentId } = input;
     let select = db
       .selectFrom("grades")
@@ -34,7 +34,7 @@ export const getGrades = operation({
       .where("grades.course_id", "=", courseId)
       .orderBy("grades.submission_id")
       .orderBy("grades.student_id");
-    const isStaff = teaches(standing);
+    const isStaff = teaches(access);
     if (!isStaff)
       select = select
         .where("grades.student_id", "=", personOf(actor).personId)

@@ -28,11 +28,11 @@ export const getRubric = operation({
     })
     .meta({ id: "RubricAnswer" }),
   policy: seesAssignment,
-  async handle({ input, found: { row: assignment, standing }, db, now }) {
-    if (sightOfRow(standing, assignment, now) !== "everything")
+  async handle({ input, found: { row: assignment, access }, db, now }) {
+    if (sightOfRow(access, assignment, now) !== "everything")
       return { rubric: null, proposal: null, version: 0, job: null };
     const { current, next } = await rubricsInForce(db, input.assignmentId);
-    const isStaff = teaches(standing);
+    const isStaff = teaches(access);
     const hasCriteria = current !== null && current.criteria.length > 0;
     return {
       rubric: hasCriteria ? await rubricOf(db, current) : null,

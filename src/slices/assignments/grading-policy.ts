@@ -38,7 +38,7 @@ async function hasReleasedGrade(
   found: FoundRow<SubmissionsTable>,
   question: Question<unknown>,
 ): Promise<Decision> {
-  const { row, standing } = found;
+  const { row, access } = found;
   const grades = await tablesOf<AssignmentsTables>(question.database)
     .selectFrom("grades")
     .select(["student_id", "released_at"])
@@ -49,10 +49,10 @@ async function hasReleasedGrade(
   if (!seen.allowed) return seen;
   const own = grades.find(({ student_id }) => isPerson(question.actor, student_id));
   const released = own !== undefined && own.released_at !== null;
-  const denial = teaches(standing)
+  const denial = teaches(access)
     ? denyForbidden("Students request regrades, and instructors answer them.")
     : denyNotFound("submission");
-  const decision = studies(standing) && released ? allow : denial;
+  const decision = studies(access) && released ? allow : denial;
   const facts = own === undefined ? { ownGrade: false } : { ownGrade: true, released };
   return both(seen, withFact(decision, "submission", row.id, facts));
 }

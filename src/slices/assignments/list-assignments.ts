@@ -26,13 +26,13 @@ export const listAssignments = operation({
   }),
   output: pageOf(Assignment),
   policy: takesPartInCourse,
-  async handle({ input, found: { standing }, actor, db, now }) {
+  async handle({ input, found: { access }, actor, db, now }) {
     const { courseId, filter } = input;
-    const isTeacher = teaches(standing);
+    const isTeacher = teaches(access);
     const timeZone = await courseTimeZone(db, courseId);
     const all = await factsOf(db, courseId, isTeacher);
     const statesFor = async (rows: readonly AssignmentFacts[]) =>
-      studies(standing) ? ownStatesOf(db, rows, { courseId, actor, now }) : new Map<string, never>();
+      studies(access) ? ownStatesOf(db, rows, { courseId, actor, now }) : new Map<string, never>();
     const countsFor = async (rows: readonly AssignmentFacts[]) =>
       isTeacher ? countsOf(db, courseId, rows, now) : new Map<string, never>();
     let fits = all;
@@ -60,7 +60,7 @@ export const listAssignments = operation({
       items: page.items.map((row) => ({
         ...assignmentOf(
           { ...row, instructions: texts.get(row.id) ?? "" },
-          { now, timeZone, sight: sightOfRow(standing, row, now) },
+          { now, timeZone, sight: sightOfRow(access, row, now) },
         ),
         mine: states.get(row.id) ?? null,
         counts: counts.get(row.id) ?? null,

@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
 import { personOf } from "#kernel/policy.ts";
-import { courseIdField, idField, loadStanding, teaches } from "#slices/courses/api.ts";
+import { courseIdField, idField, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 import { gradeOf, gradeParts } from "./assignments.ts";
 import { workThatCounts } from "./belonging.ts";
@@ -28,7 +28,7 @@ export const listObservedWork = operation({
   policy: observesStudentInCourse,
   async handle({ input, actor, db, now }) {
     const { courseId, studentId, limit } = input;
-    const isStaff = teaches(await loadStanding(db, personOf(actor), courseId));
+    const isStaff = teaches(await loadCourseAccess(db, personOf(actor), courseId));
     let select = db
       .selectFrom("assignments")
       .select(factColumns)

@@ -14,7 +14,7 @@ interface TwoWorks {
 }
 
 /** A grade that the student has seen wins, then the better one, then the newer submission's. */
-export function standingGrade<Grade extends Pick<GradesTable, "points_hundredths" | "released_at">>(
+export function gradeThatCounts<Grade extends Pick<GradesTable, "points_hundredths" | "released_at">>(
   older: Grade | undefined,
   newer: Grade | undefined,
 ): Grade | undefined {
@@ -40,7 +40,7 @@ export async function mergeMarks(step: WorkStep, works: TwoWorks): Promise<void>
     grades.find((grade) => grade.submission_id === newer.id),
     attempts,
   );
-  const standing = standingGrade(ofOlder, ofNewer);
+  const counting = gradeThatCounts(ofOlder, ofNewer);
   for (const [was, now] of attempts)
     await tx
       .updateTable("grade_changes")
@@ -48,16 +48,16 @@ export async function mergeMarks(step: WorkStep, works: TwoWorks): Promise<void>
       .where("submission_id", "=", newer.id)
       .where("attempt", "=", was)
       .execute();
-  if (standing === undefined) return;
-  const other = standing === ofOlder ? ofNewer : ofOlder;
+  if (counting === undefined) return;
+  const other = counting === ofOlder ? ofNewer : ofOlder;
   await tx.deleteFrom("grades").where("submission_id", "in", [older.id, newer.id]).execute();
   await tx
     .insertInto("grades")
-    .values({ ...standing, submission_id: older.id, student_id: works.merge.into })
+    .values({ ...counting, submission_id: older.id, student_id: works.merge.into })
     .execute();
   if (other !== undefined)
     await note(step, works, {
-      ...standing,
+      ...counting,
       from_hundredths: other.points_hundredths,
       reason: `Two accounts of this person were merged. This grade was kept. The other submission had ${other.points_hundredths / 100} points.`,
     });

@@ -1,7 +1,7 @@
 /** What counts when both accounts of a person have something in the same assignment. */
 import assert from "node:assert/strict";
 import test from "node:test";
-import { standingGrade } from "./merge-marks.ts";
+import { gradeThatCounts } from "./merge-marks.ts";
 import { unitedText } from "./merge-person.ts";
 import { textAnswerLengthMax } from "./submission-schema.ts";
 
@@ -11,16 +11,16 @@ const grade = (points_hundredths: number, released_at: number | null = null) => 
 });
 
 test("the mark that was shown stands, then the better one, then that of the newer work", () => {
-  assert.equal(standingGrade(undefined, undefined), undefined);
+  assert.equal(gradeThatCounts(undefined, undefined), undefined);
   const [low, high, shown] = [grade(500), grade(900), grade(300, 1)];
-  assert.equal(standingGrade(low, undefined), low);
-  assert.equal(standingGrade(undefined, low), low);
-  assert.equal(standingGrade(low, high), high);
-  assert.equal(standingGrade(high, low), high);
-  assert.equal(standingGrade(high, shown), shown);
-  assert.equal(standingGrade(shown, high), shown);
+  assert.equal(gradeThatCounts(low, undefined), low);
+  assert.equal(gradeThatCounts(undefined, low), low);
+  assert.equal(gradeThatCounts(low, high), high);
+  assert.equal(gradeThatCounts(high, low), high);
+  assert.equal(gradeThatCounts(high, shown), shown);
+  assert.equal(gradeThatCounts(shown, high), shown);
   const same = grade(900);
-  assert.equal(standingGrade(high, same), same);
+  assert.equal(gradeThatCounts(high, same), same);
 });
 
 test("no draft is lost: both texts stay, the older one first, as long as there is room", () => {

@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/person-life.ts";
 import type { Step } from "#kernel/step.ts";
-import { standingGrade } from "./merge-marks.ts";
+import { gradeThatCounts } from "./merge-marks.ts";
 import { bothHandedIn, mergeWork } from "./merge-work.ts";
 import { textAnswerLengthMax } from "./submission-schema.ts";
 import type { AssignmentsTables } from "./tables.ts";
@@ -139,10 +139,10 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
     const [kept, other] = [gradeOf(into), gradeOf(from)];
     if (kept === undefined || other === undefined) return [work];
     const points = ({ points_hundredths }: typeof kept) => String(points_hundredths / 100);
-    const standing = standingGrade(kept, other) ?? kept;
+    const counting = gradeThatCounts(kept, other) ?? kept;
     const marks = {
       ...{ code: "both_graded", about },
-      ...{ into: points(kept), from: points(other), result: points(standing) },
+      ...{ into: points(kept), from: points(other), result: points(counting) },
     };
     return [work, marks];
   });

@@ -6,7 +6,7 @@ import { manages, teaches } from "../courses/api.ts";
 import { matrixOf } from "../courses/testing.ts";
 import { decideChange, decideGrade, decideHandIn, decideSee, decideSeeWork } from "./policy.ts";
 
-test("what each standing lets people do with assignments and work", () => {
+test("what each role lets people do with assignments and work", () => {
   runTranscript(join(import.meta.dirname, "testdata", "policy.txt"), ({ verb, optional }) => {
     const published = optional("published") === "yes";
     const isOwn = optional("own") === "yes";

@@ -17,13 +17,13 @@ import {
 import { isLookedAs } from "#kernel/view.ts";
 import {
   belongs,
+  type CourseAccess,
   coursePolicy,
   courseRow,
   denyOutside,
   type FoundRow,
   manages,
   only,
-  type Standing,
   studies,
   takesPart,
   teaches,
@@ -58,10 +58,10 @@ const staffOnly = "Only people who teach the course can do this.";
 const observersDoNot = "Observers of a course can't see its assignments.";
 
 /** Whether someone may see an assignment. */
-export function decideSee(standing: Standing, { published }: { readonly published: boolean }): Decision {
-  if (!belongs(standing)) return denyOutside(standing, "assignment");
-  if (!published && !teaches(standing)) return denyNotFound("assignment");
-  return takesPart(standing) ? allow : denyForbidden(observersDoNot);
+export function decideSee(access: CourseAccess, { published }: { readonly published: boolean }): Decision {
+  if (!belongs(access)) return denyOutside(access, "assignment");
+  if (!published && !teaches(access)) return denyNotFound("assignment");
+  return takesPart(access) ? allow : denyForbidden(observersDoNot);
 }
 
 /** How much of an assignment someone may read. `outline` is the title and dates, without the task. */
@@ -73,45 +73,45 @@ export type Sight = "nothing" | "outline" | "everything";
  * is coming.
  */
 export function sightOf(
-  standing: Standing,
+  access: CourseAccess,
   { published, availableFrom }: { readonly published: boolean; readonly availableFrom: number | null },
   now: number,
 ): Sight {
-  if (!decideSee(standing, { published }).allowed) return "nothing";
-  return teaches(standing) || availableFrom === null || now >= availableFrom ? "everything" : "outline";
+  if (!decideSee(access, { published }).allowed) return "nothing";
+  return teaches(access) || availableFrom === null || now >= availableFrom ? "everything" : "outline";
 }
 
 /** Whether someone may submit to an assignment and see their own submission. */
-export function decideHandIn(standing: Standing, facts: { readonly published: boolean }): Decision {
-  const seen = decideSee(standing, facts);
+export function decideHandIn(access: CourseAccess, facts: { readonly published: boolean }): Decision {
+  const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
-  if (!studies(standing)) return denyForbidden("Only students of the course can submit work.");
+  if (!studies(access)) return denyForbidden("Only students of the course can submit work.");
   return facts.published ? allow : denyNotFound("assignment");
 }
 
 /** Whether someone's role allows `claim` for an assignment. */
 export function decideChange(
-  standing: Standing,
+  access: CourseAccess,
   facts: { readonly published: boolean },
-  claim: (standing: Standing) => boolean,
+  claim: (access: CourseAccess) => boolean,
   otherwise: string,
 ): Decision {
-  const seen = decideSee(standing, facts);
+  const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
-  return claim(standing) ? allow : denyForbidden(otherwise);
+  return claim(access) ? allow : denyForbidden(otherwise);
 }
 
 /** Whether someone may see a submission: instructors, and the student it belongs to. */
-export function decideSeeWork(standing: Standing, { isOwn }: { readonly isOwn: boolean }): Decision {
-  return teaches(standing) || (studies(standing) && isOwn) ? allow : denyNotFound("submission");
+export function decideSeeWork(access: CourseAccess, { isOwn }: { readonly isOwn: boolean }): Decision {
+  return teaches(access) || (studies(access) && isOwn) ? allow : denyNotFound("submission");
 }
 
 /** Whether someone may grade a submission. No one grades their own, not even an admin who takes the course. */
-export function decideGrade(standing: Standing, facts: { readonly isOwn: boolean }): Decision {
-  const seen = decideSeeWork(standing, facts);
+export function decideGrade(access: CourseAccess, facts: { readonly isOwn: boolean }): Decision {
+  const seen = decideSeeWork(access, facts);
   if (!seen.allowed) return seen;
   if (facts.isOwn) return denyForbidden("You can't grade your own work.");
-  return teaches(standing) ? allow : denyForbidden(staffOnly);
+  return teaches(access) ? allow : denyForbidden(staffOnly);
 }
 
 /** Everyone who submits or teaches in the course. Observers don't. */
@@ -135,10 +135,10 @@ async function wouldTellWhose(
   );
 }
 
-function assignmentRule(decide: (standing: Standing, facts: { readonly published: boolean }) => Decision) {
-  return ({ row, standing }: FoundRow<AssignmentsTable>): Decision => {
+function assignmentRule(decide: (access: CourseAccess, facts: { readonly published: boolean }) => Decision) {
+  return ({ row, access }: FoundRow<AssignmentsTable>): Decision => {
     const facts = { published: row.published === 1 };
-    return withFact(decide(standing, facts), "assignment", row.id, facts);
+    return withFact(decide(access, facts), "assignment", row.id, facts);
   };
 }
 
@@ -146,8 +146,8 @@ function assignmentRule(decide: (standing: Standing, facts: { readonly published
 export const maySeeAssignment = assignmentRule(decideSee);
 
 /** The rule of `teachesAssignment`, for what belongs to an assignment. */
-export const mayChangeAssignment = assignmentRule((standing, facts) =>
-  decideChange(standing, facts, teaches, staffOnly),
+export const mayChangeAssignment = assignmentRule((access, facts) =>
+  decideChange(access, facts, teaches, staffOnly),
 );
 
 /** Instructors of the course, and its students once it is published. */
@@ -171,19 +171,19 @@ export const teachesAssignment = assignmentRows.policy(
 /** Instructors of the course and admins. They decide when grades are released. */
 export const managesAssignment = assignmentRows.policy(
   "manages the assignment's course",
-  assignmentRule((standing, facts) =>
-    decideChange(standing, facts, manages, "Only instructors of the course can release grades."),
+  assignmentRule((access, facts) =>
+    decideChange(access, facts, manages, "Only instructors of the course can release grades."),
   ),
 );
 
 /** Instructors of the course. No one else knows about the extension. */
-export const teachesExtension = extensionRows.policy("teaches the extension's course", ({ standing }) =>
-  teaches(standing) ? allow : denyNotFound("extension"),
+export const teachesExtension = extensionRows.policy("teaches the extension's course", ({ access }) =>
+  teaches(access) ? allow : denyNotFound("extension"),
 );
 
-function submissionRule(decide: (standing: Standing, facts: { readonly isOwn: boolean }) => Decision) {
+function submissionRule(decide: (access: CourseAccess, facts: { readonly isOwn: boolean }) => Decision) {
   return async (
-    { row, standing }: FoundRow<SubmissionsTable>,
+    { row, access }: FoundRow<SubmissionsTable>,
     question: Question<unknown>,
   ): Promise<Decision> => {
     const { actor, database, inDetail } = question;
@@ -194,7 +194,7 @@ function submissionRule(decide: (standing: Standing, facts: { readonly isOwn: bo
       (row.student_id === actor.personId ||
         (ofGroup && (await hadPartIn(tablesOf(database), row.id, actor.personId))));
     const details = inDetail ? await gradingFacts(database, row) : {};
-    return withFact(decide(standing, { isOwn }), "submission", row.id, { own: isOwn, ofGroup, ...details });
+    return withFact(decide(access, { isOwn }), "submission", row.id, { own: isOwn, ofGroup, ...details });
   };
 }
 

@@ -159,7 +159,7 @@ async function countDone(
     .execute();
 }
 
-/** Ends anonymous grading once all standing submissions have a released grade. */
+/** Ends anonymous grading once all current submissions have a released grade. */
 async function showNamesWhenAllSee(
   { tx, now, emit }: GradeContext,
   { assignment_id: assignmentId, course_id: courseId, made_by: by }: GradeReleasesTable,

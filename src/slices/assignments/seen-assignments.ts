@@ -1,7 +1,7 @@
 /** How much someone may read of assignments from any courses, given their ids. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
-import { type Standing, standingsIn } from "#slices/courses/api.ts";
+import { type CourseAccess, loadAccessByCourse } from "#slices/courses/api.ts";
 import { type Sight, sightOf } from "./policy.ts";
 import type { AssignmentsTable, AssignmentsTables } from "./tables.ts";
 
@@ -23,14 +23,14 @@ export async function assignmentsSeenBy(
     .select(["id", "course_id", "title", "published", "available_from"])
     .where("id", "in", assignmentIds)
     .execute();
-  const standings = await standingsIn(
+  const accessByCourse = await loadAccessByCourse(
     database,
     actor,
     rows.map((row) => row.course_id),
   );
   return new Map(
     rows.flatMap((row) => {
-      const sight = sightOfRow(standings.get(row.course_id) ?? { kind: "outsider" }, row, now);
+      const sight = sightOfRow(accessByCourse.get(row.course_id) ?? { kind: "outsider" }, row, now);
       return sight === "nothing" ? [] : [[row.id, { courseId: row.course_id, title: row.title, sight }]];
     }),
   );
@@ -38,9 +38,9 @@ export async function assignmentsSeenBy(
 
 /** How much of this assignment someone may read, given their role in the course. */
 export function sightOfRow(
-  standing: Standing,
+  access: CourseAccess,
   row: Pick<AssignmentsTable, "published" | "available_from">,
   now: number,
 ): Sight {
-  return sightOf(standing, { published: row.published === 1, availableFrom: row.available_from }, now);
+  return sightOf(access, { published: row.published === 1, availableFrom: row.available_from }, now);
 }

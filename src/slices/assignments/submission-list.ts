@@ -114,7 +114,7 @@ export async function submissionListPage(
   }: SubmissionListOptions & {
     readonly after: SubmissionListCursor | null;
     readonly limit: number | null;
-    /** Leaves out students without a standing submission, whatever the filter. */
+    /** Leaves out students without a current submission, whatever the filter. */
     readonly onlyWork?: boolean;
   },
 ): Promise<PlacedLine[]> {

@@ -55,7 +55,7 @@ export const factColumns = [
 
 export interface WorkFacts {
   readonly hasDraft: boolean;
-  /** When the standing attempt came in, or null. */
+  /** When the current attempt came in, or null. */
   readonly receivedAt: number | null;
   readonly isLate: boolean;
   readonly isReleased: boolean;

@@ -24,8 +24,8 @@ export const eventRows = courseRow<CalendarTables>()({
   idField: "eventId",
 });
 
-function mayChangeEvent({ row, standing }: FoundRow<CalendarEventsTable>): Decision {
-  const decision = allowIf(teaches(standing), "Only people who teach the course can change its calendar.");
+function mayChangeEvent({ row, access }: FoundRow<CalendarEventsTable>): Decision {
+  const decision = allowIf(teaches(access), "Only people who teach the course can change its calendar.");
   return withFact(decision, "event", row.id, { removed: row.removed_at !== null });
 }
 

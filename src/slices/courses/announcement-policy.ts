@@ -1,7 +1,7 @@
 /** Who may see and change announcements. Scheduled and removed ones are for instructors only. */
 
 import { allow, type Decision, denyNotFound, isPerson } from "#kernel/policy.ts";
-import { belongs, type Standing, teaches } from "./course-access.ts";
+import { belongs, type CourseAccess, teaches } from "./course-access.ts";
 import { courseRow } from "./course-row.ts";
 import { coursePolicy, only, onlyMembers, onlyStaff, optionalCoursePolicy } from "./decide-in-course.ts";
 import type { CoursesTables } from "./tables.ts";
@@ -15,17 +15,17 @@ export const announcementRows = courseRow<CoursesTables>()({
 
 /** Whether someone may see or change an announcement, which may be hidden from students. */
 export function decideAnnouncement(
-  standing: Standing,
+  access: CourseAccess,
   { isSeen, changes }: { readonly isSeen: boolean; readonly changes: boolean },
 ): Decision {
-  if (teaches(standing)) return allow;
-  if (!belongs(standing) || !isSeen) return denyNotFound("announcement");
-  return changes ? onlyStaff({ standing }) : allow;
+  if (teaches(access)) return allow;
+  if (!belongs(access) || !isSeen) return denyNotFound("announcement");
+  return changes ? onlyStaff({ access }) : allow;
 }
 
 const ofAnnouncement = (claim: string, changes: boolean) =>
-  announcementRows.policy(claim, ({ row, standing }) =>
-    decideAnnouncement(standing, { isSeen: row.posted === 1 && row.removed_at === null, changes }),
+  announcementRows.policy(claim, ({ row, access }) =>
+    decideAnnouncement(access, { isSeen: row.posted === 1 && row.removed_at === null, changes }),
   );
 
 /** Everyone in the course for posted announcements, instructors for all others. */
@@ -48,7 +48,7 @@ export const listsAnnouncements = coursePolicy<{
 /** People with a role in the course, since we record what they have read. */
 export const readsInCourse = coursePolicy(
   "is in the course, with their own role",
-  only((standing) => "role" in standing && standing.role !== null, "You're not in this course."),
+  only((access) => "role" in access && access.role !== null, "You're not in this course."),
 );
 
 /** Everyone for all of their own courses. For one course, its members. */
@@ -59,11 +59,11 @@ const fileRows = courseRow<CoursesTables>()({ table: "announcement_files", noun:
 /** Anyone who sees the announcement. Before it is posted, the person who added the file. */
 export const seesAnnouncementFile = fileRows.policy(
   "can see the announcement with the file; added the file, before it's posted",
-  async ({ row, standing }, question) => {
+  async ({ row, access }, question) => {
     const { announcement_id: announcementId } = row;
     const isSeen =
       announcementId === null
-        ? isPerson(question.actor, row.added_by) && belongs(standing)
+        ? isPerson(question.actor, row.added_by) && belongs(access)
         : (await seesAnnouncement.decide({ ...question, input: { announcementId } })).allowed;
     return isSeen ? allow : denyNotFound("file");
   },

@@ -6,7 +6,7 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import { announcementFileOf, announcementFiles } from "./announcement-files.ts";
 import type { Announcement, AnnouncementState, ReadCount } from "./announcement-schema.ts";
 import { teaches } from "./course-access.ts";
-import { loadStanding } from "./load-course-access.ts";
+import { loadCourseAccess } from "./load-course-access.ts";
 import type { AnnouncementsTable, CoursesTables } from "./tables.ts";
 
 type Db = Kysely<CoursesTables>;
@@ -31,7 +31,7 @@ export async function announcementsOf(
   const files = await announcementFiles.list(db, { announcement_id: ids });
   const personId = actor.kind === "person" ? actor.personId : "";
   const read = await readBy(db, personId, ids);
-  const counts = teaches(await loadStanding(db, actor, first.course_id))
+  const counts = teaches(await loadCourseAccess(db, actor, first.course_id))
     ? await readCounts(db, first.course_id, ids)
     : null;
   return rows.map((row) => ({

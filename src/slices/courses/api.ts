@@ -2,7 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, isWithinCourses } from "#kernel/actor.ts";
 import type { TaughtCourse } from "#slices/identity/api.ts";
-import { belongs, roleInScope, standingInLife, standingOf } from "./course-access.ts";
+import { belongs, courseAccessOf, limitByCourseState, roleInScope } from "./course-access.ts";
 import { courseNameOf, withTimeZone } from "./courses.ts";
 import { foldKey } from "./keys.ts";
 import type { CourseName, CourseRole } from "./schema.ts";
@@ -13,7 +13,7 @@ export {
   attendedCourses,
   coursesStudiedBy,
 } from "./attended.ts";
-export { audienceOfCourse, audienceOfPerson, audienceOfStaff, standingsIn } from "./audiences.ts";
+export { audienceOfCourse, audienceOfPerson, audienceOfStaff, loadAccessByCourse } from "./audiences.ts";
 export {
   type CalendarQuestion,
   calendarDates,
@@ -60,10 +60,10 @@ export {
 } from "./contributions/work.ts";
 export {
   belongs,
+  type CourseAccess,
   decideResults,
   denyOutside,
   manages,
-  type Standing,
   studies,
   takesPart,
   teaches,
@@ -93,7 +93,7 @@ export {
   membersOfGroup,
   membersOfGroups,
 } from "./groups-of-people.ts";
-export { loadStanding } from "./load-course-access.ts";
+export { loadCourseAccess } from "./load-course-access.ts";
 export { type ModulePlace, moduleOf, outlineOf, studentsSeeModule } from "./outline.ts";
 export { belongsToCourse, managesCourse, teachesCourse } from "./policy.ts";
 export {
@@ -170,9 +170,9 @@ export async function coursesOf(
     .where("ended_at", "is", null)
     .execute();
   return rows.flatMap(({ course_id: courseId, role, ...facts }) => {
-    const standing = standingInLife(standingOf(actor, role), facts);
+    const access = limitByCourseState(courseAccessOf(actor, role), facts);
     const isShown = actor.view == null || actor.view.courseId === null || actor.view.courseId === courseId;
-    return isShown && isWithinCourses(actor, courseId) && belongs(standing)
+    return isShown && isWithinCourses(actor, courseId) && belongs(access)
       ? [{ courseId, role: roleInScope(role, actor.scope) }]
       : [];
   });

@@ -3,15 +3,15 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
 import {
   belongs,
+  type CourseAccess,
+  courseAccessOf,
+  limitByCourseState,
   manages,
-  type Standing,
-  standingInLife,
-  standingOf,
   studies,
   teaches,
 } from "./course-access.ts";
 import { withTimeZone } from "./courses.ts";
-import { loadStanding } from "./load-course-access.ts";
+import { loadCourseAccess } from "./load-course-access.ts";
 import type { CourseRole } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -26,7 +26,7 @@ export interface AttendedCourse {
   readonly manages: boolean;
   readonly studies: boolean;
   /** Their role, which decides what they can read. */
-  readonly standing: Standing;
+  readonly access: CourseAccess;
 }
 
 /** The courses of `actor`, or only the given one, with their role in each. */
@@ -38,13 +38,13 @@ export async function attendedCourses(
   if (actor.kind === "anonymous") return [];
   const db = tablesOf<CoursesTables>(database);
   if (courseId !== undefined) {
-    const standing = await loadStanding(database, actor, courseId);
+    const access = await loadCourseAccess(database, actor, courseId);
     const row = await db.selectFrom("courses").selectAll().where("id", "=", courseId).executeTakeFirst();
-    if (row === undefined || !belongs(standing)) return [];
-    return (await withTimeZone(db, [row])).map((course) => attendedOf(course, standing));
+    if (row === undefined || !belongs(access)) return [];
+    return (await withTimeZone(db, [row])).map((course) => attendedOf(course, access));
   }
   if (actor.kind !== "person") return [];
-  return enrolledCourses(database, actor.personId, (role) => standingOf(actor, role));
+  return enrolledCourses(database, actor.personId, (role) => courseAccessOf(actor, role));
 }
 
 /** The courses that someone currently takes, whatever their session allows. */
@@ -56,7 +56,7 @@ export async function coursesStudiedBy(database: Database, personId: string): Pr
 async function enrolledCourses(
   database: Database,
   personId: string,
-  standingFor: (role: CourseRole) => Standing,
+  accessFor: (role: CourseRole) => CourseAccess,
 ): Promise<AttendedCourse[]> {
   const db = tablesOf<CoursesTables>(database);
   const rows = await db
@@ -70,8 +70,8 @@ async function enrolledCourses(
     .execute();
   return (await withTimeZone(db, rows)).flatMap((row) => {
     const facts = { published: row.published, staged: row.staged, trashedAt: row.trashed_at };
-    const standing = standingInLife(standingFor(row.role), facts);
-    return belongs(standing) ? [attendedOf(row, standing)] : [];
+    const access = limitByCourseState(accessFor(row.role), facts);
+    return belongs(access) ? [attendedOf(row, access)] : [];
   });
 }
 
@@ -83,7 +83,7 @@ function attendedOf(
     readonly time_zone: string;
     readonly archived_at: number | null;
   },
-  standing: Standing,
+  access: CourseAccess,
 ): AttendedCourse {
   return {
     courseId: row.id,
@@ -91,9 +91,9 @@ function attendedOf(
     title: row.title,
     timeZone: row.time_zone,
     isArchived: row.archived_at !== null,
-    teaches: teaches(standing),
-    manages: manages(standing),
-    studies: studies(standing),
-    standing,
+    teaches: teaches(access),
+    manages: manages(access),
+    studies: studies(access),
+    access,
   };
 }

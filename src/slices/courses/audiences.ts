@@ -4,8 +4,8 @@
  */
 import type { Database } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
-import type { Standing } from "./course-access.ts";
-import { loadStanding } from "./load-course-access.ts";
+import type { CourseAccess } from "./course-access.ts";
+import { loadCourseAccess } from "./load-course-access.ts";
 
 /** Everyone in the course. */
 export function audienceOfCourse(courseId: string): string {
@@ -28,13 +28,13 @@ function plain(id: string): string {
 }
 
 /** The role of `actor` in each of these courses. */
-export async function standingsIn(
+export async function loadAccessByCourse(
   database: Database,
   actor: Actor,
   courseIds: Iterable<string>,
-): Promise<ReadonlyMap<string, Standing>> {
-  const standings = new Map<string, Standing>();
+): Promise<ReadonlyMap<string, CourseAccess>> {
+  const accessByCourse = new Map<string, CourseAccess>();
   for (const courseId of new Set(courseIds))
-    standings.set(courseId, await loadStanding(database, actor, courseId));
-  return standings;
+    accessByCourse.set(courseId, await loadCourseAccess(database, actor, courseId));
+  return accessByCourse;
 }

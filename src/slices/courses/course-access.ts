@@ -6,7 +6,7 @@ import { allow, allowIf, type Decision, type Denial, denyForbidden, denyNotFound
 import type { CourseRole } from "./schema.ts";
 
 /** What someone is in a course: an outsider, a member with a role, or an admin of the school. */
-export type Standing =
+export type CourseAccess =
   /** `hasLeft`: used to be in the course, so we can say so. */
   | { readonly kind: "outsider"; readonly hasLeft?: true }
   | { readonly kind: "member"; readonly role: CourseRole }
@@ -20,8 +20,8 @@ export function roleInScope(role: CourseRole, scope: SessionScope): CourseRole {
   return scope === "student" && (role === "instructor" || role === "teaching_assistant") ? "observer" : role;
 }
 
-/** The standing of `actor` in a course, given the role of their active enrollment. */
-export function standingOf(actor: Actor, role: CourseRole | null): Standing {
+/** The access of `actor` to a course, given the role of their active enrollment. */
+export function courseAccessOf(actor: Actor, role: CourseRole | null): CourseAccess {
   if (actor.kind === "anonymous") return { kind: "outsider" };
   if (actor.kind === "system") return { kind: "administration", role: null };
   const usable = role === null ? null : roleInScope(role, actor.scope);
@@ -30,41 +30,41 @@ export function standingOf(actor: Actor, role: CourseRole | null): Standing {
 }
 
 /** Whether someone may teach: see drafts, add materials, grade and answer questions. */
-export function teaches(standing: Standing): boolean {
+export function teaches(access: CourseAccess): boolean {
   return (
-    standing.kind === "administration" ||
-    (standing.kind === "member" && (standing.role === "instructor" || standing.role === "teaching_assistant"))
+    access.kind === "administration" ||
+    (access.kind === "member" && (access.role === "instructor" || access.role === "teaching_assistant"))
   );
 }
 
 /** Whether someone may change the course itself and its people. */
-export function manages(standing: Standing): boolean {
-  return standing.kind === "administration" || (standing.kind === "member" && standing.role === "instructor");
+export function manages(access: CourseAccess): boolean {
+  return access.kind === "administration" || (access.kind === "member" && access.role === "instructor");
 }
 
 /** Whether someone may submit work and ask questions. Admins can if they're enrolled as students. */
-export function studies(standing: Standing): boolean {
-  return (standing.kind === "member" || standing.kind === "administration") && standing.role === "student";
+export function studies(access: CourseAccess): boolean {
+  return (access.kind === "member" || access.kind === "administration") && access.role === "student";
 }
 
 /** Whether someone belongs to the course in any way. */
-export function belongs(standing: Standing): boolean {
-  return standing.kind === "member" || standing.kind === "administration";
+export function belongs(access: CourseAccess): boolean {
+  return access.kind === "member" || access.kind === "administration";
 }
 
 /** Whether someone submits or teaches in the course. Observers don't. */
-export function takesPart(standing: Standing): boolean {
-  return teaches(standing) || studies(standing);
+export function takesPart(access: CourseAccess): boolean {
+  return teaches(access) || studies(access);
 }
 
 /** Whether someone may see `what` one student has achieved: students their own, and instructors everyone's. */
 export function decideResults(
-  standing: Standing,
+  access: CourseAccess,
   what: string,
   { isOwn, studentId }: { readonly isOwn: boolean; readonly studentId: string | undefined },
 ): Decision {
-  if (isOwn && studies(standing)) return allow;
-  if (!teaches(standing)) return denyForbidden(`You can only see your own ${what}.`);
+  if (isOwn && studies(access)) return allow;
+  if (!teaches(access)) return denyForbidden(`You can only see your own ${what}.`);
   return allowIf(
     studentId !== undefined,
     `You teach this course and have no ${what} in it. Choose a student.`,
@@ -72,14 +72,14 @@ export function decideResults(
 }
 
 /** Outsiders hear that the `noun` doesn't exist, whatever a rule has decided. Even "forbidden" would tell too much. */
-export function hideFromOutsiders(standing: Standing, noun: string, decision: Decision): Decision {
-  if (belongs(standing) || (!decision.allowed && decision.kind === "not_found")) return decision;
-  return withReasons(denyOutside(standing, noun), decision);
+export function hideFromOutsiders(access: CourseAccess, noun: string, decision: Decision): Decision {
+  if (belongs(access) || (!decision.allowed && decision.kind === "not_found")) return decision;
+  return withReasons(denyOutside(access, noun), decision);
 }
 
 /** The refusal for people outside the course: as if it didn't exist, unless they used to be in it. */
-export function denyOutside(standing: Standing, thing: string): Denial {
-  if (standing.kind !== "outsider" || standing.hasLeft !== true) return denyNotFound(thing);
+export function denyOutside(access: CourseAccess, thing: string): Denial {
+  if (access.kind !== "outsider" || access.hasLeft !== true) return denyNotFound(thing);
   return {
     ...denyNotFound(thing),
     message:
@@ -95,15 +95,15 @@ export interface CourseLifeFacts {
 }
 
 /**
- * The standing that remains in a course of this state. In the trash or while it's being copied, no one has access.
+ * The access that remains in a course of this state. In the trash or while it's being copied, no one has any.
  * Drafts are for instructors.
  */
-export function standingInLife(
-  standing: Standing,
+export function limitByCourseState(
+  access: CourseAccess,
   { published, staged, trashedAt }: CourseLifeFacts,
-): Standing {
+): CourseAccess {
   if (staged === 1 || trashedAt !== null) return { kind: "outsider" };
-  return published === 1 || teaches(standing) ? standing : { kind: "outsider" };
+  return published === 1 || teaches(access) ? access : { kind: "outsider" };
 }
 
 /** The roles that see the drafts of a course. */

@@ -44,7 +44,7 @@ interface RowKind<Row, IdField extends string, Found> {
   policy(
     claim: string,
     rule: CourseRule<Found>,
-    options?: { readonly exists?: (found: Omit<Found, "standing">) => boolean },
+    options?: { readonly exists?: (found: Omit<Found, "access">) => boolean },
   ): Policy<Readonly<Record<IdField, string>>, Found>;
   /** Refuses with `stale_version` unless the row still has the version that was `seen`. */
   requireVersion(database: Database, row: Row & Versioned, seen: number): Promise<void>;

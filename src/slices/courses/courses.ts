@@ -5,7 +5,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, previewsCourse } from "#kernel/actor.ts";
 import { type Parameter, prepared } from "#kernel/prepared.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
-import { belongs, manages, standingOf, teaches } from "./course-access.ts";
+import { belongs, courseAccessOf, manages, teaches } from "./course-access.ts";
 import { showJoinCode } from "./join-code.ts";
 import type { Course, CourseName, CourseRole, CourseState } from "./schema.ts";
 import type { CoursesTable, CoursesTables } from "./tables.ts";
@@ -41,14 +41,14 @@ export async function timeZoneFor(database: Database, courseId: string | null): 
 
 /** The course as `actor` sees it, given the role of their active enrollment. */
 export function courseOf(row: TimedCourse, actor: Actor, role: CourseRole | null): Course {
-  const standing = standingOf(actor, role);
+  const access = courseAccessOf(actor, role);
   return {
     ...courseNameOf(row),
     summary: row.summary,
-    myRole: standing.kind === "member" || standing.kind === "administration" ? standing.role : null,
-    mayTeach: belongs(standing) && teaches(standing),
-    mayManage: belongs(standing) && manages(standing),
-    joinCode: manages(standing) && row.join_code_off === 0 ? showJoinCode(row.join_code) : null,
+    myRole: access.kind === "member" || access.kind === "administration" ? access.role : null,
+    mayTeach: belongs(access) && teaches(access),
+    mayManage: belongs(access) && manages(access),
+    joinCode: manages(access) && row.join_code_off === 0 ? showJoinCode(row.join_code) : null,
     version: row.version,
     createdAt: row.created_at,
     updatedAt: row.updated_at,

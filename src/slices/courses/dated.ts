@@ -15,11 +15,11 @@ export async function announcementsBetween({
   to,
   limit,
 }: CalendarQuestion): Promise<DatedThing[]> {
-  const standings = new Map(courses.map(({ courseId, standing }) => [courseId, standing]));
+  const accessByCourse = new Map(courses.map(({ courseId, access }) => [courseId, access]));
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("announcements")
     .select(["id", "course_id as courseId", "title", "posted_at as postedAt", "posted"])
-    .where("course_id", "in", [...standings.keys()])
+    .where("course_id", "in", [...accessByCourse.keys()])
     .where("removed_at", "is", null)
     .where("posted_at", ">=", from)
     .where("posted_at", "<", to)
@@ -27,9 +27,9 @@ export async function announcementsBetween({
     .limit(limit)
     .execute();
   return rows.flatMap(({ posted, postedAt, ...row }) => {
-    const standing = standings.get(row.courseId) ?? { kind: "outsider" };
+    const access = accessByCourse.get(row.courseId) ?? { kind: "outsider" };
     const isSeen = posted === 1;
-    return decideAnnouncement(standing, { isSeen, changes: false }).allowed
+    return decideAnnouncement(access, { isSeen, changes: false }).allowed
       ? [{ ...row, isDraft: !isSeen, version: 1, updatedAt: postedAt, dates: { announcement: postedAt } }]
       : [];
   });

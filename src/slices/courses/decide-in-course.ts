@@ -15,14 +15,14 @@ import {
   type SignedInQuestion,
   signedInPolicy,
 } from "#kernel/policy.ts";
-import { belongs, hideFromOutsiders, manages, type Standing, teaches } from "./course-access.ts";
+import { belongs, type CourseAccess, hideFromOutsiders, manages, teaches } from "./course-access.ts";
 import { type CourseWithRole, lookUpCourse } from "./load-course-access.ts";
 import type { CoursesTables } from "./tables.ts";
 
 /** What a policy in a course finds for its rule and the handler. */
 export interface InCourse {
   readonly courseId: string;
-  readonly standing: Standing;
+  readonly access: CourseAccess;
 }
 
 /** Says who in the course may do something. */
@@ -33,10 +33,10 @@ export type CourseRule<Found = InCourse, Input = unknown> = (
 
 /** A rule that depends only on the role: `only(teaches, "Only people who teach the course can do this.")`. */
 export function only(
-  may: (standing: Standing) => boolean,
+  may: (access: CourseAccess) => boolean,
   otherwise: string,
-): (found: Pick<InCourse, "standing">) => Decision {
-  return ({ standing }) => allowIf(may(standing), otherwise);
+): (found: Pick<InCourse, "access">) => Decision {
+  return ({ access }) => allowIf(may(access), otherwise);
 }
 
 /** Everyone in the course, and admins. */
@@ -84,9 +84,9 @@ export async function decideInCourse<Input>(
   { courseId, noun, evenIfArchived = false }: Subject,
   rule: CourseRule<InCourse, Input>,
 ): Promise<Decision<InCourse>> {
-  const { course, standing } = await lookUpCourse(question.database, question.actor, courseId);
-  const found = { courseId, standing };
-  const ruled = hideFromOutsiders(standing, noun, await rule(found, question));
+  const { course, access } = await lookUpCourse(question.database, question.actor, courseId);
+  const found = { courseId, access };
+  const ruled = hideFromOutsiders(access, noun, await rule(found, question));
   const closed = course?.archivedAt == null || evenIfArchived ? null : courseArchived();
   const decision = both({ allowed: true, found, courseIds: [courseId], closed }, ruled);
   return withReasons(decision, { facts: await factsOf(question, courseId, course) });

@@ -22,9 +22,9 @@ export const getOutline = operation({
   }),
   output: CourseOutline,
   policy: seesOutline,
-  async handle({ input, found: { standing }, db }) {
+  async handle({ input, found: { access }, db }) {
     const { courseId } = input;
     if (input.removed) return { courseId, modules: await removedModules(db, courseId), sections: [] };
-    return outlineOf(db, courseId, { drafts: teaches(standing) });
+    return outlineOf(db, courseId, { drafts: teaches(access) });
   },
 });

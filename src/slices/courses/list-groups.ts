@@ -14,14 +14,14 @@ export const listGroups = operation({
   input: z.strictObject({ groupSetId: groupSetIdField, ...pageFields }),
   output: pageOf(Group),
   policy: belongsToCourseOfSet,
-  async handle({ input, found: { row: set, standing }, actor, db }) {
+  async handle({ input, found: { row: set, access }, actor, db }) {
     const select = db
       .selectFrom("course_groups")
       .selectAll()
       .where("group_set_id", "=", set.id)
       .where("removed_at", "is", null);
     const page = await pageById(select, input, "oldest first");
-    const seesMembers = teaches(standing);
+    const seesMembers = teaches(access);
     return { items: await groupsOf(db, page.items, { actor, seesMembers }), nextCursor: page.nextCursor };
   },
 });

@@ -3,7 +3,12 @@
 import type { Database } from "#engines/store/port.ts";
 import { type Actor, isWithinCourses, previewsCourse } from "#kernel/actor.ts";
 import { type Parameter, prepared } from "#kernel/prepared.ts";
-import { type CourseLifeFacts, type Standing, standingInLife, standingOf } from "./course-access.ts";
+import {
+  type CourseAccess,
+  type CourseLifeFacts,
+  courseAccessOf,
+  limitByCourseState,
+} from "./course-access.ts";
 import type { CourseRole } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -34,29 +39,36 @@ export interface CourseWithRole extends CourseLifeFacts {
 }
 
 /**
- * The standing of `actor` in a course, to choose what to show. If the course doesn't exist, everyone is an outsider.
+ * The access of `actor` to a course, to choose what to show. If the course doesn't exist, everyone is an outsider.
  * Policies use `decideInCourse` instead, which also keeps an archived course from changing.
  */
-export async function loadStanding(database: Database, actor: Actor, courseId: string): Promise<Standing> {
-  return (await lookUpCourse(database, actor, courseId)).standing;
+export async function loadCourseAccess(
+  database: Database,
+  actor: Actor,
+  courseId: string,
+): Promise<CourseAccess> {
+  return (await lookUpCourse(database, actor, courseId)).access;
 }
 
-/** The course, if it exists, and the standing of `actor` in it. */
+/** The course, if it exists, and the access of `actor` to it. */
 export async function lookUpCourse(
   database: Database,
   actor: Actor,
   courseId: string,
-): Promise<{ readonly course: CourseWithRole | null; readonly standing: Standing }> {
+): Promise<{ readonly course: CourseWithRole | null; readonly access: CourseAccess }> {
   const course = await courseWithRole(database, courseId, actor.kind === "person" ? actor.personId : "");
   if (course === null || !(await mayStillView(database, actor, courseId)))
-    return { course, standing: { kind: "outsider" } };
+    return { course, access: { kind: "outsider" } };
   // You can preview a draft before you publish it.
   if (previewsCourse(actor, courseId))
-    return { course, standing: standingInLife(standingOf(actor, "student"), { ...course, published: 1 }) };
-  const standing = standingOf(actor, course.role);
+    return {
+      course,
+      access: limitByCourseState(courseAccessOf(actor, "student"), { ...course, published: 1 }),
+    };
+  const access = courseAccessOf(actor, course.role);
   const known =
-    standing.kind === "outsider" && course.hasLeft ? ({ ...standing, hasLeft: true } as const) : standing;
-  return { course, standing: standingInLife(known, course) };
+    access.kind === "outsider" && course.hasLeft ? ({ ...access, hasLeft: true } as const) : access;
+  return { course, access: limitByCourseState(known, course) };
 }
 
 async function courseWithRole(

@@ -24,23 +24,23 @@ export const moduleRows = courseRow<CoursesTables>()({
 /** Everyone in the course. For removed parts, instructors only. */
 export const seesOutline = coursePolicy<{ readonly courseId: string; readonly removed: boolean }>(
   "is in the course; teaches it, to see what was removed",
-  ({ standing }, { input }) => {
-    if (!belongs(standing)) return denyNotFound("course");
-    return input.removed ? onlyStaff({ standing }) : allow;
+  ({ access }, { input }) => {
+    if (!belongs(access)) return denyNotFound("course");
+    return input.removed ? onlyStaff({ access }) : allow;
   },
 );
 
 /** Instructors of the course. */
-export const changesSection = sectionRows.policy("teaches the section's course", ({ row, standing }) => {
-  const isSeen = teaches(standing) || (belongs(standing) && row.published === 1);
-  return isSeen ? onlyStaff({ standing }) : denyNotFound("section");
+export const changesSection = sectionRows.policy("teaches the section's course", ({ row, access }) => {
+  const isSeen = teaches(access) || (belongs(access) && row.published === 1);
+  return isSeen ? onlyStaff({ access }) : denyNotFound("section");
 });
 
 /** Instructors of the course. */
 export const changesModule = moduleRows.policy(
   "teaches the module's course",
-  async ({ row, standing }, { database }) => {
-    const isSeen = teaches(standing) || (belongs(standing) && (await moduleOf(database, row.id))?.isSeen);
-    return isSeen ? onlyStaff({ standing }) : denyNotFound("module");
+  async ({ row, access }, { database }) => {
+    const isSeen = teaches(access) || (belongs(access) && (await moduleOf(database, row.id))?.isSeen);
+    return isSeen ? onlyStaff({ access }) : denyNotFound("module");
   },
 );

@@ -8,11 +8,11 @@ import { anonymous, type Person, type SchoolRole, type SessionScope } from "#ker
 import { allowIf } from "#kernel/policy.ts";
 import {
   belongs,
+  type CourseAccess,
+  courseAccessOf,
   hideFromOutsiders,
   manages,
   roleInScope,
-  type Standing,
-  standingOf,
   studies,
   teaches,
 } from "./course-access.ts";
@@ -21,10 +21,10 @@ import { courseRoles } from "./schema.ts";
 import { matrixOf } from "./testing.ts";
 
 const claims = { belongs, teaches, manages, studies };
-const deciding = (claim: (standing: Standing) => boolean) => (standing: Standing) =>
-  hideFromOutsiders(standing, "course", allowIf(claim(standing), "No."));
+const deciding = (claim: (access: CourseAccess) => boolean) => (access: CourseAccess) =>
+  hideFromOutsiders(access, "course", allowIf(claim(access), "No."));
 
-test("what each standing lets people do in a course", () => {
+test("what each role lets people do in a course", () => {
   runTranscript(join(import.meta.dirname, "testdata", "policy.txt"), () =>
     matrixOf(Object.fromEntries(Object.entries(claims).map(([name, claim]) => [name, deciding(claim)]))),
   );
@@ -40,9 +40,9 @@ const person = (scope: SessionScope, ...roles: readonly SchoolRole[]): Person =>
 
 test("a session that StudentLogin opened never teaches, whatever the enrolment says", () => {
   for (const role of courseRoles) {
-    const standing = standingOf(person("student", "student"), role);
-    assert(!teaches(standing) && !manages(standing), role);
-    assert.equal(standing.kind === "member" && standing.role, role === "student" ? "student" : "observer");
+    const access = courseAccessOf(person("student", "student"), role);
+    assert(!teaches(access) && !manages(access), role);
+    assert.equal(access.kind === "member" && access.role, role === "student" ? "student" : "observer");
   }
 });
 
@@ -52,10 +52,10 @@ test("sessions of other scopes carry the role as it is", () => {
 });
 
 test("nobody is anything in a course without an enrolment, but an admin and Lyceum itself", () => {
-  assert.equal(standingOf(anonymous, null).kind, "outsider");
-  assert.equal(standingOf(person("full", "instructor", "student"), null).kind, "outsider");
-  assert.equal(standingOf(person("full", "admin"), null).kind, "administration");
-  assert.equal(standingOf({ kind: "system", name: "jobs" }, null).kind, "administration");
+  assert.equal(courseAccessOf(anonymous, null).kind, "outsider");
+  assert.equal(courseAccessOf(person("full", "instructor", "student"), null).kind, "outsider");
+  assert.equal(courseAccessOf(person("full", "admin"), null).kind, "administration");
+  assert.equal(courseAccessOf({ kind: "system", name: "jobs" }, null).kind, "administration");
 });
 
 test("creating courses is for admins, and for instructors where the school says so", () => {

@@ -15,7 +15,7 @@ import {
 } from "#kernel/policy.ts";
 import { type Parameter, prepared } from "#kernel/prepared.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
-import { manages, seesDrafts, standingOf } from "./course-access.ts";
+import { courseAccessOf, manages, seesDrafts } from "./course-access.ts";
 import { coursePolicy, only, onlyManagers, onlyMembers, onlyStaff } from "./decide-in-course.ts";
 import { lookUpCourse } from "./load-course-access.ts";
 import type { CoursesTables } from "./tables.ts";
@@ -44,7 +44,7 @@ export const managesTrashedCourse = signedInPolicy<CourseInput>(
   async ({ actor, input, database }) => {
     const { course } = await lookUpCourse(database, actor, input.courseId);
     const isInTrash = course !== null && course.trashedAt !== null;
-    return isInTrash && manages(standingOf(actor, course.role)) ? allow : denyNotFound("course");
+    return isInTrash && manages(courseAccessOf(actor, course.role)) ? allow : denyNotFound("course");
   },
 );
 
@@ -52,7 +52,7 @@ export const managesTrashedCourse = signedInPolicy<CourseInput>(
 export const instructsCourse = coursePolicy(
   "is an instructor of the course",
   only(
-    (standing) => "role" in standing && standing.role === "instructor",
+    (access) => "role" in access && access.role === "instructor",
     "Only instructors of the course can do this.",
   ),
 );

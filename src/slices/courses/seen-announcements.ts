@@ -3,7 +3,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
 import { editionOf } from "#kernel/indexed-source.ts";
 import { decideAnnouncement } from "./announcement-policy.ts";
-import { standingsIn } from "./audiences.ts";
+import { loadAccessByCourse } from "./audiences.ts";
 import type { CoursesTables } from "./tables.ts";
 
 export interface SeenAnnouncement {
@@ -26,16 +26,16 @@ export async function announcementsSeenBy(
     .where("id", "in", announcementIds)
     .where("removed_at", "is", null)
     .execute();
-  const standings = await standingsIn(
+  const accessByCourse = await loadAccessByCourse(
     database,
     actor,
     rows.map((row) => row.course_id),
   );
   return new Map(
     rows.flatMap((row) => {
-      const standing = standings.get(row.course_id) ?? { kind: "outsider" };
+      const access = accessByCourse.get(row.course_id) ?? { kind: "outsider" };
       const isSeen = row.posted === 1;
-      if (!decideAnnouncement(standing, { isSeen, changes: false }).allowed) return [];
+      if (!decideAnnouncement(access, { isSeen, changes: false }).allowed) return [];
       const { course_id: courseId, title } = row;
       return [[row.id, { courseId, title, edition: editionOf(title, row.body) }]];
     }),

@@ -2,7 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { cutPage, decodeCursor } from "#kernel/paging.ts";
 import { peoplePageOf } from "#slices/identity/api.ts";
-import { standingInLife, studies } from "./course-access.ts";
+import { limitByCourseState, studies } from "./course-access.ts";
 import type { CourseRole, PersonName } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -52,7 +52,7 @@ export async function studiesAtPresent(
     .where("enrolments.role", "=", "student")
     .where("enrolments.ended_at", "is", null)
     .executeTakeFirst();
-  return row !== undefined && studies(standingInLife({ kind: "member", role: "student" }, row));
+  return row !== undefined && studies(limitByCourseState({ kind: "member", role: "student" }, row));
 }
 
 /** The current roles of these people in a course, by the person's id. */

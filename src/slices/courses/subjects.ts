@@ -1,6 +1,6 @@
 /** Where courses and announcements are shown, and who sees them. */
 import { tablesOf } from "#engines/store/port.ts";
-import { standingsIn } from "./audiences.ts";
+import { loadAccessByCourse } from "./audiences.ts";
 import type { Subject } from "./contributions/subject.ts";
 import { belongs } from "./course-access.ts";
 import { announcementsSeenBy } from "./seen-announcements.ts";
@@ -10,10 +10,10 @@ export const courseSubject = {
   kind: "course",
   path: ({ id }) => `/courses/${id}`,
   async seenBy({ database, actor }, ids) {
-    const standings = await standingsIn(database, actor, ids);
+    const accessByCourse = await loadAccessByCourse(database, actor, ids);
     const mine = ids.filter((id) => {
-      const standing = standings.get(id);
-      return standing !== undefined && belongs(standing);
+      const access = accessByCourse.get(id);
+      return access !== undefined && belongs(access);
     });
     if (mine.length === 0) return new Map<string, never>();
     const rows = await tablesOf<CoursesTables>(database)

@@ -12,7 +12,7 @@ import type { Decision } from "#kernel/policy.ts";
 import type { Slice } from "#kernel/slice.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { identitySlice } from "../identity/slice.ts";
-import { coursesTaughtBy, type Standing } from "./api.ts";
+import { type CourseAccess, coursesTaughtBy } from "./api.ts";
 import { type BuiltCourse, buildCourse, type Persona, personas } from "./fixtures.ts";
 import { coursesSlice } from "./slice.ts";
 
@@ -103,8 +103,8 @@ function oncePerCourse<Given>(
   };
 }
 
-/** All standings that a policy can meet, by name, for the matrices of each slice's decisions. */
-export const standings: Readonly<Record<string, Standing>> = {
+/** All kinds of access that a policy can meet, by name, for the matrices of each slice's decisions. */
+export const kindsOfAccess: Readonly<Record<string, CourseAccess>> = {
   outsider: { kind: "outsider" },
   admin: { kind: "administration", role: null },
   "admin who studies": { kind: "administration", role: "student" },
@@ -117,19 +117,19 @@ export const standings: Readonly<Record<string, Standing>> = {
 const denials = { unauthenticated: "sign in", forbidden: "no", not_found: "-" } as const;
 
 /**
- * The decisions as text (yes, no, or `-` for as if it didn't exist): a row for each standing, a column for each case.
+ * The decisions as text (yes, no, or `-` for as if it didn't exist): a row for each role, a column for each case.
  */
-export function matrixOf(cases: Readonly<Record<string, (standing: Standing) => Decision>>): string {
+export function matrixOf(cases: Readonly<Record<string, (access: CourseAccess) => Decision>>): string {
   const width = Math.max(...Object.keys(cases).map((name) => name.length), "sign in".length) + 2;
   const line = (first: string, cells: readonly string[]) =>
     `${first.padEnd(20)}${cells.map((cell) => cell.padEnd(width)).join("")}`.trimEnd();
   return [
     line("", Object.keys(cases)),
-    ...Object.entries(standings).map(([name, standing]) =>
+    ...Object.entries(kindsOfAccess).map(([name, access]) =>
       line(
         name,
         Object.values(cases).map((decide) => {
-          const decision = decide(standing);
+          const decision = decide(access);
           return decision.allowed ? "yes" : denials[decision.kind];
         }),
       ),

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { personOf } from "#kernel/policy.ts";
 import { isLookedAs } from "#kernel/view.ts";
-import { courseIdField, courseName, loadStanding, PersonName, teaches } from "#slices/courses/api.ts";
+import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { seesGrades } from "./policy.ts";
@@ -32,7 +32,7 @@ export const getStudentGrades = operation({
     const { personId } = personOf(actor);
     const studentId = input.studentId ?? personId;
     // Observers see what the student sees. Instructors don't see anonymous assignments.
-    const isStaff = studentId !== personId && teaches(await loadStanding(db, actor, courseId));
+    const isStaff = studentId !== personId && teaches(await loadCourseAccess(db, actor, courseId));
     const reader = isStaff || isLookedAs(actor) ? "staff_as_student" : "own";
     if (input.studentId !== undefined) await requireStudent(db, courseId, studentId);
     const book = await loadBook(db, courseId, slices);

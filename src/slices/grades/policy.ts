@@ -15,9 +15,9 @@ interface GradesInput {
 
 const studiesOrTeaches = coursePolicy<GradesInput>(
   "is a student of the course, for their own grades; teaches it, for everyone's",
-  ({ courseId, standing }, { actor, input: { studentId } }) => {
+  ({ courseId, access }, { actor, input: { studentId } }) => {
     const isOwn = actor.kind === "person" && (studentId ?? actor.personId) === actor.personId;
-    const decision = decideResults(standing, "grades", { isOwn, studentId });
+    const decision = decideResults(access, "grades", { isOwn, studentId });
     return withFact(decision, "course", courseId, { ownGrades: isOwn });
   },
 );

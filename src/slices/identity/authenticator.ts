@@ -112,7 +112,7 @@ async function viewOf(
   { personId, courseId }: { readonly personId: string; readonly courseId: string | null },
 ): Promise<Actor> {
   const rows = await rolesOfPerson(database, { id: personId });
-  // Whether someone still teaches the course is up to its own policy (`loadStanding`).
+  // Whether someone still teaches the course is up to its own policy (`loadCourseAccess`).
   if (rows.length === 0 || (courseId === null && !viewer.roles.includes("admin"))) return viewer;
   // Within a course, the person is viewed as a student, whatever else they are.
   const scope = courseId === null ? "full" : "student";
@@ -120,7 +120,7 @@ async function viewOf(
   return { ...actorOfRows(viewer.sessionId, { personId, scope }, rows), view };
 }
 
-/** A new student of the course. Whether `viewer` still teaches it is up to `loadStanding`. */
+/** A new student of the course. Whether `viewer` still teaches it is up to `loadCourseAccess`. */
 function previewOf({ personId: viewerId, sessionId, roles }: Person, courseId: string): Person {
   const view = { viewerId, courseId, preview: { byAdmin: roles.includes("admin") } };
   return {

@@ -27,9 +27,9 @@ export const downloadMaterials = operation({
   }),
   output: Archive,
   policy: belongsToCourse,
-  async handle({ input, found: { standing }, actor, db, now }) {
+  async handle({ input, found: { access }, actor, db, now }) {
     const { courseId } = input;
-    const viewer = viewerOf(actor, standing);
+    const viewer = viewerOf(actor, access);
     let select = db
       .selectFrom("materials")
       .selectAll()

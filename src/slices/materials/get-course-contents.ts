@@ -50,9 +50,8 @@ export const getCourseContents = operation({
   output: CourseContents,
   policy: seesAsStudent(seesContents),
   examples: [{ summary: "By code and term", input: { code: "ASTRO-101", term: "Autumn 2026" } }],
-  async handle({ input, found: { courseId, standing }, actor, db, now }) {
-    const viewer =
-      input.asPersonId === undefined ? viewerOf(actor, standing) : studentViewer(input.asPersonId);
+  async handle({ input, found: { courseId, access }, actor, db, now }) {
+    const viewer = input.asPersonId === undefined ? viewerOf(actor, access) : studentViewer(input.asPersonId);
     let select = db
       .selectFrom("materials")
       .selectAll()

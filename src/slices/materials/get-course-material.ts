@@ -16,8 +16,8 @@ export const getCourseMaterial = operation({
   output: FileReference,
   policy: opensMaterial,
   refusals: { no_file: "failed_precondition" },
-  async handle({ input, found: { row, standing }, actor, db }) {
-    const viewer = viewerOf(actor, standing);
+  async handle({ input, found: { row, access }, actor, db }) {
+    const viewer = viewerOf(actor, access);
     return requireFile(await rowAtRevision(db, row, input.revision, viewer));
   },
 });

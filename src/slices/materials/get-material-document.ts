@@ -19,8 +19,8 @@ export const getMaterialDocument = operation({
   output: MaterialDocument,
   policy: opensMaterial,
   refusals: { not_a_document: "failed_precondition" },
-  async handle({ input, found: { row: current, standing }, actor, db }) {
-    const viewer = viewerOf(actor, standing);
+  async handle({ input, found: { row: current, access }, actor, db }) {
+    const viewer = viewerOf(actor, access);
     const row = await rowAtRevision(db, current, input.revision, viewer);
     const format = formatOf(row);
     if (format === null)

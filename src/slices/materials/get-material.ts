@@ -18,9 +18,8 @@ export const getMaterial = operation({
   }),
   output: Material,
   policy: seesAsStudent(seesMaterial),
-  async handle({ input, found: { row: current, standing }, actor, db, now }) {
-    const viewer =
-      input.asPersonId === undefined ? viewerOf(actor, standing) : studentViewer(input.asPersonId);
+  async handle({ input, found: { row: current, access }, actor, db, now }) {
+    const viewer = input.asPersonId === undefined ? viewerOf(actor, access) : studentViewer(input.asPersonId);
     const row = await rowAtRevision(db, current, input.revision, viewer);
     const [seen] = await materialsAsSeen(db, viewer, [row], now);
     if (seen === undefined)

@@ -17,9 +17,9 @@ export const getPage = operation({
   output: PageText,
   policy: opensMaterial,
   refusals: { not_a_page: "failed_precondition" },
-  async handle({ input, found: { row, standing }, actor, db }) {
+  async handle({ input, found: { row, access }, actor, db }) {
     requirePage(row);
-    const viewer = viewerOf(actor, standing);
+    const viewer = viewerOf(actor, access);
     const { revision } = await rowAtRevision(db, row, input.revision, viewer);
     const text = await pageText(db, row.id, revision);
     const images = await pageImages.list(db, { material_id: row.id });

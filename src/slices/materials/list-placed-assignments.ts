@@ -15,7 +15,7 @@ export const listPlacedAssignments = operation({
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(PlacedAssignment),
   policy: belongsToCourse,
-  async handle({ input, found: { standing }, db }) {
+  async handle({ input, found: { access }, db }) {
     const { courseId, cursor, limit } = input;
     let select = db
       .selectFrom("course_assignments")
@@ -23,7 +23,7 @@ export const listPlacedAssignments = operation({
       .where("course_id", "=", courseId)
       .where("placed", "=", 1)
       .orderBy("assignment_id");
-    if (!teaches(standing)) select = select.where("published", "=", 1);
+    if (!teaches(access)) select = select.where("published", "=", 1);
     if (cursor !== undefined) {
       const [after] = decodeCursor(cursor, ["text"]);
       select = select.where("assignment_id", ">", after);

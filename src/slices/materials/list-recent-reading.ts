@@ -2,7 +2,7 @@ import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person } from "#kernel/actor.ts";
 import { signedIn } from "#kernel/policy.ts";
-import { courseIdField, coursesOf, loadStanding } from "#slices/courses/api.ts";
+import { courseIdField, coursesOf, loadCourseAccess } from "#slices/courses/api.ts";
 import { Material } from "./schema.ts";
 import { type MaterialsTables, operation } from "./tables.ts";
 import { materialsAsSeen, seenModuleIds, viewerOf } from "./viewing.ts";
@@ -60,7 +60,7 @@ export async function recentReading(
     .execute();
   const seen: Material[] = [];
   for (const courseId of new Set(rows.map((row) => row.course_id))) {
-    const viewer = viewerOf(actor, await loadStanding(db, actor, courseId));
+    const viewer = viewerOf(actor, await loadCourseAccess(db, actor, courseId));
     const modules = viewer.seesAll ? null : await seenModuleIds(db, courseId);
     const those = rows.filter(
       (row) => row.course_id === courseId && (modules === null || modules.includes(row.module_id)),

@@ -1,7 +1,7 @@
 /** Which materials someone can open now, for other slices that know their ids. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
-import { loadStanding } from "#slices/courses/api.ts";
+import { loadCourseAccess } from "#slices/courses/api.ts";
 import type { Material } from "./schema.ts";
 import type { MaterialsTable, MaterialsTables } from "./tables.ts";
 import { materialsAsSeen, seenModuleIds, viewerOf } from "./viewing.ts";
@@ -39,9 +39,9 @@ export async function seenOf(
   rows: readonly MaterialsTable[],
   now: number,
 ): Promise<Material[]> {
-  const standing = await loadStanding(database, actor, courseId);
-  if (standing.kind === "outsider") return [];
-  const viewer = viewerOf(actor, standing);
+  const access = await loadCourseAccess(database, actor, courseId);
+  if (access.kind === "outsider") return [];
+  const viewer = viewerOf(actor, access);
   if (viewer.seesAll) return materialsAsSeen(database, viewer, rows, now);
   const modules = new Set(await seenModuleIds(database, courseId));
   return materialsAsSeen(

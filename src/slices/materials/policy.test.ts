@@ -8,7 +8,7 @@ import { decideChange, decideContents, decideOpen, decideSee } from "./policy.ts
 
 const decisions = { see: decideSee, open: decideOpen, change: decideChange };
 
-test("what each standing lets people do with a material", () => {
+test("what each role lets people do with a material", () => {
   runTranscript(join(import.meta.dirname, "testdata", "policy.txt"), ({ verb, optional }) => {
     const facts = {
       published: optional("published") === "yes",

@@ -17,13 +17,13 @@ import {
 } from "#kernel/policy.ts";
 import {
   belongs,
+  type CourseAccess,
   courseIdByCode,
   courseRow,
   decideInCourse,
   type InCourse,
   moduleOf,
   roleOf,
-  type Standing,
   teaches,
 } from "#slices/courses/api.ts";
 import { datesOf } from "./materials.ts";
@@ -41,32 +41,32 @@ export interface MaterialFacts {
 }
 
 /** Whether someone may see a material. */
-export function decideSee(standing: Standing, facts: MaterialFacts): Decision {
-  if (teaches(standing)) return allow;
-  return belongs(standing) && facts.published && !facts.removed ? allow : denyNotFound("material");
+export function decideSee(access: CourseAccess, facts: MaterialFacts): Decision {
+  if (teaches(access)) return allow;
+  return belongs(access) && facts.published && !facts.removed ? allow : denyNotFound("material");
 }
 
 /** Whether someone may get the content of a material. No one gets a removed one, and students don't get locked ones. */
-export function decideOpen(standing: Standing, facts: MaterialFacts): Decision {
+export function decideOpen(access: CourseAccess, facts: MaterialFacts): Decision {
   if (facts.removed) return denyNotFound("material");
-  const seen = decideSee(standing, facts);
-  if (!seen.allowed || teaches(standing) || facts.locks.length === 0) return seen;
+  const seen = decideSee(access, facts);
+  if (!seen.allowed || teaches(access) || facts.locks.length === 0) return seen;
   return denyForbidden(`This material is locked. ${facts.locks.map(({ reason }) => reason).join(" ")}`);
 }
 
 /** Whether someone may change a material. */
-export function decideChange(standing: Standing, facts: MaterialFacts): Decision {
-  const seen = decideSee(standing, facts);
+export function decideChange(access: CourseAccess, facts: MaterialFacts): Decision {
+  const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
-  return teaches(standing)
+  return teaches(access)
     ? allow
     : denyForbidden("Only people who teach the course can change its materials.");
 }
 
 /** Whether someone may see a course's contents, or with `removed` what was removed from it. */
-export function decideContents(standing: Standing, removed: boolean, unknown: Denial): Decision {
-  if (!belongs(standing)) return unknown;
-  return !removed || teaches(standing)
+export function decideContents(access: CourseAccess, removed: boolean, unknown: Denial): Decision {
+  if (!belongs(access)) return unknown;
+  return !removed || teaches(access)
     ? allow
     : denyForbidden("Only people who teach the course can see removed materials.");
 }
@@ -80,10 +80,10 @@ export const materialRows = courseRow<MaterialsTables>()({
 
 function ofMaterial(
   claim: string,
-  decide: (standing: Standing, facts: MaterialFacts) => Decision,
+  decide: (access: CourseAccess, facts: MaterialFacts) => Decision,
   { heedsLocks = false } = {},
 ) {
-  return materialRows.policy(claim, async ({ row, standing }, { actor, database, now }) => {
+  return materialRows.policy(claim, async ({ row, access }, { actor, database, now }) => {
     const state = stateAt(datesOf(row), now);
     const isInDraft = !(await isInSeenModule(database, row));
     const facts = {
@@ -91,18 +91,18 @@ function ofMaterial(
       removed: row.removed_at !== null,
       locks: [],
     };
-    const decision = withFact(decide(standing, facts), "material", row.id, {
+    const decision = withFact(decide(access, facts), "material", row.id, {
       published: state === "published",
       ...(state === "scheduled" ? { publishedAt: row.publish_at } : {}),
       inDraftModule: isInDraft,
       removed: facts.removed,
     });
-    if (!heedsLocks || !decision.allowed || teaches(standing)) return decision;
-    const locks = (await loadLocks(database, viewerOf(actor, standing), [row], now)).get(row.id) ?? [];
+    if (!heedsLocks || !decision.allowed || teaches(access)) return decision;
+    const locks = (await loadLocks(database, viewerOf(actor, access), [row], now)).get(row.id) ?? [];
     const lockedBecause = locks.length === 0 ? null : locks.map(({ reason }) => reason).join(" ");
     return both(
       decision,
-      withFact(decide(standing, { ...facts, locks }), "material", row.id, { lockedBecause }),
+      withFact(decide(access, { ...facts, locks }), "material", row.id, { lockedBecause }),
     );
   });
 }
@@ -137,8 +137,8 @@ export function seesAsStudent<Input, Found extends InCourse>(
       const decision = await own.decide(question);
       const { input, database } = question;
       if (!decision.allowed || input.asPersonId === undefined) return decision;
-      const { courseId, standing } = decision.found;
-      if (!teaches(standing))
+      const { courseId, access } = decision.found;
+      if (!teaches(access))
         return both(decision, denyForbidden("Only people who teach the course can view it as a student."));
       const role = await roleOf(database, courseId, input.asPersonId);
       return both(decision, role === "student" ? allow : denyNotFound("student of the course"));
@@ -161,8 +161,8 @@ export const seesContents = signedInPolicy<CourseChoice & { readonly removed: bo
     const unknown = unknownCourse(input);
     const courseId = input.courseId ?? (await courseIdByCode(database, input.code ?? "", input.term ?? ""));
     if (courseId === null) return unknown;
-    return decideInCourse(question, { courseId, noun: "course" }, ({ standing }) =>
-      decideContents(standing, input.removed, unknown),
+    return decideInCourse(question, { courseId, noun: "course" }, ({ access }) =>
+      decideContents(access, input.removed, unknown),
     );
   },
 );

@@ -32,7 +32,7 @@ export const recordReading = operation({
   }),
   output: Reading,
   policy: opensMaterial,
-  async handle({ input, found: { row, standing }, actor, tx, now, emit }) {
+  async handle({ input, found: { row, access }, actor, tx, now, emit }) {
     const { personId } = personOf(actor);
     const known = await readingOf(tx, row.id, personId);
     const reading: MaterialReadingsTable = {
@@ -45,7 +45,7 @@ export const recordReading = operation({
       read_at: known?.read_at ?? (input.finished ? now : null),
     };
     await keep(tx, reading);
-    const counts = studies(standing);
+    const counts = studies(access);
     if (counts && reading.read_at !== null && (known?.read_at ?? null) === null)
       emit(materialRead, { materialId: row.id, courseId: row.course_id, personId });
     return readingOnWire(reading);
@@ -60,7 +60,7 @@ export const markMaterialRead = operation({
   input: z.strictObject({ materialId: materialIdField, read: z.boolean().default(true) }),
   output: Reading,
   policy: opensMaterial,
-  async handle({ input, found: { row, standing }, actor, tx, now, emit }) {
+  async handle({ input, found: { row, access }, actor, tx, now, emit }) {
     const { personId } = personOf(actor);
     const known = await readingOf(tx, row.id, personId);
     const reading: MaterialReadingsTable = {
@@ -73,7 +73,7 @@ export const markMaterialRead = operation({
       read_at: input.read ? (known?.read_at ?? now) : null,
     };
     await keep(tx, reading);
-    const counts = studies(standing);
+    const counts = studies(access);
     if (counts && input.read && (known?.read_at ?? null) === null)
       emit(materialRead, { materialId: row.id, courseId: row.course_id, personId });
     return readingOnWire(reading);

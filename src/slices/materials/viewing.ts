@@ -9,10 +9,10 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/actor.ts";
 import { isToldToOthers } from "#kernel/view.ts";
 import {
+  type CourseAccess,
   groupNamesOf,
   groupsOfPerson,
   outlineOf,
-  type Standing,
   studies,
   teaches,
 } from "#slices/courses/api.ts";
@@ -35,11 +35,11 @@ export interface Viewer {
 }
 
 /** How someone with this role sees a course's contents. */
-export function viewerOf(actor: Actor, standing: Standing): Viewer {
+export function viewerOf(actor: Actor, access: CourseAccess): Viewer {
   return {
-    seesAll: teaches(standing),
+    seesAll: teaches(access),
     personId: actor.kind === "person" ? actor.personId : null,
-    boundBy: studies(standing) ? "all rules" : "dates",
+    boundBy: studies(access) ? "all rules" : "dates",
     isForGraders: isToldToOthers(actor),
   };
 }

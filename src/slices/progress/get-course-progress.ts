@@ -7,7 +7,7 @@ import {
   courseIdField,
   courseName,
   courseTimeZone,
-  loadStanding,
+  loadCourseAccess,
   markKey,
   outlineOf,
   roleOf,
@@ -55,7 +55,7 @@ export const getCourseProgress = operation({
     const due = await workOfPerson({ db, slices }, { personId: studentId, courseIds: [courseId], now });
     const work = due.filter(({ isProgress }) => isProgress);
     // Graders must not see anonymous work next to a name.
-    const isStaff = studentId !== personId && teaches(await loadStanding(db, actor, courseId));
+    const isStaff = studentId !== personId && teaches(await loadCourseAccess(db, actor, courseId));
     const isForGraders = isStaff || isLookedAs(actor);
     const materials = await materialsOfStudent(db, { courseId, studentId, isForGraders, now });
     const isObserver = studentId !== personId && !isStaff;

@@ -15,9 +15,9 @@ interface ProgressInput {
 
 const studiesOrTeaches = coursePolicy<ProgressInput>(
   "is a student of the course, for their own progress; teaches it, for everyone's",
-  ({ standing }, { actor, input: { studentId } }) => {
+  ({ access }, { actor, input: { studentId } }) => {
     const isOwn = actor.kind === "person" && (studentId ?? actor.personId) === actor.personId;
-    return decideResults(standing, "progress", { isOwn, studentId });
+    return decideResults(access, "progress", { isOwn, studentId });
   },
 );
 

@@ -49,7 +49,7 @@ const keyOf = (assignmentId: string, studentId: string) => `${assignmentId} ${st
 
 /** A student's part in the work of one group. */
 interface Part {
-  readonly standing: boolean;
+  readonly access: boolean;
   readonly at: number;
   readonly points: number | null;
   readonly releasedAt: number;
@@ -59,7 +59,7 @@ interface Part {
 function replaces(one: Part, known: Part): boolean {
   if (one.points !== null && known.points !== null) return one.releasedAt < known.releasedAt;
   if (one.points !== null || known.points !== null) return one.points !== null;
-  return one.standing === known.standing ? one.at > known.at : one.standing;
+  return one.access === known.access ? one.at > known.at : one.access;
 }
 
 /** A course with groups that randomly submit, change members, submit again, withdraw and are graded. */
@@ -190,14 +190,14 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
         const known = found.get(studentId);
         // Later submissions of a group don't make the part of a former member any newer.
         const at = last.members.includes(studentId) ? last.at : (graded?.at ?? 0);
-        const one = { standing: !isWithdrawn, at, points: hasGrade ? points : null, releasedAt: receivedAt };
+        const one = { access: !isWithdrawn, at, points: hasGrade ? points : null, releasedAt: receivedAt };
         if (known === undefined || replaces(one, known)) found.set(studentId, one);
       }
     }
     for (const studentId of studentIds) {
       const work = found.get(studentId);
       truths.set(keyOf(assignmentId, studentId), {
-        isSubmitted: work?.standing ?? false,
+        isSubmitted: work?.access ?? false,
         points: work?.points ?? null,
       });
     }

@@ -35,8 +35,8 @@ export const answerQuery = operation({
     too_many_answers: "failed_precondition",
     answered_meanwhile: "conflict",
   },
-  async handle({ input, found: { row, standing }, actor, tx, now, newId, emit }) {
-    const isStaff = teaches(standing);
+  async handle({ input, found: { row, access }, actor, tx, now, newId, emit }) {
+    const isStaff = teaches(access);
     const life = (isStaff ? answer : answerAsClassmate)(lifeOf(row));
     if (row.merged_into !== null)
       throw new Refusal(

@@ -20,10 +20,10 @@ const attachmentRows = courseRow<QueriesTables>()({
  */
 const seesAttachment = attachmentRows.policy(
   "can see the question with the file; its author, before it's sent",
-  async ({ row, standing }, question) => {
+  async ({ row, access }, question) => {
     const own = isPerson(question.actor, row.added_by);
     const unseen = denyNotFound("file");
-    const ifUnsent = own && belongs(standing) ? allow : unseen;
+    const ifUnsent = own && belongs(access) ? allow : unseen;
     const seen = row.query_id === null ? ifUnsent : await decideSent(question, row.query_id, row.answer_id);
     const decision = seen.allowed ? seen : withReasons(unseen, seen);
     return withFact(decision, "attachment", row.id, { own, sent: row.query_id !== null });

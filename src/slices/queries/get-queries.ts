@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { Actor } from "#kernel/actor.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
 import { assignmentIdField } from "#slices/assignments/api.ts";
-import { courseIdField, coursesOf, loadStanding, teaches } from "#slices/courses/api.ts";
+import { courseIdField, coursesOf, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { materialIdField } from "#slices/materials/api.ts";
 import { listsQueries } from "./policy.ts";
 import { queriesOf, viewerIn } from "./queries.ts";
@@ -104,7 +104,7 @@ async function visibleCourses(
   courseId: string | undefined,
 ): Promise<{ readonly taught: readonly string[]; readonly studied: readonly string[] }> {
   if (courseId !== undefined) {
-    const seesAll = teaches(await loadStanding(db, actor, courseId));
+    const seesAll = teaches(await loadCourseAccess(db, actor, courseId));
     return seesAll ? { taught: [courseId], studied: [] } : { taught: [], studied: [courseId] };
   }
   const courses = await coursesOf(db, actor);

@@ -26,13 +26,13 @@ export const listRevisions = operation({
     ),
   }),
   policy: seesQuery,
-  async handle({ found: { row, standing }, actor, db }) {
+  async handle({ found: { row, access }, actor, db }) {
     let select = db
       .selectFrom("query_revisions")
       .selectAll()
       .where("query_id", "=", row.id)
       .orderBy("id", "desc");
-    if (!teaches(standing))
+    if (!teaches(access))
       select = select.where("written_by", "=", actor.kind === "person" ? actor.personId : "");
     const rows = await select.limit(500).execute();
     return {

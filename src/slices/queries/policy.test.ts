@@ -5,7 +5,7 @@ import { runTranscript } from "#base/data-driven.ts";
 import { matrixOf } from "../courses/testing.ts";
 import { decideAnswer, decideAskSame, decideOwn, decideSee, decideSettle, decideTeach } from "./policy.ts";
 
-test("what each standing lets people do with a query", () => {
+test("what each role lets people do with a query", () => {
   runTranscript(join(import.meta.dirname, "testdata", "policy.txt"), ({ arg }) => {
     const facts = {
       isOwn: arg("own") === "yes",

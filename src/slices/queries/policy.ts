@@ -5,11 +5,11 @@
 import { withFact } from "#kernel/explain-policy.ts";
 import { allow, type Decision, denyForbidden, denyNotFound, isPerson } from "#kernel/policy.ts";
 import {
+  type CourseAccess,
   coursePolicy,
   courseRow,
   only,
   optionalCoursePolicy,
-  type Standing,
   studies,
   takesPart,
   teaches,
@@ -26,49 +26,49 @@ export interface QueryFacts {
 const unseen = denyNotFound("query");
 
 /** Whether someone may see a query. */
-export function decideSee(standing: Standing, { isOwn, visibility }: QueryFacts): Decision {
-  return teaches(standing) || (studies(standing) && (isOwn || visibility === "class")) ? allow : unseen;
+export function decideSee(access: CourseAccess, { isOwn, visibility }: QueryFacts): Decision {
+  return teaches(access) || (studies(access) && (isOwn || visibility === "class")) ? allow : unseen;
 }
 
 /** Whether someone may answer a question: instructors, and classmates if it is shared with the class. */
-export function decideAnswer(standing: Standing, facts: QueryFacts): Decision {
-  const seen = decideSee(standing, facts);
-  if (!seen.allowed || teaches(standing)) return seen;
+export function decideAnswer(access: CourseAccess, facts: QueryFacts): Decision {
+  const seen = decideSee(access, facts);
+  if (!seen.allowed || teaches(access)) return seen;
   return facts.isOwn ? denyForbidden("This is your own question. Add a follow-up instead.") : allow;
 }
 
 /** Whether someone may add a follow-up, and edit and close their own question. */
-export function decideOwn(standing: Standing, facts: QueryFacts): Decision {
-  const seen = decideSee(standing, facts);
+export function decideOwn(access: CourseAccess, facts: QueryFacts): Decision {
+  const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
-  return facts.isOwn && studies(standing)
+  return facts.isOwn && studies(access)
     ? allow
     : denyForbidden("Only the person who asked the question can do this.");
 }
 
 /** Whether someone may close, reopen and hide a question: the student who asked, and instructors. */
-export function decideSettle(standing: Standing, facts: QueryFacts): Decision {
-  const seen = decideSee(standing, facts);
+export function decideSettle(access: CourseAccess, facts: QueryFacts): Decision {
+  const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
-  return facts.isOwn || teaches(standing)
+  return facts.isOwn || teaches(access)
     ? allow
     : denyForbidden("Only the person who asked the question and people who teach the course can do this.");
 }
 
 /** Whether someone may say "me too": classmates who see the question. */
-export function decideAskSame(standing: Standing, facts: QueryFacts): Decision {
-  const seen = decideSee(standing, facts);
+export function decideAskSame(access: CourseAccess, facts: QueryFacts): Decision {
+  const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
-  return studies(standing) && !facts.isOwn
+  return studies(access) && !facts.isOwn
     ? allow
     : denyForbidden("Only other students in the course can do this.");
 }
 
 /** Whether someone may merge queries and endorse answers. */
-export function decideTeach(standing: Standing, facts: QueryFacts): Decision {
-  const seen = decideSee(standing, facts);
+export function decideTeach(access: CourseAccess, facts: QueryFacts): Decision {
+  const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
-  return teaches(standing) ? allow : denyForbidden("Only people who teach the course can do this.");
+  return teaches(access) ? allow : denyForbidden("Only people who teach the course can do this.");
 }
 
 /** Students of the course. */
@@ -97,24 +97,24 @@ const answerRows = queryRows.child({
   parentId: (row) => row.query_id,
 });
 
-function ofQuery(claim: string, decide: (standing: Standing, facts: QueryFacts) => Decision) {
-  return queryRows.policy(claim, ({ row, standing }, { actor }) => {
+function ofQuery(claim: string, decide: (access: CourseAccess, facts: QueryFacts) => Decision) {
+  return queryRows.policy(claim, ({ row, access }, { actor }) => {
     const { visibility } = row;
     const isOwn = isPerson(actor, row.asker_id);
-    return withFact(decide(standing, { isOwn, visibility }), "query", row.id, { own: isOwn, visibility });
+    return withFact(decide(access, { isOwn, visibility }), "query", row.id, { own: isOwn, visibility });
   });
 }
 
 function ofAnswer(
   claim: string,
-  decide: (standing: Standing, facts: QueryFacts & { readonly isAuthor: boolean }) => Decision,
+  decide: (access: CourseAccess, facts: QueryFacts & { readonly isAuthor: boolean }) => Decision,
 ) {
-  return answerRows.policy(claim, ({ row, parent, standing }, { actor }) => {
+  return answerRows.policy(claim, ({ row, parent, access }, { actor }) => {
     const { visibility } = parent;
     const isOwn = isPerson(actor, parent.asker_id);
     const isAuthor = isPerson(actor, row.author_id);
-    const seen = decideSee(standing, { isOwn, visibility });
-    const decision = seen.allowed ? decide(standing, { isOwn, isAuthor, visibility }) : seen;
+    const seen = decideSee(access, { isOwn, visibility });
+    const decision = seen.allowed ? decide(access, { isOwn, isAuthor, visibility }) : seen;
     return withFact(decision, "answer", row.id, { own: isAuthor, ownQuery: isOwn, visibility });
   });
 }
@@ -150,6 +150,6 @@ export const teachesQuery = ofQuery("teaches the question's course", decideTeach
 export const teachesAnswer = ofAnswer("teaches the answer's course", decideTeach);
 
 /** Its author, as long as they may see it. */
-export const wroteAnswer = ofAnswer("wrote the answer", (_standing, { isAuthor }) =>
+export const wroteAnswer = ofAnswer("wrote the answer", (_access, { isAuthor }) =>
   isAuthor ? allow : denyForbidden("Only the person who wrote an answer can edit it."),
 );

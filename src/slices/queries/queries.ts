@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/actor.ts";
-import { standingsIn, teaches } from "#slices/courses/api.ts";
+import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { decideSee } from "./policy.ts";
 import { orderOf, type QueryLife } from "./query.ts";
@@ -20,14 +20,15 @@ export interface Viewer {
 
 /** `actor` as a viewer in these courses. */
 export async function viewerIn(db: Db, actor: Actor, courseIds: Iterable<string>): Promise<Viewer> {
-  const standings = await standingsIn(db, actor, courseIds);
-  const standingOf = (courseId: string) => standings.get(courseId) ?? ({ kind: "outsider" } as const);
+  const accessByCourse = await loadAccessByCourse(db, actor, courseIds);
+  const courseAccessOf = (courseId: string) =>
+    accessByCourse.get(courseId) ?? ({ kind: "outsider" } as const);
   const personId = actor.kind === "person" ? actor.personId : "";
   return {
     personId,
-    teaches: (courseId) => teaches(standingOf(courseId)),
+    teaches: (courseId) => teaches(courseAccessOf(courseId)),
     sees: ({ course_id, asker_id, visibility }) =>
-      decideSee(standingOf(course_id), { isOwn: asker_id === personId, visibility }).allowed,
+      decideSee(courseAccessOf(course_id), { isOwn: asker_id === personId, visibility }).allowed,
   };
 }
 

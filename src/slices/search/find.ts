@@ -11,7 +11,7 @@ import {
   audienceOfStaff,
   courseNames,
   coursesOf,
-  loadStanding,
+  loadCourseAccess,
   teaches,
 } from "#slices/courses/api.ts";
 import { hitsMax, type Place, placesMax, type ResultKind, type SearchResult, waitMsMax } from "./schema.ts";
@@ -73,8 +73,8 @@ async function audiencesOf(
 ): Promise<readonly string[] | null> {
   const person = actor.kind === "person" ? [audienceOfPerson(actor.personId)] : [];
   if (courseId !== undefined) {
-    const standing = await loadStanding(database, actor, courseId);
-    const staff = teaches(standing) ? [audienceOfStaff(courseId)] : [];
+    const access = await loadCourseAccess(database, actor, courseId);
+    const staff = teaches(access) ? [audienceOfStaff(courseId)] : [];
     return [audienceOfCourse(courseId), ...staff, ...person];
   }
   if (actor.kind === "system" || (actor.kind === "person" && actor.roles.includes("admin"))) return null;
