@@ -8,6 +8,7 @@ import type { Operation, TypedOperation } from "#kernel/operation.ts";
 import type { slices } from "./slices.ts";
 
 export type { ProblemDocument } from "#doors/http/problem.ts";
+export type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 
 type Any = TypedOperation<string, Operation["kind"], z.ZodObject, z.ZodType>;
 /** Operations of slices that keep their types in the list (`as const satisfies Slice`). */

@@ -34,15 +34,20 @@ export async function appendEvents(
     await insert(tx.database, { position: position++, type, data: JSON.stringify(data), at: now });
 }
 
-/** The next events after `after`, in order, up to `limit`. */
+/** The next events after `after`, in order, up to `limit`. Of all types, unless `types` names some. */
 export async function readEvents(
   database: Database,
-  { after, limit }: { readonly after: number; readonly limit: number },
+  {
+    after,
+    limit,
+    types = [],
+  }: { readonly after: number; readonly limit: number; readonly types?: readonly string[] },
 ): Promise<FeedEvent[]> {
   const rows = await tablesOf<FeedTables>(database)
     .selectFrom("feed_events")
     .selectAll()
     .where("position", ">", after)
+    .$if(types.length > 0, (query) => query.where("type", "in", types))
     .orderBy("position")
     .limit(limit)
     .execute();

@@ -31,6 +31,7 @@ import type { Group } from "./group.ts";
 import { createLastUse } from "./last-use.ts";
 import type { Background } from "./leader-work.ts";
 import { followLeadership, type Leadership } from "./leadership.ts";
+import { createLive, type Live } from "./live/live.ts";
 import { createNodeReports, type DiskSpace } from "./node-reports.ts";
 import { hasOnlyCopies } from "./only-copies.ts";
 import type { HeavyReader } from "./read.ts";
@@ -84,6 +85,8 @@ export interface Kernel {
   readonly registry: Registry;
   readonly store: Store;
   readonly services: Services;
+  /** Tells open pages what has changed. */
+  readonly live: Live;
   /** An id that sorts after all earlier ids of this node. */
   newId(now: number): string;
   /** Answers a request. Throws `Refusal`, `Unavailable`, or anything else for a bug. */
@@ -173,11 +176,16 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
   ];
 
   const streams = createOpenStreams(clock);
+  const sight =
+    cluster === null || reports === null ? null : { view: () => cluster.view(), reports: reports.all };
+  const live = createLive({ ...parts, restoredCopy, sight }, registry);
+
   const kernel: Kernel = {
     registry,
     store,
     newId,
     services,
+    live,
     call: (request) => call(kernel, callParts, request),
     stream: (request) => runStream(kernel, callParts, streams, request),
     drainStreams: streams.drain,
@@ -206,6 +214,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
       for (const each of background) await each.settle();
     },
     async close() {
+      await live.close();
       for (const each of background) await each.close();
       restoredCopy.close();
       standing?.close();
@@ -216,7 +225,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     ...parts,
     restoredCopy,
     authenticator: notingUse(parts.authenticator, lastUse),
-    sight: cluster === null || reports === null ? null : { view: () => cluster.view(), reports: reports.all },
+    sight,
     membership:
       leadership === null || standing === null
         ? null

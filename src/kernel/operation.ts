@@ -136,6 +136,8 @@ export interface ReadSpec<
   readonly cost?: "heavy";
   /** For which inputs the answer must include everything that any node has confirmed. See `CallRequest.strong`. */
   strong?(input: z.output<Input>): boolean;
+  /** For an answer that can soon change without a commit: when to look again for open pages. Null if it can't. */
+  recheckMs?(output: z.output<Output>): number | null;
   /**
    * `blob`: the output is a `FileReference`, and the doors send the file.
    * `blobs`: the output contains `FileReference`s, and doors that can send the files after it.
@@ -205,6 +207,7 @@ export interface Operation {
   readonly whileClosed: "open" | null;
   readonly heavy: boolean;
   readonly strong: (input: never) => boolean;
+  readonly recheckMs: (output: never) => number | null;
   readonly accepts: "blob" | null;
   readonly returns: Returns | null;
   /** What a command does before its transaction. */
@@ -292,6 +295,7 @@ export function operationFor<Tables>() {
       whileClosed: spec.whileClosed ?? null,
       heavy: spec.kind === "read" && spec.cost === "heavy",
       strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),
+      recheckMs: (spec.kind === "read" ? spec.recheckMs?.bind(spec) : undefined) ?? (() => null),
       accepts: spec.kind === "command" ? (spec.accepts ?? null) : null,
       returns: spec.kind === "read" ? (spec.returns ?? null) : null,
       prepare: spec.kind === "command" ? (spec.prepare?.bind(spec) ?? null) : null,

@@ -2,8 +2,10 @@
  * Queries that are built once and run many times. Building a query with Kysely costs several times as much as running
  * it, so frequent queries are compiled on first use.
  */
+
 import type { Compilable, CompiledQuery, Kysely } from "kysely";
 import { type Database, runCompiled, tablesOf } from "#engines/store/port.ts";
+import { noteQuery } from "./live/dependencies.ts";
 
 /** The place of a parameter in a compiled query. */
 class Slot {
@@ -37,10 +39,12 @@ export function prepared<Tables>() {
       const engine = db.getExecutor().adapter.constructor;
       let compiled = compiledBy.get(engine);
       if (compiled === undefined) {
-        compiled = build(db, (name) => new Slot(name) as never).compile();
+        compiled = build(db.withoutPlugins(), (name) => new Slot(name) as never).compile();
         compiledBy.set(engine, compiled);
       }
-      const parameters = compiled.parameters.map((each) => (each instanceof Slot ? values[each.name] : each));
+      const fill = (each: unknown) => (each instanceof Slot ? values[each.name] : each);
+      const parameters = compiled.parameters.map(fill);
+      noteQuery(database, compiled.query, fill);
       const direct = database[runCompiled];
       if (direct !== undefined) return direct(compiled.sql, parameters) as Row[];
       return (await db.executeQuery<Row>({ ...compiled, parameters })).rows;

@@ -1,9 +1,11 @@
 /** A slice is one area of the product, described in one table of contents. */
+
 import type { Database, Migration } from "#engines/store/port.ts";
 import type { Contribution } from "./contributions/point.ts";
 import type { CourseLife } from "./course-life.ts";
 import type { Follower } from "./follower.ts";
 import type { Job } from "./job.ts";
+import type { Topic } from "./live/topic.ts";
 import type { NodeSchedule } from "./node-schedule.ts";
 import type { Operation } from "./operation.ts";
 import type { PersonLife } from "./person-life.ts";
@@ -23,6 +25,8 @@ export interface Slice {
   /** One sentence for the API reference. */
   readonly summary: string;
   readonly operations: readonly Operation[];
+  /** Events that clients can listen to. */
+  readonly topics?: readonly Topic[];
   readonly migrations: readonly Migration[];
   /** Every table that the migrations create, by name. */
   readonly tables: Readonly<Record<string, TableFacts>>;

@@ -180,6 +180,7 @@ function withinBudget(store: Store): Store {
     read: (work, options) => store.read(work, options),
     migrate: (migrations) => store.migrate(migrations),
     onCommit: (listener) => store.onCommit(listener),
+    onChange: (listener) => store.onChange(listener),
     snapshotTo: (file) => store.snapshotTo(file),
     leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
     status: () => store.status(),

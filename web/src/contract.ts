@@ -6,9 +6,12 @@ import type {
   FileLink,
   InputOf,
   Operations,
+  LiveMessage,
+  LiveRequest,
   OutputOf,
 } from "../../src/app/client-types.ts";
 
+export type { LiveMessage, LiveRequest };
 export type ReadName = AnyReadName;
 export type CommandName = AnyCommandName;
 export type ReadInput<Name extends ReadName> = InputOf<Name>;

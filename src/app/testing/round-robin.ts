@@ -18,7 +18,9 @@ export async function openRoundRobin(nodes: () => readonly string[]): Promise<Ro
   const served: string[] = [];
   let turn = 0;
 
-  const pass = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+  const upgraded = new Set<Socket>();
+
+  async function nextNode(): Promise<Socket | null> {
     const urls = nodes();
     const first = turn++;
     for (let tried = 0; tried < urls.length; tried++) {
@@ -26,19 +28,39 @@ export async function openRoundRobin(nodes: () => readonly string[]): Promise<Ro
       const socket = await connectionTo(node);
       if (socket === null) continue;
       served.push(node);
-      passOn(request, response, socket);
+      return socket;
+    }
+    return null;
+  }
+
+  const server = createServer(async (request, response) => {
+    const socket = await nextNode();
+    if (socket === null) response.writeHead(503).end();
+    else passOn(request, response, socket);
+  });
+  server.on("upgrade", async ({ method, url, headers }: IncomingMessage, client: Socket, head: Buffer) => {
+    upgraded.add(client);
+    client.on("error", () => client.destroy()).on("close", () => upgraded.delete(client));
+    const socket = await nextNode();
+    if (socket === null || client.destroyed) {
+      socket?.destroy();
+      client.destroy();
       return;
     }
-    response.writeHead(503).end();
-  };
-
-  const server = createServer((request, response) => void pass(request, response));
+    const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
+    socket.write(`${method} ${url} HTTP/1.1\r\n${lines.join("")}\r\n`);
+    socket.write(head);
+    socket.on("error", () => client.destroy());
+    client.on("close", () => socket.destroy());
+    client.pipe(socket).pipe(client);
+  });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
   return {
     port: (server.address() as AddressInfo).port,
     served,
     close() {
+      for (const client of upgraded) client.destroy();
       server.closeAllConnections();
       server.close();
     },

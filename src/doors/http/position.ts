@@ -35,16 +35,17 @@ export function positionCookies({
   return {
     wantedBy(request, sessionToken) {
       const header = request.headers[positionHeader];
-      if (typeof header === "string") return fromHeader(header, store);
+      const asked = typeof header === "string" ? fromHeader(header, store) : null;
       const { cookie } = request.headers;
-      if (sessionToken === null || cookie === undefined) return null;
+      if (sessionToken === null || cookie === undefined) return asked;
       const value = cookieValue(cookie, cookieName);
-      if (value === null) return null;
+      if (value === null) return asked;
       // The cookie belongs to one session. Others don't need to wait for its position.
       const end = value.lastIndexOf(".");
-      return value.slice(end + 1) === sessionMark(sessionToken)
-        ? fromCookie(value.slice(0, end), store)
-        : null;
+      const kept =
+        value.slice(end + 1) === sessionMark(sessionToken) ? fromCookie(value.slice(0, end), store) : null;
+      // A page sends the header too, after it has heard of a change.
+      return kept === null ? asked : Math.max(kept, asked ?? 0);
     },
     tell(reply, { position, wanted, sessionToken }) {
       const text = positionText(position, store);

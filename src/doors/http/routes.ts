@@ -1,6 +1,5 @@
 /** Serves the operations over HTTP, with one route each. There are no rules of any feature here. */
 
-import { hash } from "node:crypto";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
@@ -9,6 +8,7 @@ import { invalidField, Refusal } from "#kernel/errors.ts";
 import type { FileReference } from "#kernel/held-blobs.ts";
 import type { InputLimits } from "#kernel/input-limits.ts";
 import type { Kernel, Log } from "#kernel/kernel.ts";
+import { digestOf } from "#kernel/live/protocol.ts";
 import type { Origin } from "#kernel/operation.ts";
 import { systemOnly } from "#kernel/policy.ts";
 import type { TicketedRead } from "#kernel/read-tickets.ts";
@@ -95,7 +95,7 @@ function readRoute(parts: RouteParts, operation: RegisteredOperation): Route {
       operation.returns === "blobs" ? await withUrls(parts, answer.output, await ticketed()) : answer.output;
     return operation.returns === "text" && !prefersJson(request.headers.accept)
       ? sendText(request, reply, answer.output as TextFile)
-      : sendRead(request, reply, output);
+      : sendRead(request, reply, output, answer);
   };
 }
 
@@ -194,8 +194,17 @@ function moveToken(parts: RouteParts, reply: FastifyReply, answer: CallAnswer): 
 }
 
 /** Sends the output of a read, or 304 if the client already has it. */
-function sendRead(request: FastifyRequest, reply: FastifyReply, output: JsonValue): FastifyReply {
-  return sendTagged(request, reply, "application/json; charset=utf-8", JSON.stringify(output));
+function sendRead(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  output: JsonValue,
+  answer: CallAnswer,
+): FastifyReply {
+  const body = JSON.stringify(output);
+  const digest = digestOf(body);
+  // For live updates. Links to files don't count, because they change with time.
+  reply.header("lyceum-digest", output === answer.output ? digest : digestOf(JSON.stringify(answer.output)));
+  return sendTagged(request, reply, "application/json; charset=utf-8", body, digest);
 }
 
 /** Sends text with its media type, so that browsers don't run anything in it or show it as a page. */
@@ -211,8 +220,9 @@ function sendTagged(
   reply: FastifyReply,
   contentType: string,
   body: string,
+  digest = digestOf(body),
 ): FastifyReply {
-  const tag = `W/"${hash("sha1", body, "base64url")}"`;
+  const tag = `W/"${digest}"`;
   reply
     .header("etag", tag)
     .header("cache-control", "private, no-cache")
@@ -278,7 +288,7 @@ function keyOf(request: FastifyRequest): string | null {
 }
 
 /** The command line identifies itself, so that the audit trail can tell it from the app and other programs. */
-function originOf(request: FastifyRequest): Origin {
+export function originOf(request: FastifyRequest): Origin {
   const agent = request.headers["user-agent"]?.slice(0, 200) ?? null;
   return { door: agent?.startsWith("lyceum-cli/") ? "cli" : "http", address: request.ip, agent };
 }

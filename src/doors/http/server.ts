@@ -2,6 +2,7 @@
  * The HTTP door: the API, the web app, the documentation and metrics on one port. It uses the registry of operations
  * and doesn't know the slices.
  */
+
 import type { IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { Server as TlsServer } from "node:tls";
@@ -18,6 +19,7 @@ import { addArchives } from "./archives.ts";
 import { addDocs } from "./docs-page.ts";
 import { cachedFileUrls } from "./file-urls.ts";
 import { addFiles, signedAddressMax } from "./files.ts";
+import { addLive } from "./live/routes.ts";
 import { createMetrics } from "./metrics.ts";
 import { openApiDocument } from "./openapi.ts";
 import { positionCookies } from "./position.ts";
@@ -121,13 +123,15 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   addWellKnown(app, {
     kernel,
     metrics,
-    figures: options.figures ?? (async () => ({})),
+    figures: async () => ({ ...kernel.live.figures(), ...(await options.figures?.()) }),
     isDraining: () => draining,
   });
+  const positions = positionCookies({ store: kernel.store, tls });
+  const live = addLive(app, { kernel, cookies, positions, clock });
   addOperationRoutes(app, {
     kernel,
     cookies,
-    positions: positionCookies({ store: kernel.store, tls }),
+    positions,
     sessions: options.sessions,
     log,
     metrics,
@@ -176,6 +180,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     },
     async close() {
       draining = true;
+      live.drain();
       let stop = () => {};
       const stopSilent = clock.after(silenceMsMax, () => silent.closeAll());
       // A connection can become idle after the door has started to close.

@@ -30,6 +30,8 @@ export interface SessionCookies {
   readonly credentialsOf: (request: FastifyRequest) => Credentials;
   /** Refuses commands that another site may have caused. */
   readonly refuseForgery: (request: FastifyRequest, credentials: Credentials) => void;
+  /** The same for WebSockets. Pages can't add headers to those, but browsers always name the page's origin. */
+  readonly refuseForeignPage: (request: FastifyRequest, credentials: Credentials) => void;
   /** Whether the client wants the new token in a cookie. */
   readonly wantsCookie: (request: FastifyRequest) => boolean;
   readonly set: (reply: FastifyReply, token: string) => void;
@@ -51,6 +53,16 @@ export function sessionCookies(options: {
   const attributes = `Path=/; HttpOnly; SameSite=Lax${options.tls ? "; Secure" : ""}`;
   const wantsCookie = (request: FastifyRequest) => request.headers["lyceum-session"] === "cookie";
 
+  function isForeign(request: FastifyRequest): boolean {
+    const site = request.headers["sec-fetch-site"];
+    const { origin } = request.headers;
+    const elsewhere =
+      site !== undefined
+        ? site !== "same-origin"
+        : origin !== undefined && origin !== options.ownOrigin() && origin !== originOf(request);
+    return elsewhere && (origin === undefined || !options.isSister(origin));
+  }
+
   return {
     wantsCookie,
     credentialsOf(request) {
@@ -61,18 +73,19 @@ export function sessionCookies(options: {
     },
     refuseForgery(request, { fromCookie }) {
       if (!fromCookie && !wantsCookie(request)) return;
-      const site = request.headers["sec-fetch-site"];
-      const { origin } = request.headers;
-      const elsewhere =
-        site !== undefined
-          ? site !== "same-origin"
-          : origin !== undefined && origin !== options.ownOrigin() && origin !== originOf(request);
-      const foreign = elsewhere && (origin === undefined || !options.isSister(origin));
-      if (foreign || !wantsCookie(request))
+      if (isForeign(request) || !wantsCookie(request))
         throw new Refusal(
           "forbidden",
           "This request used a browser session but didn't come from a page of this school. " +
             "Pages must send the header Lyceum-Session: cookie. Programs must send Authorization: Bearer instead of a cookie.",
+        );
+    },
+    refuseForeignPage(request, { fromCookie }) {
+      if (fromCookie && (request.headers.origin === undefined || isForeign(request)))
+        throw new Refusal(
+          "forbidden",
+          "This connection used a browser session but didn't come from a page of this school. " +
+            "Programs must send Authorization: Bearer instead of a cookie.",
         );
     },
     set(reply, token) {

@@ -27,6 +27,7 @@ const exposedHeaders = [
   "content-length",
   "content-range",
   "location",
+  "lyceum-digest",
   "lyceum-replayed",
   "lyceum-position",
   "retry-after",
@@ -77,5 +78,6 @@ function bringsToken({ headers }: FastifyRequest): boolean {
 
 /** The policy of a page, with connections to the other nodes. */
 export function connectingTo(policy: string, origins: readonly string[]): string {
-  return policy.replace("connect-src 'self'", ["connect-src 'self'", ...origins].join(" "));
+  const sockets = origins.map((origin) => origin.replace(/^http/, "ws"));
+  return policy.replace("connect-src 'self'", ["connect-src 'self'", ...origins, ...sockets].join(" "));
 }

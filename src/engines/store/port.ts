@@ -3,7 +3,9 @@
  * durable. Reads see one committed snapshot. Only the composition root knows which engine it is: SQLite on one node,
  * SQLite on several nodes with Raft, or PostgreSQL.
  */
+
 import type { CompiledQuery, Kysely, SchemaModule } from "kysely";
+import type { Changes } from "./changes.ts";
 import type { Cluster } from "./replica/cluster.ts";
 
 export const runCompiled = Symbol("runCompiled");
@@ -97,6 +99,8 @@ export interface Store {
   migrate(migrations: readonly Migration[]): Promise<void>;
   /** Calls `listener` with the new position after each commit, never inside the transaction. */
   onCommit(listener: (position: number) => void): () => void;
+  /** Calls `listener` with what commits on any node have touched, once reads on this node can see it. */
+  onChange(listener: (changes: Changes) => void): () => void;
   /** Writes a consistent copy of the whole database to `file`, while commands continue. */
   snapshotTo(file: string): Promise<{ readonly position: number; readonly bytes: number }>;
   /**

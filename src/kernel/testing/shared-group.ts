@@ -68,6 +68,7 @@ export class SharedGroup {
       read: (work, options) => store.read(work, options),
       migrate: (migrations) => store.migrate(migrations),
       onCommit: (listener) => store.onCommit(listener),
+      onChange: (listener) => store.onChange(listener),
       snapshotTo: (file) => store.snapshotTo(file),
       leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
       status: () => store.status(),

@@ -1,8 +1,10 @@
 /** Updates a PostgreSQL database to this version's schema, one node at a time. */
+
 import type pg from "pg";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { Migration } from "../port.ts";
+import { addChangeTriggers } from "./changed-rows.ts";
 import { clientDatabase } from "./dialect.ts";
 
 /** Advisory locks have two numbers: ours, and what is locked. */
@@ -39,6 +41,7 @@ export async function migrate({ client, migrations, clock }: MigrateOptions): Pr
       number += 1;
       await runOne(client, migration, number, clock.now());
     }
+    await addChangeTriggers(client);
   } finally {
     await client.query(`select pg_advisory_unlock(${lockSpace}, ${migrationLock})`);
     await client.query("reset lock_timeout; reset statement_timeout");

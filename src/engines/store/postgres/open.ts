@@ -2,11 +2,13 @@
  * The store on PostgreSQL, for schools that have outgrown one machine. Commands run in parallel in serializable
  * transactions and run again if they conflict. Each read sees one snapshot. Nodes have no state.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import type { Clock } from "#base/clock.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { Answer, Database, ReadOptions, Store, WriteTransaction } from "../port.ts";
+import { listenForChanges } from "./changed-rows.ts";
 import { valueTypes } from "./dialect.ts";
 import { isConflict, isConnectionLoss, toStoreError } from "./failures.ts";
 import { migrate } from "./migrate.ts";
@@ -45,12 +47,13 @@ const historyQuery = `select md5(concat_ws('/', system_identifier, timeline_id, 
 export async function openPostgresStore(options: PostgresStoreOptions): Promise<Store> {
   const { clock, log, queueMax = 4_096 } = options;
   // A broken idle connection is replaced when it is next needed.
-  const onIdleError = (error: Error): void => {
+  const onIdleError = (error: unknown): void => {
     if (closing === null) log.error({ err: error }, "an idle connection to the database was interrupted");
   };
   const writers = openPool(options, options.writersMax ?? 8, onIdleError);
   const readers = openPool(options, options.readersMax ?? 16, onIdleError);
   const listeners = new Set<(position: number) => void>();
+  const stopsOfListeners: (() => void)[] = [];
   const underWay = new Set<Promise<unknown>>();
   const counts = { writes: 0, reads: 0, retries: 0 };
   let position = 0;
@@ -186,6 +189,11 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
+    onChange(listener) {
+      const stop = listenForChanges({ connection: readers.options, clock, listener, onError: onIdleError });
+      stopsOfListeners.push(stop);
+      return stop;
+    },
     // PostgreSQL frees and rewrites its files by its own rules (VACUUM, the write-ahead log, backups).
     leaveNoTraceOf() {},
     async snapshotTo() {
@@ -209,6 +217,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     close() {
       closing ??= (async () => {
         cancelPoll();
+        for (const stop of stopsOfListeners) stop();
         await Promise.allSettled(underWay);
         await Promise.all([writers.end(), readers.end()]);
       })();

@@ -35,6 +35,7 @@ export interface Applied {
   /** The newest membership among the applied entries. */
   readonly configuration: PlacedConfiguration | null;
   readonly last: Entry;
+  readonly changesets: readonly Uint8Array[];
 }
 
 export class Applier {
@@ -53,6 +54,7 @@ export class Applier {
     let meta = from;
     let configuration: PlacedConfiguration | null = null;
     let last: Entry | null = null;
+    const changesets: Uint8Array[] = [];
     database.exec("BEGIN IMMEDIATE");
     try {
       for (const entry of entries) {
@@ -60,6 +62,7 @@ export class Applier {
         if (next === null) break;
         meta = next;
         last = entry;
+        if (entry.kind === "changeset") changesets.push(entry.payload);
         if (entry.kind === "configuration") configuration = placed(entry);
         if (meta.index - from.index >= limits.entriesMax || limits.endsAfter?.(entry) === true) break;
       }
@@ -73,7 +76,13 @@ export class Applier {
     }
     const schemaChanged = meta.schemaVersion !== from.schemaVersion;
     if (schemaChanged) this.#connection.forgetStatements();
-    return { meta, schemaChanged, configuration, last: present(last, "there was an entry to apply") };
+    return {
+      meta,
+      schemaChanged,
+      configuration,
+      changesets,
+      last: present(last, "there was an entry to apply"),
+    };
   }
 
   /** Commits the open transaction of a migration, at `place`. */

@@ -1,7 +1,9 @@
 /** Implements the store's port with SQLite. It puts the parts together and passes each call to the right one. */
+
 import type { Clock } from "#base/clock.ts";
 import type { NodeId } from "#raft/configuration.ts";
 import { Unavailable } from "../../errors.ts";
+import type { Changes } from "../changes.ts";
 import type { Archiver, ArchiverOptions } from "../log/archiver.ts";
 import type { RaftDisk } from "../log/disk-port.ts";
 import type {
@@ -20,6 +22,7 @@ import type { Machine } from "../replica/machine.ts";
 import { Retention } from "../replica/retention.ts";
 import type { StoredSnapshot } from "../replica/snapshot-shelf.ts";
 import type { StateHasher } from "../replica/state-hash.ts";
+import { changedRows } from "./changed-rows.ts";
 import { wishCompaction } from "./compaction.ts";
 import { figuresOf } from "./figures.ts";
 import type { FolderPaths } from "./folder.ts";
@@ -39,7 +42,7 @@ import { confirmedPosition } from "./strong-reads.ts";
 import { Transfers } from "./transfers.ts";
 import { Trouble } from "./trouble.ts";
 import type { TurnWatch } from "./turn-watch.ts";
-import { Writer } from "./writer.ts";
+import { Writer, type WriterOptions } from "./writer.ts";
 
 export interface SqliteStoreParts {
   readonly paths: FolderPaths;
@@ -65,6 +68,8 @@ export interface SqliteStoreParts {
   readonly release: () => void;
 }
 
+type CommitListener = WriterOptions["onCommitted"];
+
 export class SqliteStore implements Store {
   readonly engine = "sqlite";
   readonly cluster: GroupCluster;
@@ -80,7 +85,7 @@ export class SqliteStore implements Store {
   readonly #rebuild: Rebuild;
   readonly #hashRounds: HashRounds;
   readonly #archiver: Archiver | null;
-  readonly #listeners = new Set<(position: number) => void>();
+  readonly #listeners = new Set<CommitListener>();
   readonly #snapshots = new Set<Promise<unknown>>();
   /** Read once from each database, because a snapshot has its own. */
   #origin: { readonly generation: Generation; readonly value: Origin | null } | null = null;
@@ -114,7 +119,7 @@ export class SqliteStore implements Store {
       limits,
       turns,
       report,
-      onCommitted: (position) => this.#committed(position),
+      onCommitted: (position, changesets) => this.#committed(position, changesets),
       onSchemaChanged: () => this.#readers.forgetStatements(),
       isMark: (entry) => this.#hashRounds.isMark(entry),
       onMark: (entry) => this.#hashRounds.met(entry),
@@ -237,10 +242,19 @@ export class SqliteStore implements Store {
 
   onCommit(listener: (position: number) => void): () => void {
     // Wrapped, so that the same function can listen twice.
-    const own = (position: number) => listener(position);
-    this.#listeners.add(own);
+    return this.#listen((position) => listener(position));
+  }
+
+  onChange(listener: (changes: Changes) => void): () => void {
+    return this.#listen((_position, changesets) =>
+      listener(changesets === undefined ? null : changedRows(this.#writer.generation.connection, changesets)),
+    );
+  }
+
+  #listen(listener: CommitListener): () => void {
+    this.#listeners.add(listener);
     return () => {
-      this.#listeners.delete(own);
+      this.#listeners.delete(listener);
     };
   }
 
@@ -398,11 +412,11 @@ export class SqliteStore implements Store {
     return "the cluster has no leader right now";
   }
 
-  #committed(position: number): void {
+  #committed(position: number, changesets?: readonly Uint8Array[]): void {
     this.#readers.committed(position);
     for (const listener of [...this.#listeners]) {
       try {
-        listener(position);
+        listener(position, changesets);
       } catch (error) {
         this.#parts.report({
           level: "error",

@@ -29,8 +29,8 @@ export interface WriterOptions {
   readonly limits: SqliteLimits;
   readonly turns: TurnWatch;
   readonly report: Report;
-  /** Called after each commit, when the answers have been sent. */
-  readonly onCommitted: (position: number) => void;
+  /** Called after each commit, when the answers have been sent. Without changesets, anything may have changed. */
+  readonly onCommitted: (position: number, changesets?: readonly Uint8Array[]) => void;
   readonly onSchemaChanged: () => void;
   /** The transaction ends after such an entry, and this is called before anything else is written. */
   readonly isMark: (entry: Entry) => boolean;
@@ -254,7 +254,7 @@ export class Writer {
     this.#schemaVersion = applied.meta.schemaVersion;
     this.#configuration = applied.configuration ?? this.#configuration;
     if (applied.schemaChanged) this.#schemaChanged();
-    this.#options.onCommitted(this.#position);
+    this.#options.onCommitted(this.#position, applied.schemaChanged ? undefined : applied.changesets);
     this.#options.schema.recheck();
     return applied;
   }
@@ -275,8 +275,9 @@ export class Writer {
     const { batches } = this.#generation;
     const { term } = this.#here.status;
     let step: Step = "command";
+    let changeset: Uint8Array | null;
     try {
-      const changeset = await batches.run(this.#queue);
+      changeset = await batches.run(this.#queue);
       if (changeset === null) return;
       if (changeset.length === 0) {
         batches.commit(null);
@@ -299,7 +300,7 @@ export class Writer {
       return;
     }
     this.#replies.committed(batches.executed, this.#position);
-    this.#options.onCommitted(this.#position);
+    this.#options.onCommitted(this.#position, [changeset]);
   }
 
   /** Between our last entry and this one, there can only be entries of the group itself: new terms and memberships. */

@@ -1,0 +1,18 @@
+/**
+ * What a commit touched, in the same words on every engine: the name of each table, and a key for each id that one of
+ * the rows had before or has now.
+ */
+
+/** Such as `notices` and `notices.person_id=0193…`. Null if anything may have changed, even the schema. */
+export type Changes = readonly string[] | null;
+
+/** The names of columns with ids. PostgreSQL reads this pattern too. */
+export const idColumn = /(^|_)id$/;
+
+/** Longer ids are cut, so that a row's keys always fit into a notification of PostgreSQL. */
+export const idLengthMax = 64;
+
+/** The key for rows of `table` that have this id in `column`. */
+export function rowKey(table: string, column: string, id: string): string {
+  return `${table}.${column}=${id.slice(0, idLengthMax)}`;
+}

@@ -1,0 +1,182 @@
+/** One client's connection, whatever carries it. As a check, it follows the session and ends with it. */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { JsonValue } from "#base/json.ts";
+import type { SessionClaims } from "../authenticator.ts";
+import { type Failure, Refusal, toFailure } from "../errors.ts";
+import type { Origin } from "../operation.ts";
+import { positionOf } from "../position.ts";
+import { parseInput } from "../problems.ts";
+import { Check } from "./checks.ts";
+import type { Dependency } from "./dependencies.ts";
+import { type LiveMessage, LiveRequest, subscriptionsMax } from "./protocol.ts";
+import { type Hub, type Subscriber, type Subscription, TopicListener, Watch } from "./subscriptions.ts";
+
+/** Time alone can change answers and rights, so everything is checked at least this often. */
+export const recheckMsMax = 5 * 60_000;
+const requestsWaitingMax = 32;
+
+/** The way to a client. */
+export interface Wire {
+  send(json: string): void;
+  /** Closes after everything was sent. */
+  close(): void;
+}
+
+/** Someone who was allowed to connect. */
+export interface Caller {
+  readonly token: string;
+  readonly claims: SessionClaims;
+  readonly origin: Origin;
+}
+
+/** What the connections of one session share. */
+export interface SessionShare {
+  /** Counts work toward the session's limit. Throws if it's reached. */
+  spend(reads: number): void;
+  leave(connection: LiveConnection): void;
+}
+
+export class LiveConnection extends Check implements Subscriber {
+  readonly hub: Hub;
+  readonly owner: string;
+  readonly claims: SessionClaims;
+  readonly origin: Origin;
+  readonly #token: string;
+  readonly #wire: Wire;
+  readonly #share: SessionShare;
+  readonly #subscriptions = new Map<string, Subscription>();
+  #handled: Promise<void>;
+  #waiting = 0;
+
+  constructor(hub: Hub, { token, claims, origin }: Caller, wire: Wire, share: SessionShare) {
+    super();
+    this.hub = hub;
+    this.owner = claims.sessionId;
+    this.claims = claims;
+    this.origin = origin;
+    this.#token = token;
+    this.#wire = wire;
+    this.#share = share;
+    hub.checks.start(this);
+    this.#handled = hub.checks.catchUp(this);
+  }
+
+  /** Handles requests in order. An invalid one ends the connection. */
+  receive(request: JsonValue): void {
+    if (++this.#waiting > requestsWaitingMax)
+      this.failed(new Refusal("rate_limited", "Too many requests are waiting. Send several things in one."));
+    if (this.isEnded) return;
+    this.#handled = this.#handled
+      .then(() => this.#handle(parseInput(LiveRequest, request) as LiveRequest))
+      .catch((error: unknown) => this.failed(error))
+      .finally(() => this.#waiting--);
+  }
+
+  send(json: string): void {
+    if (!this.isEnded) this.#wire.send(json);
+  }
+
+  tell(message: LiveMessage): void {
+    this.send(JSON.stringify(message));
+  }
+
+  /** Ends one subscription, or the connection if the error affects all of them. */
+  refuse(id: string, error: unknown): void {
+    const { kind, code, message } = this.#failureOf(error);
+    if (kind === "unauthenticated" || kind === "unavailable") this.failed(error);
+    this.#drop(id);
+    this.tell({ type: "refused", id, code, message });
+  }
+
+  /** Tells the client why, and closes. */
+  failed(error: unknown): void {
+    if (this.isEnded) return;
+    const { code, message, retryAfterMs } = this.#failureOf(error);
+    this.tell({ type: "end", code, message, retryAfterMs });
+    this.closed();
+    this.#wire.close();
+  }
+
+  /** Call this when the client is gone. */
+  closed(): void {
+    if (this.isEnded) return;
+    this.hub.checks.end(this);
+    for (const id of this.#subscriptions.keys()) this.#drop(id);
+    this.#share.leave(this);
+  }
+
+  async read(found: Dependency[]): Promise<void> {
+    const { parts, tracer, checks } = this.hub;
+    const now = parts.clock.now();
+    const claims = await parts.authenticator.verify(this.#token, now);
+    await parts.store.read((database) =>
+      tracer.trace(database, found, (traced) => parts.authenticator.actorOf(traced, claims, now)),
+    );
+    checks.touchAfter(this, Math.max(0, Math.min(recheckMsMax, claims.expiresAt - now)));
+  }
+
+  override dependents(): Iterable<Check> {
+    return this.#subscriptions.values();
+  }
+
+  async #handle({ position, drop = [], watch = [], listen = [], sync }: LiveRequest): Promise<void> {
+    const { store } = this.hub.parts;
+    this.#share.spend(1 + watch.length + listen.length + (sync === undefined ? 0 : this.#subscriptions.size));
+    const atLeast = position === undefined ? null : positionOf(position, store);
+    if (atLeast !== null) await store.read(async () => null, { atLeast });
+    for (const id of drop) this.#drop(id);
+    for (const { id, read, input, digest } of watch) {
+      try {
+        const asked = new Watch(this, id, read, input);
+        asked.digest = digest;
+        const known = this.#subscriptions.get(id);
+        if (!(known instanceof Watch && known.takeDigestOf(asked))) this.#add(asked);
+      } catch (error) {
+        this.refuse(id, error);
+      }
+    }
+    for (const { topic, after } of listen) {
+      try {
+        const listener = new TopicListener(this, topic);
+        this.#add(listener);
+        if (!listener.isEnded) await this.hub.rooms.join(listener, after);
+      } catch (error) {
+        this.refuse(topic, error);
+      }
+    }
+    if (sync !== undefined) await this.#sync(sync);
+  }
+
+  /** Doesn't rely on dependencies: the news of a commit can be late, and some answers don't come from the store. */
+  async #sync(sync: number): Promise<void> {
+    for (const subscription of [...this.#subscriptions.values()]) {
+      this.hub.checks.touch(subscription);
+      await this.hub.checks.catchUp(subscription);
+      await nextTurn();
+    }
+    this.tell({ type: "synced", sync });
+  }
+
+  #add(subscription: Subscription): void {
+    this.#drop(subscription.id);
+    if (this.#subscriptions.size >= subscriptionsMax)
+      throw new Refusal("too_large", `A connection can follow up to ${subscriptionsMax} reads and topics.`);
+    if (this.isEnded) {
+      subscription.end();
+      return;
+    }
+    this.#subscriptions.set(subscription.id, subscription);
+    this.hub.checks.start(subscription);
+  }
+
+  #drop(id: string): void {
+    this.#subscriptions.get(id)?.end();
+    this.#subscriptions.delete(id);
+  }
+
+  #failureOf(err: unknown): Failure {
+    const failure = toFailure(err);
+    if (failure.kind === "bug") this.hub.parts.log("error", "a live update failed because of a bug", { err });
+    return failure;
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * Finds who depends on a commit, without looking at everyone. Keys are kept as small numbers to save memory. If two
+ * get the same number, a read is repeated needlessly, and that is all.
+ */
+import { crc32 } from "node:zlib";
+import { anyTable, type Dependency } from "./dependencies.ts";
+
+/** The keys of a commit as numbers. */
+export type Touched = ReadonlySet<number>;
+
+/** A dependency as numbers. Most have a single key. */
+type Packed = number | readonly (readonly number[])[];
+
+const numberOf = (key: string) => crc32(key) >>> 2;
+
+export function touchedBy(keys: readonly string[]): Touched {
+  return new Set([anyTable, ...keys].map(numberOf));
+}
+
+export class DependencyIndex<Item> {
+  readonly #byKey = new Map<number, Set<Item>>();
+  readonly #dependencies = new Map<Item, readonly Packed[]>();
+
+  items(): Iterable<Item> {
+    return this.#dependencies.keys();
+  }
+
+  /** Replaces what `item` depends on. */
+  set(item: Item, dependencies: readonly Dependency[]): void {
+    this.#unlist(item);
+    const packed = [...new Set(dependencies.map((dependency) => this.#pack(dependency)))];
+    this.#dependencies.set(item, packed);
+    for (const key of packed.flatMap(listedUnder))
+      this.#byKey.set(key, (this.#byKey.get(key) ?? new Set<Item>()).add(item));
+  }
+
+  delete(item: Item): void {
+    this.#unlist(item);
+    this.#dependencies.delete(item);
+  }
+
+  affectedBy(touched: Touched): Item[] {
+    const candidates = new Set([...touched].flatMap((key) => [...(this.#byKey.get(key) ?? [])]));
+    return [...candidates].filter((item) => this.isAffected(item, touched));
+  }
+
+  isAffected(item: Item, touched: Touched): boolean {
+    const has = (key: number) => touched.has(key);
+    return (this.#dependencies.get(item) ?? []).some((packed) =>
+      typeof packed === "number" ? has(packed) : packed.every((keys) => keys.some(has)),
+    );
+  }
+
+  #unlist(item: Item): void {
+    for (const key of this.#dependencies.get(item)?.flatMap(listedUnder) ?? []) {
+      const items = this.#byKey.get(key);
+      items?.delete(item);
+      if (items?.size === 0) this.#byKey.delete(key);
+    }
+  }
+
+  /** Puts the least crowded list first: usually the person, not the course. */
+  #pack(dependency: Dependency): Packed {
+    const lists = dependency.map((keys) => keys.map(numberOf));
+    const [only, ...more] = lists.flat();
+    if (lists.length === 1 && only !== undefined && more.length === 0) return only;
+    const crowd = (keys: number[]) =>
+      keys.reduce((sum, key) => sum + 1 + (this.#byKey.get(key)?.size ?? 0), 0);
+    return lists.sort((a, b) => crowd(a) - crowd(b));
+  }
+}
+
+/** A commit must match every list, so it's enough to be found through the first. */
+function listedUnder(packed: Packed): number | readonly number[] {
+  return typeof packed === "number" ? packed : (packed[0] ?? []);
+}

@@ -1,0 +1,102 @@
+/** Live updates on this node. All of their state is in memory: a client that reconnects brings what we need. */
+import type { Changes } from "#engines/store/changes.ts";
+import { Refusal } from "../errors.ts";
+import type { Origin } from "../operation.ts";
+import type { Registry } from "../registry.ts";
+import { Checks } from "./checks.ts";
+import { type Caller, LiveConnection, type SessionShare, type Wire } from "./connection.ts";
+import { Tracer } from "./dependencies.ts";
+import { Rooms } from "./rooms.ts";
+import type { Hub } from "./subscriptions.ts";
+
+/** The limits of one session on one node. */
+export const sessionConnectionsMax = 50;
+const readsPerMinuteMax = 3_000;
+
+export interface Live {
+  /** Checks who wants to connect, once this node has reached `atLeast`. Throws like a call. */
+  admit(token: string | null, origin: Origin, atLeast: number | null): Promise<Caller>;
+  connect(caller: Caller, wire: Wire): LiveConnection;
+  /** For the metrics page. */
+  figures(): Readonly<Record<string, number>>;
+  close(): Promise<void>;
+}
+
+interface Session extends SessionShare {
+  readonly connections: Set<LiveConnection>;
+}
+
+export function createLive(parts: Hub["parts"], registry: Registry): Live {
+  const { store, clock, authenticator } = parts;
+  const checks = new Checks(clock);
+  const rooms = new Rooms(
+    store,
+    checks,
+    registry.slices.flatMap(({ topics = [] }) => topics),
+  );
+  const hub: Hub = { parts, registry, checks, rooms, tracer: new Tracer() };
+  const sessions = new Map<string, Session>();
+  const connections = () => [...sessions.values()].flatMap((session) => [...session.connections]);
+  /** Null until someone connects, so that other nodes don't pay for it. */
+  let unsubscribe: (() => void) | null = null;
+
+  function changed(changes: Changes): void {
+    if (changes === null) hub.tracer = new Tracer();
+    checks.changed(changes);
+    if (changes === null || changes.includes("feed_events")) rooms.wake();
+  }
+
+  function openSession(id: string): Session {
+    let minute = { endsAt: 0, reads: 0 };
+    const session: Session = {
+      connections: new Set(),
+      spend(reads) {
+        const now = clock.monotonic();
+        if (now >= minute.endsAt) minute = { endsAt: now + 60_000, reads: 0 };
+        minute.reads += reads;
+        if (minute.reads > readsPerMinuteMax)
+          throw new Refusal("rate_limited", "Too many requests. Try again in a minute.", {
+            retryAfterMs: Math.ceil(minute.endsAt - now),
+          });
+      },
+      leave(connection) {
+        session.connections.delete(connection);
+        if (session.connections.size > 0) return;
+        // Kept for the rest of its minute, so that reconnecting doesn't reset the limit.
+        clock.after(Math.max(0, minute.endsAt - clock.monotonic()), () => {
+          if (sessions.get(id)?.connections.size === 0) sessions.delete(id);
+        });
+      },
+    };
+    sessions.set(id, session);
+    return session;
+  }
+
+  return {
+    async admit(token, origin, atLeast) {
+      if (token === null) throw new Refusal("unauthenticated", "Sign in first.");
+      const now = clock.now();
+      const claims = await authenticator.verify(token, now);
+      await store.read((database) => authenticator.actorOf(database, claims, now), { atLeast: atLeast ?? 0 });
+      return { token, claims, origin };
+    },
+    connect(caller, wire) {
+      unsubscribe ??= store.onChange(changed);
+      const { sessionId } = caller.claims;
+      const session = sessions.get(sessionId) ?? openSession(sessionId);
+      const connection = new LiveConnection(hub, caller, wire, session);
+      session.connections.add(connection);
+      if (session.connections.size > sessionConnectionsMax)
+        connection.failed(
+          new Refusal("rate_limited", `A session can have up to ${sessionConnectionsMax} live connections.`),
+        );
+      return connection;
+    },
+    figures: () => ({ live_connections: connections().length, live_checks_total: checks.runs }),
+    async close() {
+      unsubscribe?.();
+      for (const connection of connections()) connection.closed();
+      await Promise.all([checks.idle(), rooms.idle()]);
+    },
+  };
+}

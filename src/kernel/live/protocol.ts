@@ -1,0 +1,62 @@
+/** What clients and nodes send each other on `/api/v1/live`, as JSON. See `docs/operate/live.md`. */
+import { hash } from "node:crypto";
+import { z } from "zod";
+import type { JsonObject } from "#base/json.ts";
+import { positionPattern } from "../position.ts";
+
+/** How many reads and topics one connection can follow. */
+export const subscriptionsMax = 200;
+
+const Id = z.string().min(1).max(200);
+const Position = z.string().regex(new RegExp(positionPattern));
+const listOf = <Item extends z.ZodType>(item: Item) => z.array(item).max(1_000).optional();
+
+/** The fields are handled in this order. */
+export const LiveRequest = z.strictObject({
+  /** The latest position that the client has seen. The node catches up with it first. */
+  position: Position.optional(),
+  /** Watches and topics that are no longer needed. */
+  drop: listOf(Id),
+  /** Reads, each with the digest of the answer that the client has. */
+  watch: listOf(z.strictObject({ id: Id, read: Id, input: z.record(z.string(), z.unknown()), digest: Id })),
+  /** Topics, each with the last `seq` that the client got. */
+  listen: listOf(z.strictObject({ topic: Id, after: Position.optional() })),
+  /** Repeats all watched reads now, then answers `synced` with this number. */
+  sync: z.int().optional(),
+});
+export type LiveRequest = z.output<typeof LiveRequest>;
+
+export type LiveMessage =
+  /** The first message, and then a regular sign of life. */
+  | { readonly type: "beat" }
+  /** The read now has another answer. `digest` is null if it's refused. */
+  | {
+      readonly type: "changed";
+      readonly id: string;
+      readonly digest: string | null;
+      readonly position: string;
+    }
+  | { readonly type: "synced"; readonly sync: number }
+  /** The client has everything up to `seq`. With `gap`, it was away for too long and must read the state again. */
+  | { readonly type: "listening"; readonly topic: string; readonly seq: string; readonly gap: boolean }
+  | {
+      readonly type: "message";
+      readonly topic: string;
+      readonly seq: string;
+      readonly event: string;
+      readonly data: JsonObject;
+    }
+  /** This watch or topic has ended. */
+  | { readonly type: "refused"; readonly id: string; readonly code: string; readonly message: string }
+  /** The last message of a connection. */
+  | {
+      readonly type: "end";
+      readonly code: string;
+      readonly message: string;
+      readonly retryAfterMs: number | null;
+    };
+
+/** A short name for the output of a read, given as JSON. It's the same on every node. */
+export function digestOf(json: string): string {
+  return hash("sha1", json, "base64url");
+}

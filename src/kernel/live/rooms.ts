@@ -1,0 +1,152 @@
+/**
+ * Sends the messages of topics to this node's listeners. Messages are events of the feed, which every node has in the
+ * same order. So a client can continue on any node, from the last one that it got.
+ */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { Store } from "#engines/store/port.ts";
+import type { FeedEvent } from "../event.ts";
+import { readEvents } from "../feed.ts";
+import { feedBegin, feedEnd } from "../feed-ends.ts";
+import { positionOf, positionText } from "../position.ts";
+import type { Check, Checks } from "./checks.ts";
+import type { LiveMessage } from "./protocol.ts";
+import type { Topic } from "./topic.ts";
+
+/** How far back in the feed a client can continue. */
+const resumeEventsMax = 20_000;
+const eventsPerRead = 256;
+/** Requests get a turn after this many listeners. */
+const listenersPerTurn = 512;
+
+/** Someone in a room. As a check, it ends when they lose the right to listen. */
+export interface Listener extends Check {
+  /** `<topic>/<id>` */
+  readonly id: string;
+  readonly topic: Topic;
+  /** It has all messages up to this position of the feed. */
+  seq: number;
+  send(json: string): void;
+}
+
+export class Rooms {
+  readonly #store: Store;
+  readonly #checks: Checks;
+  readonly #topics: readonly Topic[];
+  readonly #rooms = new Map<string, Set<Listener>>();
+  /** Events up to here were sent, or are being sent to those who were in the room when that began. */
+  #cursor = 0;
+  #wakes = 0;
+  #sending: Promise<void> | null = null;
+
+  constructor(store: Store, checks: Checks, topics: readonly Topic[]) {
+    this.#store = store;
+    this.#checks = checks;
+    this.#topics = topics;
+  }
+
+  topicOf(room: string): Topic | undefined {
+    return this.#topics.find(({ name }) => room.startsWith(`${name}/`));
+  }
+
+  /** Sends what the listener has missed since `after`, and everything from then on. */
+  async join(listener: Listener, after: string | undefined): Promise<void> {
+    const wakes = this.#wakes;
+    const asked = after === undefined ? null : positionOf(after, this.#store);
+    const { value } = await this.#store.read(async (database) => {
+      const end = await feedEnd(database);
+      return {
+        end,
+        canResume: asked !== null && asked >= Math.max(await feedBegin(database), end - resumeEventsMax),
+      };
+    });
+    const { end, canResume } = value;
+    listener.seq = canResume ? (asked ?? end) : end;
+    if (this.#rooms.size === 0) this.#cursor = Math.max(this.#cursor, end);
+    await this.#checks.catchUp(listener);
+    while (!listener.isEnded && listener.seq < this.#cursor) {
+      const { events, through } = await this.#eventsAfter(listener.seq, [listener.topic]);
+      await this.#checks.catchUp(listener);
+      for (const event of events)
+        if (roomOf(listener.topic, event) === listener.id)
+          deliver(listener, event, this.#encode(listener.id, event));
+      listener.seq = through;
+      await nextTurn();
+    }
+    if (listener.isEnded) return;
+    this.#rooms.set(listener.id, (this.#rooms.get(listener.id) ?? new Set<Listener>()).add(listener));
+    const seq = positionText(listener.seq, this.#store);
+    const gap = after !== undefined && !canResume;
+    listener.send(JSON.stringify({ type: "listening", topic: listener.id, seq, gap } satisfies LiveMessage));
+    if (wakes !== this.#wakes) this.wake();
+  }
+
+  leave(listener: Listener): void {
+    const room = this.#rooms.get(listener.id);
+    room?.delete(listener);
+    if (room?.size === 0) this.#rooms.delete(listener.id);
+  }
+
+  /** Call this when the feed may have new events. */
+  wake(): void {
+    this.#wakes++;
+    if (this.#rooms.size > 0) this.#sending ??= this.#sendNew();
+  }
+
+  async idle(): Promise<void> {
+    await this.#sending;
+  }
+
+  async #sendNew(): Promise<void> {
+    try {
+      for (let isMore = true; isMore && this.#rooms.size > 0; ) {
+        const wakes = this.#wakes;
+        const { events, through } = await this.#eventsAfter(this.#cursor, this.#topics);
+        for (const event of events) await this.#send(event);
+        this.#cursor = Math.max(this.#cursor, through);
+        isMore = events.length === eventsPerRead || wakes !== this.#wakes;
+      }
+    } catch (error) {
+      for (const room of this.#rooms.values()) for (const listener of room) listener.failed(error);
+    }
+    this.#sending = null;
+  }
+
+  async #send(event: FeedEvent): Promise<void> {
+    this.#cursor = Math.max(this.#cursor, event.position);
+    for (const room of this.#topics.flatMap((topic) => roomOf(topic, event) ?? [])) {
+      const json = this.#encode(room, event);
+      let count = 0;
+      for (const listener of this.#rooms.get(room) ?? []) {
+        // A commit may have taken away the right to listen.
+        if (listener.isDue || listener.running !== null) await this.#checks.catchUp(listener);
+        deliver(listener, event, json);
+        if (++count % listenersPerTurn === 0) await nextTurn();
+      }
+    }
+  }
+
+  /** The next events of these topics, and how far the feed was searched for them. */
+  async #eventsAfter(after: number, topics: readonly Topic[]) {
+    const types = topics.flatMap(({ events }) => events.map(({ type }) => type));
+    const { value } = await this.#store.read(async (database) => {
+      const events = await readEvents(database, { after, limit: eventsPerRead, types });
+      return { events, through: events[eventsPerRead - 1]?.position ?? (await feedEnd(database)) };
+    });
+    return value;
+  }
+
+  #encode(topic: string, { position, type: event, data }: FeedEvent): string {
+    const seq = positionText(position, this.#store);
+    return JSON.stringify({ type: "message", topic, seq, event, data } satisfies LiveMessage);
+  }
+}
+
+function roomOf({ name, key, events }: Topic, event: FeedEvent): string | null {
+  return events.some(({ type }) => type === event.type) ? `${name}/${event.data[key]}` : null;
+}
+
+function deliver(listener: Listener, { position }: FeedEvent, json: string): void {
+  if (listener.isEnded || position <= listener.seq) return;
+  listener.seq = position;
+  listener.send(json);
+}

@@ -1,0 +1,165 @@
+/** The two things that a client can follow: the answer of a read, and a topic. */
+import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
+import type { Database } from "#engines/store/port.ts";
+import type { SessionClaims } from "../authenticator.ts";
+import { asRefusal, Refusal } from "../errors.ts";
+import type { KernelParts } from "../kernel.ts";
+import type { Origin } from "../operation.ts";
+import { systemOnly } from "../policy.ts";
+import { positionText } from "../position.ts";
+import { parseInput } from "../problems.ts";
+import { admit, answerRead, type PlannedRead, type ReadParts } from "../read.ts";
+import type { RegisteredOperation, Registry } from "../registry.ts";
+import { Check, type Checks } from "./checks.ts";
+import type { Dependency, Tracer } from "./dependencies.ts";
+import { digestOf, type LiveMessage } from "./protocol.ts";
+import type { Listener, Rooms } from "./rooms.ts";
+import type { Topic } from "./topic.ts";
+
+/** If the client has another answer than we expect, a commit is usually on its way. If not, we look after this time. */
+const disagreeMs = 2_000;
+
+/** What all connections of a node share. */
+export interface Hub {
+  readonly parts: KernelParts & ReadParts;
+  readonly registry: Registry;
+  readonly checks: Checks;
+  readonly rooms: Rooms;
+  tracer: Tracer;
+}
+
+/** A connection, as its subscriptions see it. */
+export interface Subscriber {
+  readonly hub: Hub;
+  readonly claims: SessionClaims;
+  readonly origin: Origin;
+  send(json: string): void;
+  tell(message: LiveMessage): void;
+  refuse(id: string, error: unknown): void;
+}
+
+export abstract class Subscription extends Check {
+  readonly id: string;
+  readonly owner: string;
+  protected readonly subscriber: Subscriber;
+  protected readonly operation: RegisteredOperation;
+  protected readonly input: JsonObject;
+
+  constructor(subscriber: Subscriber, id: string, read: string, input: unknown) {
+    super();
+    const operation = subscriber.hub.registry.byName(read);
+    if (operation?.kind !== "read" || operation.policy === systemOnly)
+      throw new Refusal("not_found", `There is no read named ${read}.`);
+    if (operation.heavy) throw new Refusal("failed_precondition", `${read} takes too long to be watched.`);
+    this.id = id;
+    this.owner = subscriber.claims.sessionId;
+    this.subscriber = subscriber;
+    this.operation = operation;
+    this.input = parseInput(operation.input, input as JsonObject) as JsonObject;
+  }
+
+  failed(error: unknown): void {
+    this.subscriber.refuse(this.id, error);
+  }
+
+  end(): void {
+    this.subscriber.hub.checks.end(this);
+  }
+
+  protected planned(): PlannedRead {
+    const { hub, claims, origin } = this.subscriber;
+    const now = hub.parts.clock.now();
+    return {
+      operation: this.operation.name,
+      input: this.input,
+      claims,
+      internalActor: null,
+      now,
+      origin,
+      atLeast: null,
+    };
+  }
+
+  /** Parts whose reads are traced. The session's rows are left out, because the connection follows those. */
+  protected tracing(found: Dependency[]): ReadParts {
+    const { parts, tracer } = this.subscriber.hub;
+    const untraced = new Map<Database, Database>();
+    return {
+      ...parts,
+      authenticator: {
+        actorOf: (traced, claims, now) =>
+          parts.authenticator.actorOf(present(untraced.get(traced), "a traced snapshot"), claims, now),
+      },
+      store: {
+        read: (work, options) =>
+          parts.store.read(
+            (database) =>
+              tracer.trace(database, found, (traced) => {
+                untraced.set(traced, database);
+                return work(traced);
+              }),
+            options,
+          ),
+      },
+    };
+  }
+}
+
+/** Speaks only if this person's answer differs, so no one learns about changes that they can't see. */
+export class Watch extends Subscription {
+  /** The answer that the client has or was told about. Null for a refusal. */
+  digest: string | null = null;
+
+  /** Continues from an earlier watch if it's the same read. Returns whether it is. */
+  takeDigestOf({ operation, input, digest }: Watch): boolean {
+    if (operation !== this.operation || JSON.stringify(input) !== JSON.stringify(this.input)) return false;
+    if (digest !== this.digest) this.subscriber.hub.checks.touchAfter(this, disagreeMs);
+    this.digest = digest;
+    return true;
+  }
+
+  async read(found: Dependency[]): Promise<void> {
+    const { parts, checks } = this.subscriber.hub;
+    const answer = await answerRead(this.tracing(found), this.operation, this.planned()).catch(
+      (error: unknown) => {
+        const refusal = asRefusal(error);
+        if (refusal === null || refusal.kind === "unauthenticated") throw error;
+        return null;
+      },
+    );
+    const recheckMs = answer && this.operation.recheckMs(answer.output as never);
+    if (recheckMs !== null) checks.touchAfter(this, recheckMs);
+    const digest = answer && digestOf(JSON.stringify(answer.output));
+    if (digest === this.digest || this.isEnded) return;
+    this.digest = digest;
+    const position = positionText(answer?.position ?? parts.store.status().position, parts.store);
+    this.subscriber.tell({ type: "changed", id: this.id, digest, position });
+  }
+}
+
+export class TopicListener extends Subscription implements Listener {
+  readonly topic: Topic;
+  seq = 0;
+
+  constructor(subscriber: Subscriber, room: string) {
+    const topic = subscriber.hub.rooms.topicOf(room);
+    if (topic === undefined) throw new Refusal("not_found", `There is no topic named ${room}.`);
+    super(subscriber, room, topic.read.name, { [topic.key]: room.slice(topic.name.length + 1) });
+    this.topic = topic;
+  }
+
+  async read(found: Dependency[]): Promise<void> {
+    const parts = this.tracing(found);
+    await parts.store.read((database) => admit(parts, database, this.operation, this.planned()));
+  }
+
+  send(json: string): void {
+    this.subscriber.send(json);
+  }
+
+  override end(): void {
+    super.end();
+    this.subscriber.hub.rooms.leave(this);
+  }
+}
