@@ -5,8 +5,8 @@ import { RouterProvider } from "@tanstack/react-router";
 import { StrictMode } from "react";
 import { I18nProvider } from "react-aria-components/I18nProvider";
 import { createRoot } from "react-dom/client";
-import { createQueryClient } from "./data.ts";
 import { labels } from "./features.ts";
+import { queryClient } from "./data.ts";
 import { router } from "./frame/routes.tsx";
 import { openPagesWhereTheyAre } from "./late-pages.ts";
 import app from "./messages/en/app.json";
@@ -23,7 +23,7 @@ if (root === null) throw new Error("index.html has no element with the id root")
 createRoot(root).render(
   <StrictMode>
     <I18nProvider locale={locale}>
-      <QueryClientProvider client={createQueryClient()}>
+      <QueryClientProvider client={queryClient}>
         <RouterProvider router={router} />
       </QueryClientProvider>
     </I18nProvider>

@@ -60,6 +60,27 @@ export const sessionHeaders = { "lyceum-session": "cookie" } as const;
 /** Don't wait longer than this, even if a server asks for it. */
 const hintMsMax = 10_000;
 
+let position: string | undefined;
+/** A cookie has the position of the last response. Those from live updates need this header. */
+let announced: { readonly "lyceum-position"?: string } = {};
+
+/** The latest position that this page has heard of. */
+export function latestPosition(): string | undefined {
+  return position;
+}
+
+/** Makes later reads include the change at this position, whichever node answers. */
+export function readFrom(changedAt: string): void {
+  notePosition(changedAt);
+  announced = { "lyceum-position": position ?? changedAt };
+}
+
+function notePosition(heard: string | null): void {
+  if (heard === null) return;
+  const [[number, history], [known, knownHistory]] = [heard.split("."), (position ?? "").split(".")];
+  if (history !== knownHistory || Number(number) > Number(known)) position = heard;
+}
+
 export function pathOf(name: string): string {
   const [slice = "", verbNoun = ""] = name.split(".");
   return `/api/v1/${slice}/${verbNoun.replaceAll(/([A-Z])/g, "-$1").toLowerCase()}`;
@@ -86,20 +107,29 @@ export async function patiently<Output>(
 }
 
 /** Runs a read, and tries again while the school can't be reached. `signal` stops it when people leave the page. */
-export function read<Name extends ReadName>(
+export async function read<Name extends ReadName>(
   name: Name,
   input: ReadInput<Name>,
   signal?: AbortSignal,
 ): Promise<ReadOutput<Name>> {
+  return (await readAnswer(name, input, signal)).output;
+}
+
+/** The same, with the digest that live updates need. */
+export function readAnswer<Name extends ReadName>(name: Name, input: ReadInput<Name>, signal?: AbortSignal,
+): Promise<{ readonly output: ReadOutput<Name>; readonly digest: string | null }> {
   const query = new URLSearchParams();
   for (const [field, value] of Object.entries(input))
     for (const each of [value].flat()) if (each !== undefined) query.append(field, String(each));
   const path = query.size === 0 ? pathOf(name) : `${pathOf(name)}?${query}`;
   const init = {
-    headers: { accept: "application/json", ...sessionHeaders },
+    headers: { accept: "application/json", ...sessionHeaders, ...announced },
     ...(signal ? { signal } : {}),
   };
-  return patiently(() => send(path, init), signal) as Promise<ReadOutput<Name>>;
+  return patiently(async () => {
+    const response = await responseTo(path, init);
+    return { output: await response.json(), digest: response.headers.get("lyceum-digest") };
+  }, signal);
 }
 
 /**
@@ -156,6 +186,7 @@ async function responseTo(path: string, init: RequestInit): Promise<Response> {
   });
   if (response.status >= 502 && response.status <= 504) reportConnection("busy");
   else reportConnection(hasMoved() ? "moved" : "fine");
+  notePosition(response.headers.get("lyceum-position"));
   if (response.ok) return response;
   throw await problemOf(response);
 }

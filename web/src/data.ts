@@ -1,13 +1,14 @@
-/** Hooks for reads and commands. Reads are cached, and load again after every command. */
+/** Hooks for reads and commands. Reads are cached, and load again when their answer changes. */
+import { LiveQueries } from "./live/live-queries.ts";
 import {
   QueryClient,
   type UseQueryResult,
   useInfiniteQuery,
   useQuery,
-  useQueryClient,
+type QueryKey, type UseQueryOptions,
 } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import { CallError, command, read } from "./client.ts";
+import { CallError, command, readAnswer } from "./client.ts";
 import type {
   CommandInput,
   CommandName,
@@ -22,8 +23,7 @@ const freshMs = 15_000;
 /** After a read has failed for good, the page still asks again, so that it recovers when the school does. */
 const askAgainMs = 10_000;
 
-export function createQueryClient(): QueryClient {
-  return new QueryClient({
+export const queryClient = new QueryClient({
     defaultOptions: {
       queries: {
         staleTime: freshMs,
@@ -34,41 +34,50 @@ export function createQueryClient(): QueryClient {
       },
     },
   });
-}
 
 function isAway(error: unknown): boolean {
   return error instanceof CallError && error.isPassing;
 }
 
-interface ReadWish<Output> {
-  readonly enabled?: boolean;
-  /** How often to poll. */
-  readonly everyMs?: number;
-  /** Stops polling when this returns true. */
-  readonly until?: (data: Output) => boolean;
+const liveQueries = new LiveQueries(queryClient);
+
+/** Resolves when the page shows all changes so far. Call it after `command`. `useCommand` does that for you. */
+export function refresh(): Promise<void> {
+  return liveQueries.refresh();
 }
 
-export function useRead<Name extends ReadName>(
-  name: Name,
-  input: ReadInput<Name>,
-  { enabled = true, everyMs, until }: ReadWish<ReadOutput<Name>> = {},
-): UseQueryResult<ReadOutput<Name>> {
-  const interval = ({ state }: { state: { data: ReadOutput<Name> | undefined; error: Error | null } }) => {
-    if (isAway(state.error)) return askAgainMs;
-    return everyMs === undefined || (state.data !== undefined && until?.(state.data) === true)
-      ? false
-      : everyMs;
-  };
-  return useQuery({
-    queryKey: [name, input],
-    queryFn: ({ signal }) =>
-      read(name, input, signal).catch((error: unknown) => {
-        askIfSignedOut(error);
-        throw error;
-      }),
-    enabled,
-    refetchInterval: interval,
-  });
+/** Loads everything again with a new session. */
+export function refreshSession(): Promise<void> {
+  liveQueries.reconnect();
+  return queryClient.invalidateQueries();
+}
+
+async function load<Name extends ReadName>(name: Name, input: ReadInput<Name>,
+  { queryKey, signal }: { readonly queryKey: QueryKey; readonly signal: AbortSignal }): Promise<ReadOutput<Name>> {
+  try {
+    const { output, digest } = await readAnswer(name, input, signal);
+    if (digest !== null && !signal.aborted) liveQueries.answered(queryKey, { read: name, input, digest });
+    return output;
+  } catch (error) {
+    askIfSignedOut(error);
+    throw error;
+  }
+}
+
+interface ReadOptions {
+  readonly enabled?: boolean;
+  /** False if other people's changes must not move the page. */
+  readonly live?: boolean;
+}
+
+/** A read as a query, for `useQueries`. */
+export function readQuery<Name extends ReadName>(name: Name, input: ReadInput<Name>,
+  { enabled = true, live = true }: ReadOptions = {}): UseQueryOptions<ReadOutput<Name>> {
+  return { queryKey: [name, input], queryFn: (context) => load(name, input, context), enabled, meta: { live } };
+}
+
+export function useRead<Name extends ReadName>(name: Name, input: ReadInput<Name>, options?: ReadOptions): UseQueryResult<ReadOutput<Name>> {
+  return useQuery(readQuery(name, input, options));
 }
 
 type PagedName = {
@@ -83,15 +92,9 @@ export function usePages<Name extends PagedName>(
 ) {
   return useInfiniteQuery({
     queryKey: [name, input, "pages"],
-    queryFn: ({ pageParam, signal }): Promise<ReadOutput<Name>> =>
-      read(
-        name,
-        { ...input, ...(pageParam === null ? {} : { cursor: pageParam }) } as ReadInput<Name>,
-        signal,
-      ).catch((error: unknown) => {
-        askIfSignedOut(error);
-        throw error;
-      }),
+    queryFn: ({ pageParam, queryKey, signal }): Promise<ReadOutput<Name>> =>
+      load(name, { ...input, ...(pageParam === null ? {} : { cursor: pageParam }) } as ReadInput<Name>, { queryKey, signal }),
+    meta: { live: true },
     initialPageParam: null as string | null,
     getNextPageParam: (page) => (page as { nextCursor: string | null }).nextCursor,
     enabled: options.enabled ?? true,
@@ -107,7 +110,6 @@ export interface CommandRunner<Name extends CommandName> {
 
 /** If people press again with the same input after an unknown outcome, the command still runs only once. */
 export function useCommand<Name extends CommandName>(name: Name): CommandRunner<Name> {
-  const client = useQueryClient();
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const unknown = useRef<{ readonly input: string; readonly key: string } | null>(null);
@@ -121,7 +123,7 @@ export function useCommand<Name extends CommandName>(name: Name): CommandRunner<
     try {
       const output = await command(name, input, used);
       unknown.current = null;
-      await client.invalidateQueries();
+      await refresh();
       return output;
     } catch (failure) {
       unknown.current = isAway(failure) ? { input: summary, key: used } : null;

@@ -49,6 +49,8 @@ export const getMySubmission = operation({
       terms: MyTerms,
     })
     .meta({ id: "MySubmissionAnswer" }),
+  // The late deduction grows with time.
+  recheckMs: () => 60_000,
   policy: handsInAssignment,
   async handle({ input, found, actor, db, now }) {
     const { personId } = personOf(actor);

@@ -13,6 +13,7 @@ export const getCluster = operation({
   kind: "read",
   input: z.strictObject({}),
   output: ClusterState,
+  recheckMs: () => 2_000,
   policy: hasRole("admin"),
   examples: [{ summary: "Get the whole cluster", input: {} }],
   handle: async ({ cluster, now }) => (cluster === null ? inDatabase : stateOf(cluster, now)),

@@ -1,4 +1,5 @@
 /** Everything that belongs to the courses slice. */
+import { announcementsTopic } from "./topics.ts";
 import type { Slice } from "#kernel/slice.ts";
 import { addAnnouncementFile } from "./add-announcement-file.ts";
 import { addGroups } from "./add-groups.ts";
@@ -189,6 +190,7 @@ export const coursesSlice = {
     issueMemberImportInvitations,
     listGroupSetUses,
   ],
+  topics: [announcementsTopic],
   migrations: [
     courses,
     announcements,

@@ -28,6 +28,7 @@ export const search = operation({
     }),
     index: IndexProgress,
   }),
+  recheckMs: ({ index }) => (index.isReading || !index.isCurrent ? 4_000 : null),
   policy: searches,
   examples: [
     { summary: "Everything about shadows", input: { text: "shadow" } },

@@ -1,5 +1,5 @@
 /** The files that come with the instructions. Instructors can add, replace and remove them. */
-import { useQueryClient } from "@tanstack/react-query";
+import { refresh } from "../data.ts";
 import { FileTrigger } from "react-aria-components/FileTrigger";
 import { command, read } from "../client.ts";
 import type { Assignment } from "../contract.ts";
@@ -44,10 +44,9 @@ export function Attachments({ assignment, mayChange }: AttachmentsProps) {
 
 function AddAttachments({ assignment: { assignmentId, attachments } }: { readonly assignment: Assignment }) {
   const text = useText();
-  const queries = useQueryClient();
   const { queue, items } = useUploads(async (uploadId, _file, key) => {
     await command("assignments.addAssignmentAttachment", { assignmentId, uploadId }, key);
-    await queries.invalidateQueries();
+    await refresh();
   });
   const room = attachmentsMax - attachments.length;
   return (
@@ -98,12 +97,11 @@ function AttachmentRow({ attachment, mayChange }: AttachmentRowProps) {
 
 function ChangeAttachment({ attachment }: { readonly attachment: Attachment }) {
   const text = useText();
-  const queries = useQueryClient();
   const { attachmentId, version, file } = attachment;
   const remove = useCommand("assignments.removeAssignmentAttachment");
   const { queue, items } = useUploads(async (uploadId, _file, key) => {
     await command("assignments.replaceAssignmentAttachment", { attachmentId, version, uploadId }, key);
-    await queries.invalidateQueries();
+    await refresh();
   });
   const restore = () => void remove.run({ attachmentId, version, restore: true }).catch(() => undefined);
   return (

@@ -1,5 +1,5 @@
 /** Where students write and upload their work before they submit it. */
-import { useQueryClient } from "@tanstack/react-query";
+import { refresh } from "../data.ts";
 import { useState } from "react";
 import { command, read } from "../client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../contract.ts";
@@ -27,13 +27,11 @@ export interface DraftDeskProps {
 
 export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDeskProps) {
   const text = useText();
-  const queries = useQueryClient();
   const { assignmentId, filesMax, acceptsText } = assignment;
   const { draft, terms, submission } = mine;
   const written = useDraftText(assignmentId, draft);
   const [isHandingIn, setHandingIn] = useState(false);
   const [error, setError] = useState<unknown>(null);
-  const refresh = () => queries.invalidateQueries();
   const { queue, items } = useUploads(async (uploadId, _file, key) => {
     await command("assignments.addDraftFile", { assignmentId, uploadId }, key);
     await refresh();
@@ -177,7 +175,6 @@ interface DraftFilesProps {
 
 function DraftFiles({ assignmentId, draft, isReadOnly }: DraftFilesProps) {
   const text = useText();
-  const queries = useQueryClient();
   const [error, setError] = useState<unknown>(null);
   if (draft.files.length === 0) return null;
   return (
@@ -209,7 +206,7 @@ function DraftFiles({ assignmentId, draft, isReadOnly }: DraftFilesProps) {
               isDisabled={isReadOnly}
               onPress={() =>
                 void command("assignments.removeDraftFile", { assignmentId, fileId }).then(
-                  () => queries.invalidateQueries(),
+                  () => refresh(),
                   setError,
                 )
               }

@@ -1,4 +1,5 @@
 /** The rubric editor. Before a change takes effect, it shows whose grades would change. */
+import { useEditing } from "../live/editing.ts";
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError } from "../client.ts";
@@ -112,6 +113,7 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
   });
   const [takesPoints, setTakes] = useState(false);
   const best = bestOf(criteria);
+  useEditing(found.proposal?.state !== "applying");
   const isStale = save.error instanceof CallError && save.error.code === "stale_version";
 
   function submit() {

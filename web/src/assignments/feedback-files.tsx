@@ -1,5 +1,5 @@
 /** Files that the student gets with the grade. */
-import { useQueryClient } from "@tanstack/react-query";
+import { refresh } from "../data.ts";
 import { command, read } from "../client.ts";
 import type { SubmissionToGrade } from "../contract.ts";
 import { IfOpen, useIsOpen } from "../courses/if-open.tsx";
@@ -25,12 +25,11 @@ export interface FeedbackFilesProps {
 
 export function FeedbackFiles({ submissionId, studentId, files }: FeedbackFilesProps) {
   const text = useText();
-  const queries = useQueryClient();
   const isOpenCourse = useIsOpen();
   const remove = useCommand("assignments.removeFeedbackFile");
   const { queue, items } = useUploads(async (uploadId, _file, key) => {
     await command("assignments.addFeedbackFile", { submissionId, studentId, uploadId }, key);
-    await queries.invalidateQueries();
+    await refresh();
   });
   return (
     <details className="grade-more" open={files.length > 0}>

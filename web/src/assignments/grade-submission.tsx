@@ -36,7 +36,7 @@ export function GradePage() {
   const first = useRead(
     "assignments.listSubmissions",
     { assignmentId, filter: "work", limit: 1 },
-    { enabled: submission === undefined },
+    { enabled: submission === undefined, live: false },
   );
   const submissionId = submission ?? first.data?.items[0]?.submissionId ?? null;
   if (submissionId === null && first.data !== undefined)

@@ -24,15 +24,14 @@ import { Receipt, ReceiptActions } from "./receipt.tsx";
 import "./messages.ts";
 import "./assignments.css";
 
-const termsEveryMs = 60_000;
+const waitMsMax = 24 * 3_600_000;
 const justAfterMs = 100;
 type Submission = NonNullable<MySubmission["submission"]>;
 
 export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const text = useText();
   const { assignmentId, timeZone } = assignment;
-  // Polled, because the late deduction can grow while the page is open.
-  const mine = useRead("assignments.getMySubmission", { assignmentId }, { everyMs: termsEveryMs });
+  const mine = useRead("assignments.getMySubmission", { assignmentId });
   useReadAtDates(mine);
   const override = useOverrides(assignment.courseId).get(assignmentId);
   const isOpenCourse = useIsOpen();
@@ -108,9 +107,8 @@ function useReadAtDates({ data, dataUpdatedAt, refetch }: UseQueryResult<MySubmi
   useEffect(() => {
     const waits = [availableFrom, dueAt, untilAt].map((at) => (at ?? 0) + justAfterMs - Date.now());
     const next = Math.min(...waits.filter((wait) => wait > 0));
-    // If it's further away, the next poll comes first, and then this looks again.
-    if (next > termsEveryMs || dataUpdatedAt === 0) return;
-    const timer = setTimeout(() => void refetch(), next);
+    if (!Number.isFinite(next) || dataUpdatedAt === 0) return;
+    const timer = setTimeout(() => void refetch(), Math.min(next, waitMsMax));
     return () => clearTimeout(timer);
   }, [availableFrom, dueAt, untilAt, dataUpdatedAt, refetch]);
 }

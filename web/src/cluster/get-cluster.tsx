@@ -18,11 +18,10 @@ import "./messages.ts";
 import { NodeTable } from "./node-table.tsx";
 
 /** The cluster can change at any time, so the page polls. */
-const lookAgainMs = 2_000;
 
 export function ClusterPage() {
   const text = useText();
-  const cluster = useRead("cluster.getCluster", {}, { everyMs: lookAgainMs });
+  const cluster = useRead("cluster.getCluster", {});
   const [isAdding, setAdding] = useState(false);
   return (
     <>

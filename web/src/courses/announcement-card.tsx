@@ -34,6 +34,8 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
   const remove = useCommand("courses.removeAnnouncement");
   const update = useCommand("courses.updateAnnouncement");
   const [isEditing, setEditing] = useState(false);
+  // The badge stays while people read, although the announcement already counts as read.
+  const [isNew] = useState(isUnread);
   const mayRead = isUnread && course.myRole !== null && isOpen(course);
   const sight = useReadOnSight(mayRead ? { courseId, announcementId } : null);
   const mayChange = course.mayTeach && isOpen(course);
@@ -98,7 +100,7 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
           </span>
         </span>
         <span className="row announcement-marks">
-          {isUnread && <Badge tone="accent">{text("announcements.isNew")}</Badge>}
+          {(isNew || isUnread) && <Badge tone="accent">{text("announcements.isNew")}</Badge>}
           {isPinned && <Badge>{text("announcements.isPinned")}</Badge>}
           {state === "scheduled" && <Badge tone="warm">{text("announcements.isScheduled")}</Badge>}
           {isRemoved && <Badge tone="danger">{text("announcements.isRemoved")}</Badge>}

@@ -1,5 +1,5 @@
 /** Where instructors sort students into groups. */
-import { useQueryClient } from "@tanstack/react-query";
+import { refresh } from "../data.ts";
 import { useState } from "react";
 import { command } from "../client.ts";
 import type { ReadOutput } from "../contract.ts";
@@ -27,7 +27,6 @@ const nowhere = "nowhere";
 export function GroupDesk({ set }: { readonly set: GroupSet }) {
   const text = useText();
   const { groupSetId } = set;
-  const client = useQueryClient();
   const isOpenCourse = useIsOpen();
   const groups = usePages("courses.listGroups", { groupSetId });
   const without = usePages("courses.listPeopleWithoutGroup", { groupSetId });
@@ -63,7 +62,7 @@ export function GroupDesk({ set }: { readonly set: GroupSet }) {
       // Keep people selected if they couldn't be moved.
       setChosen(left);
       setMoving(false);
-      await client.invalidateQueries();
+      await refresh();
     }
   }
 

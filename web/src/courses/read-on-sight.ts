@@ -1,5 +1,5 @@
 /** Marks an announcement as read after it has been on the screen for a moment. */
-import { useQueryClient } from "@tanstack/react-query";
+import { refresh } from "../data.ts";
 import { useEffect, useRef } from "react";
 import { command } from "../client.ts";
 import { markNoticesRead } from "../notices/use-read-notices.ts";
@@ -10,7 +10,6 @@ const sightMs = 1_500;
 export function useReadOnSight(
   about: { readonly courseId: string; readonly announcementId: string } | null,
 ): (element: HTMLElement | null) => void {
-  const queries = useQueryClient();
   const element = useRef<HTMLElement | null>(null);
   const courseId = about?.courseId;
   const announcementId = about?.announcementId;
@@ -28,10 +27,7 @@ export function useReadOnSight(
           command("courses.markAnnouncementsRead", { courseId, announcementIds: [announcementId] }),
           markNoticesRead([announcementId]),
         ]).then(
-          () => {
-            void queries.invalidateQueries({ queryKey: ["courses.countUnreadAnnouncements"] });
-            void queries.invalidateQueries({ queryKey: ["notices.countNotices"] });
-          },
+          refresh,
           () => {},
         );
       }, sightMs);
@@ -41,7 +37,7 @@ export function useReadOnSight(
       clearTimeout(timer);
       observer.disconnect();
     };
-  }, [courseId, announcementId, queries]);
+  }, [courseId, announcementId]);
   return (found) => {
     element.current = found;
   };

@@ -27,7 +27,6 @@ import { ViewBanner } from "./view-banner.tsx";
 const courseLinksMax = 12;
 const otherNodesMax = 4;
 const phonePlacesMax = 6;
-const countEveryMs = 60_000;
 /** The server stops counting here. */
 const countMax = 100;
 /** Browsers fire timers with a longer delay immediately. */
@@ -159,7 +158,7 @@ function placesOnPhone(me: Me): readonly Place[] {
 
 function UnreadCount() {
   const text = useText();
-  const count = useRead("notices.countNotices", {}, { everyMs: countEveryMs }).data?.unread ?? 0;
+  const count = useRead("notices.countNotices", {}).data?.unread ?? 0;
   if (count === 0) return null;
   return (
     <span className="nav-count">

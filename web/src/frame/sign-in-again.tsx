@@ -1,5 +1,5 @@
 /** Lets people sign in again on top of the page when their session ends, so they lose nothing they typed. */
-import { useQueryClient } from "@tanstack/react-query";
+import { refreshSession } from "../data.ts";
 import { Suspense, useEffect, useRef, useState } from "react";
 import { Dialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
@@ -14,7 +14,6 @@ const SignIn = lazyPart(async () => (await import("../identity/sign-in.tsx")).Si
 
 export function SignInAgain() {
   const text = useText();
-  const queries = useQueryClient();
   const { person } = useMe();
   const [isDue, setDue] = useState(false);
   const title = useRef("");
@@ -38,7 +37,7 @@ export function SignInAgain() {
     if (now.person.id !== person.id) return location.assign("/");
     setDue(false);
     document.title = title.current;
-    await queries.invalidateQueries();
+    await refreshSession();
   }
 
   const count = isDue ? countDrafts() : 0;

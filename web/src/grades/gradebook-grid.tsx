@@ -3,6 +3,7 @@
  * People can paste a column from a spreadsheet. Only one cell can have the focus at a time, and screen readers hear
  * whose grade it is.
  */
+import { useEditing } from "../live/editing.ts";
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
 import { type Text, useText } from "../ui/text.ts";
@@ -31,6 +32,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
   const text = useText();
   const [spot, setSpot] = useState<Spot>({ row: 0, column: 0 });
   const [typed, setTyped] = useState<string | null>(null);
+  useEditing(typed !== null);
   const table = useRef<HTMLTableElement>(null);
   const moved = useRef(false);
   /** The cell that's being edited. Null after a key has saved it, so that leaving the field doesn't save it again. */

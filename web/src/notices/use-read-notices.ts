@@ -1,5 +1,5 @@
 /** Marks notifications as read when people open what they're about, however they got there. */
-import { useQueryClient } from "@tanstack/react-query";
+import { refresh } from "../data.ts";
 import { useParams, useSearch } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { command } from "../client.ts";
@@ -13,31 +13,22 @@ export function useReadNotices(isLooking: boolean): void {
   const subjectIds = (params.courseId === undefined ? [] : [...Object.values(params), submission])
     .filter((id) => id !== undefined)
     .join();
-  const queries = useQueryClient();
   const unread = useRead("notices.countNotices", {}).data?.unread ?? 0;
-  // The count can be a minute old and miss a notification about this page, so load it again.
-  useEffect(() => {
-    if (subjectIds !== "") void queries.invalidateQueries({ queryKey: ["notices.countNotices"] });
-  }, [subjectIds, queries]);
   // Runs again if a notification about the open page arrives.
   useEffect(() => {
     if (subjectIds === "" || unread === 0 || isLooking) return;
     markNoticesRead(subjectIds.split(",")).then(
       (marked) => {
-        if (marked > 0) void queries.invalidateQueries({ predicate: isOfNotices });
+        if (marked > 0) void refresh();
       },
       // If this fails, they stay unread until people open the page again.
       () => {},
     );
-  }, [subjectIds, unread, isLooking, queries]);
+  }, [subjectIds, unread, isLooking]);
 }
 
 /** Returns how many notifications were marked. */
 export async function markNoticesRead(subjectIds: readonly string[]): Promise<number> {
   const { marked } = await command("notices.markNoticesRead", { subjectIds: [...subjectIds] });
   return marked;
-}
-
-function isOfNotices({ queryKey: [name] }: { readonly queryKey: readonly unknown[] }): boolean {
-  return String(name).startsWith("notices.");
 }

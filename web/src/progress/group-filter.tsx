@@ -1,7 +1,6 @@
 /** Filters students by group. Hidden if the course has no groups. */
 import { useQueries } from "@tanstack/react-query";
-import { read } from "../client.ts";
-import { useRead } from "../data.ts";
+import { readQuery, useRead } from "../data.ts";
 import { Select } from "../ui/choices.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
@@ -21,11 +20,7 @@ export function GroupFilter({
   const sets = useRead("courses.listGroupSets", { courseId });
   const known = sets.data?.items ?? [];
   const groups = useQueries({
-    queries: known.map(({ groupSetId }) => ({
-      queryKey: ["courses.listGroups", { groupSetId, limit: 100 }],
-      queryFn: ({ signal }: { signal: AbortSignal }) =>
-        read("courses.listGroups", { groupSetId, limit: 100 }, signal),
-    })),
+    queries: known.map(({ groupSetId }) => readQuery("courses.listGroups", { groupSetId, limit: 100 })),
   });
   const options = known.flatMap((set, at) =>
     (groups[at]?.data?.items ?? []).map((group) => ({

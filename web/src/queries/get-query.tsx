@@ -26,8 +26,7 @@ import "./queries.css";
 export function QueryPage() {
   const { courseId = "", queryId = "" } = useParams({ strict: false });
   const course = useRead("courses.getCourse", { courseId });
-  // Often enough to notice that a colleague is answering.
-  const thread = useRead("queries.getQuery", { queryId }, { everyMs: 10_000 });
+  const thread = useRead("queries.getQuery", { queryId });
   const error = course.error ?? thread.error;
   if (course.data !== undefined && thread.data !== undefined)
     return <Thread course={course.data} thread={thread.data} />;

@@ -18,7 +18,6 @@ import "./search.css";
 
 /** How long to wait after the last key before searching. */
 const typingPauseMs = 300;
-const growingMs = 4_000;
 
 export function SearchPage() {
   const text = useText();
@@ -136,14 +135,7 @@ function Results({ address, onGo }: ResultsProps) {
     ...(course === undefined ? {} : { courseId: course }),
   });
   const first = list.data?.pages[0];
-  // Keep polling while the index is still growing.
   const isGrowing = first !== undefined && (first.index.isReading || !first.index.isCurrent);
-  const { refetch } = list;
-  useEffect(() => {
-    if (!isGrowing) return;
-    const timer = setInterval(() => void refetch(), growingMs);
-    return () => clearInterval(timer);
-  }, [isGrowing, refetch]);
   const isNarrowed = kind !== undefined || course !== undefined;
   const suggestion = first?.suggestion ?? null;
   return (

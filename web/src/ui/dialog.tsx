@@ -1,4 +1,5 @@
 /** Dialogs. They keep the focus inside and return it when they close. */
+import { useEditing } from "../live/editing.ts";
 import { type ReactNode, useRef, useState } from "react";
 import { Dialog as AriaDialog } from "react-aria-components/Dialog";
 import { Heading } from "react-aria-components/Heading";
@@ -17,6 +18,7 @@ export interface DialogProps {
 }
 
 export function Dialog({ title, isOpen, onClose, children, role = "dialog" }: DialogProps) {
+  useEditing(isOpen);
   return (
     <ModalOverlay
       className="veil"

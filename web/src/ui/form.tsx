@@ -1,4 +1,5 @@
 /** A form that runs one command, and keeps what people type until it's sent. */
+import { useEditing } from "../live/editing.ts";
 import { forgetDraft } from "../drafts.ts";
 import { Draft } from "./draft.tsx";
 import { besideFields } from "./field-errors.ts";
@@ -15,6 +16,7 @@ export interface FormProps extends PlainFormProps {
 }
 
 export function Form({ draft, version, onSubmit, children }: FormProps) {
+  useEditing(version !== undefined);
   async function send(fields: Readonly<Record<string, string>>, key: string) {
     const outcome = await onSubmit(fields, key).catch((error: unknown) => {
       throw besideFields(error, Object.keys(fields));

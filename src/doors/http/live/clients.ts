@@ -6,8 +6,8 @@ import { Unavailable } from "#kernel/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { Caller, LiveConnection, Wire } from "#kernel/live/connection.ts";
 
-/** Less than the time after which load balancers close idle connections. */
-export const beatMs = 25_000;
+/** Less than the time after which clients and load balancers close idle connections. */
+export const beatMs = 15_000;
 /** Clients get their beats in this many groups, one after the other. */
 const groupCount = 100;
 /** What can wait for a client, in addition to the system's own buffer. */
@@ -69,9 +69,8 @@ export class Clients {
 
   /** Throws if clients should use another node. */
   demandRoom(): void {
-    const isFull = this.#count >= this.#countMax;
-    const reason = isFull ? "This node has too many live connections." : this.#whyAway();
-    if (reason !== null) throw new Unavailable(reason);
+    if (this.#isClosed) throw new Unavailable(stopping);
+    if (this.#count >= this.#countMax) throw new Unavailable("This node has too many live connections.");
   }
 
   add(caller: Caller, transport: Transport): LiveConnection {
@@ -98,14 +97,10 @@ export class Clients {
       connection.failed(new Unavailable(stopping, { retryAfterMs: Math.ceil(place / reconnectsPerMs) }));
   }
 
-  #whyAway(): string | null {
-    return this.#isClosed ? stopping : this.#kernel.unready();
-  }
-
   #nextBeat(): () => void {
     return this.#clock.after(beatMs / groupCount, () => {
-      // A node that is cut off hears of no changes, and its silence would look as if there were none.
-      const reason = this.#whyAway();
+      // A node that is cut off hears of no changes. The load balancer finds a better one.
+      const reason = this.#kernel.unready();
       for (const [connection, transport] of this.#groups[this.#beats++ % groupCount] ?? []) {
         if (reason !== null) connection.failed(new Unavailable(reason));
         else if (transport.ping()) connection.tell({ type: "beat" });

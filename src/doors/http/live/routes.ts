@@ -2,6 +2,7 @@
  * `/api/v1/live`: a WebSocket with GET, or server-sent events with POST where networks block those. Both are normal
  * routes, with the same limits, sessions and errors as all others.
  */
+import { eventText } from "#base/stream-events.ts";
 import { type IncomingMessage, type OutgoingHttpHeaders, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
@@ -72,7 +73,7 @@ export function addLive(
       "cache-control": "no-store, no-transform",
       "x-accel-buffering": "no",
     });
-    const write = (json: string) => stream.write(`data: ${json}\n\n`);
+    const write = (json: string) => stream.write(eventText({ event: "piece", data: JSON.parse(json) }));
     clients.add(caller, { stream, write, ping: () => true, end: () => stream.end() }).receive(asked);
   });
   return clients;

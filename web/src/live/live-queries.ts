@@ -1,0 +1,153 @@
+/** Keeps the reads on the page up to date. It tells the node which answers we show, and loads those that change. */
+import type { InfiniteData, Query, QueryCacheNotifyEvent, QueryClient, QueryKey } from "@tanstack/react-query";
+import { readFrom } from "../client.ts";
+import type { LiveMessage } from "../contract.ts";
+import { isHeld, whenEditingEnds } from "./editing.ts";
+import { Link } from "./link.ts";
+
+/** Reads that arrive together are reported together, after the page has been drawn. */
+const gatherMs = 150;
+/** As many as a node accepts. */
+const watchesMax = 200;
+
+/** What we know about an answer. A list has one for each page. */
+export interface Answer {
+  readonly read: string;
+  readonly input: Readonly<Record<string, unknown>>;
+  readonly digest: string;
+}
+
+interface Watch {
+  readonly id: string;
+  readonly query: Query;
+  answer: Answer;
+  /** The digest that the node knows: the one we sent, or the one it sent since. */
+  digest: string | null;
+  isRefused: boolean;
+}
+
+export class LiveQueries {
+  readonly #client: QueryClient;
+  /** By cursor. Answers only count once the query has them, because loading can be cancelled. */
+  readonly #arriving = new WeakMap<Query, Map<unknown, Answer>>();
+  readonly #answers = new WeakMap<Query, Map<unknown, Answer>>();
+  readonly #waiting = new Map<Query, Promise<void>>();
+  #watches: readonly Watch[] = [];
+  #link: Link | null = null;
+  #gathering: ReturnType<typeof setTimeout> | undefined;
+  #lastId = 0;
+
+  constructor(client: QueryClient) {
+    this.#client = client;
+    client.getQueryCache().subscribe((event) => this.#noticed(event));
+    whenEditingEnds(() => {
+      for (const { query } of this.#watches) this.#loadUnlessHeld(query);
+    });
+  }
+
+  /** Call this with each answer that a query gets. */
+  answered(queryKey: QueryKey, answer: Answer): void {
+    const query = this.#client.getQueryCache().find({ queryKey });
+    if (query !== undefined) this.#arriving.get(query)?.set(answer.input.cursor, answer);
+  }
+
+  /** Resolves when the page shows everything up to now. Reads that the node can't vouch for are loaded again. */
+  async refresh(): Promise<void> {
+    this.#report();
+    const asked = new Set(this.#watches);
+    const isSynced = (await this.#link?.sync()) === true;
+    const isVouchedFor = (query: Query) => {
+      const watches = this.#watchesOf(query).filter((watch) => asked.has(watch) && !watch.isRefused);
+      return isSynced && watches.length > 0 && watches.length === this.#shownBy(query).length;
+    };
+    const reads = this.#client.getQueryCache().findAll({ predicate: ({ meta }) => meta?.live !== undefined });
+    const others = reads.filter((query) => !isVouchedFor(query));
+    await Promise.all([
+      ...reads.filter(isVouchedFor).map((query) => this.#load(query)),
+      this.#client.invalidateQueries({ predicate: (query) => others.includes(query) }),
+    ]);
+  }
+
+  reconnect(): void {
+    this.#link?.reconnect();
+  }
+
+  #noticed(event: QueryCacheNotifyEvent): void {
+    const query = event.query as Query;
+    if (event.type === "updated" && event.action.type === "fetch") this.#arriving.set(query, new Map());
+    if (event.type === "updated" && event.action.type === "success") {
+      const answers = new Map([...(this.#answers.get(query) ?? []), ...(this.#arriving.get(query) ?? [])]);
+      const cursors = (query.state.data as Partial<InfiniteData<unknown>>).pageParams;
+      for (const cursor of answers.keys()) if (cursors?.includes(cursor ?? null) === false) answers.delete(cursor);
+      this.#answers.set(query, answers);
+    }
+    this.#gathering ??= setTimeout(() => this.#report(), gatherMs);
+  }
+
+  /** Tells the node how the page differs from what it knows. */
+  #report(): void {
+    clearTimeout(this.#gathering);
+    this.#gathering = undefined;
+    const shown = this.#client.getQueryCache().getAll()
+      .flatMap((query) => this.#shownBy(query).map((answer) => ({ query, answer })));
+    const news: Watch[] = [];
+    const watches = shown.slice(0, watchesMax).map(({ query, answer }) => {
+      const known = this.#watchesOf(query).find((each) => each.answer.input.cursor === answer.input.cursor);
+      if (known?.answer === answer || known?.isRefused) return known;
+      const watch: Watch = known ?? { id: String(++this.#lastId), query, answer, digest: null, isRefused: false };
+      if (watch.digest !== answer.digest) news.push(watch);
+      return Object.assign(watch, { answer, digest: answer.digest });
+    });
+    const drop = this.#watches.filter((watch) => !watches.includes(watch)).map(({ id }) => id);
+    this.#watches = watches;
+    if (news.length === 0 && drop.length === 0) return;
+    this.#link ??= new Link({
+      everything: () => ({ watch: this.#watches.filter(({ isRefused }) => !isRefused).map(requestOf) }),
+      onMessage: (message) => this.#heard(message),
+    });
+    this.#link.send({ drop, watch: news.map(requestOf) });
+  }
+
+  #heard(message: LiveMessage): void {
+    const watch = this.#watches.find(({ id }) => "id" in message && id === message.id);
+    if (watch === undefined) return;
+    if (message.type === "refused") watch.isRefused = true;
+    if (message.type !== "changed") return;
+    watch.digest = message.digest;
+    readFrom(message.position);
+    this.#loadUnlessHeld(watch.query);
+  }
+
+  #loadUnlessHeld(query: Query): void {
+    if (!isHeld(query.state.data)) void this.#load(query);
+  }
+
+  /** Loads the query if it's outdated. A load that has begun ends first, or frequent changes would starve it. */
+  #load(query: Query): Promise<void> {
+    const load = async () => {
+      await query.promise?.catch(() => undefined);
+      this.#waiting.delete(query);
+      const isOutdated = this.#watchesOf(query).some(({ answer, digest, isRefused }) => {
+        const shown = this.#answers.get(query)?.get(answer.input.cursor);
+        return !isRefused && shown !== undefined && shown.digest !== digest;
+      });
+      if (isOutdated) await this.#client.invalidateQueries({ predicate: (each) => each === query });
+    };
+    const waiting = this.#waiting.get(query) ?? load();
+    this.#waiting.set(query, waiting);
+    return waiting;
+  }
+
+  #shownBy(query: Query): Answer[] {
+    const isLive = query.meta?.live === true && query.isActive() && query.state.status === "success";
+    return isLive ? [...(this.#answers.get(query)?.values() ?? [])] : [];
+  }
+
+  #watchesOf(query: Query): Watch[] {
+    return this.#watches.filter((watch) => watch.query === query);
+  }
+}
+
+function requestOf({ id, answer, digest }: Watch) {
+  return { id, ...answer, digest: digest ?? answer.digest };
+}
