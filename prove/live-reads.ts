@@ -20,7 +20,8 @@ import type { ProofOptions } from "./run.ts";
 
 const roles = ["student", "teacher", "admin"];
 /** After these, most other commands are refused, so they come last. */
-const final = /logout|revoke|deactivate|erase|mergePeople|password|view|archive|trash|delete|remove|\.end|leave|unpublish/i;
+const final =
+  /logout|revoke|deactivate|erase|mergePeople|password|view|archive|trash|delete|remove|\.end|leave|unpublish/i;
 
 export async function prove(options: ProofOptions): Promise<void> {
   const test = await openTestKernel({ slices, authenticator: createAuthenticator });
@@ -51,9 +52,17 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
 
   function answerOf({ operation, input, role }: Read, from: Pick<Store, "read">): Promise<string> {
     return answerRead({ store: from, slices, authenticator: { actorOf: actorOfSession } }, operation, {
-      operation: operation.name, input, claims: null, internalActor: present(school.actors[role], role),
-      now: test.clock.now(), atLeast: null, origin: { door: "internal", address: null, agent: null },
-    }).then(({ output }) => JSON.stringify(output), (error: unknown) => asRefusal(error)?.code ?? Promise.reject(error));
+      operation: operation.name,
+      input,
+      claims: null,
+      internalActor: present(school.actors[role], role),
+      now: test.clock.now(),
+      atLeast: null,
+      origin: { door: "internal", address: null, agent: null },
+    }).then(
+      ({ output }) => JSON.stringify(output),
+      (error: unknown) => asRefusal(error)?.code ?? Promise.reject(error),
+    );
   }
 
   /** Returns how many answers have changed. */
@@ -61,13 +70,24 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
     let changed = 0;
     for (const read of reads) {
       if (!due.delete(read)) {
-        assert.equal(await answerOf(read, store), read.answer, `${read.operation.name} as ${read.role} missed ${command}`);
+        assert.equal(
+          await answerOf(read, store),
+          read.answer,
+          `${read.operation.name} as ${read.role} missed ${command}`,
+        );
         continue;
       }
       const found: Dependency[] = [];
-      const answer = await answerOf(read, { read: (work) => store.read((database) => tracer.trace(database, found, work)) });
+      const answer = await answerOf(read, {
+        read: (work) => store.read((database) => tracer.trace(database, found, work)),
+      });
       index.set(read, found);
-      if (command === "") console.log("WIDE", read.operation.name, [...new Set(found.flat(2).filter((k) => !k.includes("=")))].join());
+      if (command === "")
+        console.log(
+          "WIDE",
+          read.operation.name,
+          [...new Set(found.flat(2).filter((k) => !k.includes("=")))].join(),
+        );
       if (answer !== read.answer) changed++;
       read.answer = answer;
     }
@@ -76,7 +96,8 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
 
   async function succeeds(name: string): Promise<boolean> {
     for (const role of roles)
-      if ("output" in (await test.call(present(school.people[role], role).token, name, inputOf(name)))) return true;
+      if ("output" in (await test.call(present(school.people[role], role).token, name, inputOf(name))))
+        return true;
     return false;
   }
 
@@ -87,6 +108,12 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
     .sort((a, b) => a.place - b.place);
   await test.kernel.settle();
   await compare("");
+  test.clock.advance(3000);
+  for (const r of reads) {
+    const a = await answerOf(r, store);
+    if (a !== r.answer) console.log("WIDE-TIME", r.operation.name);
+    r.answer = a;
+  } // WIDE
   const total = { commands: 0, repeated: 0, changed: 0 };
   for (const { name } of commands) {
     if (!(await succeeds(name))) continue;
@@ -96,5 +123,7 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
     if (++total.commands === count) break;
   }
   assert(total.changed > 0, "no command changed any answer");
-  print(`${reads.length} reads after each of ${total.commands} commands: ${total.repeated} were repeated, ${total.changed} had changed, none was missed`);
+  print(
+    `${reads.length} reads after each of ${total.commands} commands: ${total.repeated} were repeated, ${total.changed} had changed, none was missed`,
+  );
 }

@@ -116,7 +116,10 @@ export async function read<Name extends ReadName>(
 }
 
 /** The same, with the digest that live updates need. */
-export function readAnswer<Name extends ReadName>(name: Name, input: ReadInput<Name>, signal?: AbortSignal,
+export function readAnswer<Name extends ReadName>(
+  name: Name,
+  input: ReadInput<Name>,
+  signal?: AbortSignal,
 ): Promise<{ readonly output: ReadOutput<Name>; readonly digest: string | null }> {
   const query = new URLSearchParams();
   for (const [field, value] of Object.entries(input))

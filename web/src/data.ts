@@ -1,11 +1,12 @@
 /** Hooks for reads and commands. Reads are cached, and load again when their answer changes. */
-import { LiveQueries } from "./live/live-queries.ts";
+
 import {
   QueryClient,
+  type QueryKey,
+  type UseQueryOptions,
   type UseQueryResult,
   useInfiniteQuery,
   useQuery,
-type QueryKey, type UseQueryOptions,
 } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import { CallError, command, readAnswer } from "./client.ts";
@@ -17,6 +18,7 @@ import type {
   ReadName,
   ReadOutput,
 } from "./contract.ts";
+import { LiveQueries } from "./live/live-queries.ts";
 import { askIfSignedOut } from "./session.ts";
 
 const freshMs = 15_000;
@@ -24,16 +26,16 @@ const freshMs = 15_000;
 const askAgainMs = 10_000;
 
 export const queryClient = new QueryClient({
-    defaultOptions: {
-      queries: {
-        staleTime: freshMs,
-        networkMode: "always",
-        // Each call already retries.
-        retry: false,
-        refetchInterval: ({ state }) => isAway(state.error) && askAgainMs,
-      },
+  defaultOptions: {
+    queries: {
+      staleTime: freshMs,
+      networkMode: "always",
+      // Each call already retries.
+      retry: false,
+      refetchInterval: ({ state }) => isAway(state.error) && askAgainMs,
     },
-  });
+  },
+});
 
 function isAway(error: unknown): boolean {
   return error instanceof CallError && error.isPassing;
@@ -52,8 +54,11 @@ export function refreshSession(): Promise<void> {
   return queryClient.invalidateQueries();
 }
 
-async function load<Name extends ReadName>(name: Name, input: ReadInput<Name>,
-  { queryKey, signal }: { readonly queryKey: QueryKey; readonly signal: AbortSignal }): Promise<ReadOutput<Name>> {
+async function load<Name extends ReadName>(
+  name: Name,
+  input: ReadInput<Name>,
+  { queryKey, signal }: { readonly queryKey: QueryKey; readonly signal: AbortSignal },
+): Promise<ReadOutput<Name>> {
   try {
     const { output, digest } = await readAnswer(name, input, signal);
     if (digest !== null && !signal.aborted) liveQueries.answered(queryKey, { read: name, input, digest });
@@ -71,12 +76,24 @@ interface ReadOptions {
 }
 
 /** A read as a query, for `useQueries`. */
-export function readQuery<Name extends ReadName>(name: Name, input: ReadInput<Name>,
-  { enabled = true, live = true }: ReadOptions = {}): UseQueryOptions<ReadOutput<Name>> {
-  return { queryKey: [name, input], queryFn: (context) => load(name, input, context), enabled, meta: { live } };
+export function readQuery<Name extends ReadName>(
+  name: Name,
+  input: ReadInput<Name>,
+  { enabled = true, live = true }: ReadOptions = {},
+): UseQueryOptions<ReadOutput<Name>> {
+  return {
+    queryKey: [name, input],
+    queryFn: (context) => load(name, input, context),
+    enabled,
+    meta: { live },
+  };
 }
 
-export function useRead<Name extends ReadName>(name: Name, input: ReadInput<Name>, options?: ReadOptions): UseQueryResult<ReadOutput<Name>> {
+export function useRead<Name extends ReadName>(
+  name: Name,
+  input: ReadInput<Name>,
+  options?: ReadOptions,
+): UseQueryResult<ReadOutput<Name>> {
   return useQuery(readQuery(name, input, options));
 }
 
@@ -93,7 +110,10 @@ export function usePages<Name extends PagedName>(
   return useInfiniteQuery({
     queryKey: [name, input, "pages"],
     queryFn: ({ pageParam, queryKey, signal }): Promise<ReadOutput<Name>> =>
-      load(name, { ...input, ...(pageParam === null ? {} : { cursor: pageParam }) } as ReadInput<Name>, { queryKey, signal }),
+      load(name, { ...input, ...(pageParam === null ? {} : { cursor: pageParam }) } as ReadInput<Name>, {
+        queryKey,
+        signal,
+      }),
     meta: { live: true },
     initialPageParam: null as string | null,
     getNextPageParam: (page) => (page as { nextCursor: string | null }).nextCursor,

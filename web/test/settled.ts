@@ -11,6 +11,8 @@ export async function openSettled(page: Page, path: string): Promise<void> {
   const open = new Set<Request>();
   let asked = 0;
   const onRequest = (request: Request) => {
+    // Live updates as server-sent events never end.
+    if (request.url().endsWith("/api/v1/live")) return;
     open.add(request);
     asked++;
   };

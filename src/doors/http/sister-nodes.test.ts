@@ -97,6 +97,9 @@ describe("a page of another node of the school", () => {
   test("is allowed by its own policy to connect to the others, and to nobody else", async () => {
     const page = await door.send("/courses", { headers: { accept: "text/html" } });
     const policy = page.headers.get("content-security-policy") ?? "";
-    assert.match(policy, /connect-src 'self' http:\/\/127\.0\.0\.1:8081 http:\/\/127\.0\.0\.1:8082 ws:\S+:8081 ws:\S+:8082;/);
+    assert.match(
+      policy,
+      /connect-src 'self' http:\/\/127\.0\.0\.1:8081 http:\/\/127\.0\.0\.1:8082 ws:\S+:8081 ws:\S+:8082;/,
+    );
   });
 });

@@ -12,13 +12,20 @@ type Db = Kysely<Tables>;
 
 const migration: Migration = {
   name: "test/0001-posts",
-  up: (schema) => Object.entries({ posts: "user_id", users: "name" }).map(([table, other]) =>
-    schema.createTable(table).addColumn("id", "text", (column) => column.notNull().primaryKey()).addColumn(other, "text")),
+  up: (schema) =>
+    Object.entries({ posts: "user_id", users: "name" }).map(([table, other]) =>
+      schema
+        .createTable(table)
+        .addColumn("id", "text", (column) => column.notNull().primaryKey())
+        .addColumn(other, "text"),
+    ),
 };
 const posts = (db: Db) => db.selectFrom("posts").select("posts.id");
 const post = (db: Db) => posts(db).where("posts.id", "=", "p");
 const users = (db: Db) => db.selectFrom("users").select("users.id");
-const userById = prepared<Tables>()((db, p: Parameter<{ id: string }>) => users(db).where("id", "=", p("id")));
+const userById = prepared<Tables>()((db, p: Parameter<{ id: string }>) =>
+  users(db).where("id", "=", p("id")),
+);
 
 const cases: readonly (readonly [string, (db: Db) => { execute(): Promise<unknown> }])[] = [
   ["posts.id=p and posts.user_id=u,posts.user_id=v", (db) => post(db).where("user_id", "in", ["u", "v"])],
@@ -30,8 +37,20 @@ const cases: readonly (readonly [string, (db: Db) => { execute(): Promise<unknow
   ["posts.id=p; users", (db) => post(db).leftJoin(users(db).limit(1).as("by"), "by.id", "user_id")],
   ["posts; users", (db) => posts(db).leftJoin("users", (join) => join.on("posts.id", "=", "p"))],
   ["posts.user_id=u; users.id=u", (db) => posts(db).where("user_id", "in", users(db).where("id", "=", "u"))],
-  ["posts.id=p; users.id=u", (db) => post(db).where((eb) => eb.exists(eb.selectFrom("users").select("name").whereRef("users.id", "=", "posts.user_id")))],
-  ["posts; users", (db) => posts(db).where((eb) => eb.not(eb.exists(eb.selectFrom("users").select("name").where("user_id", "=", "u"))))],
+  [
+    "posts.id=p; users.id=u",
+    (db) =>
+      post(db).where((eb) =>
+        eb.exists(eb.selectFrom("users").select("name").whereRef("users.id", "=", "posts.user_id")),
+      ),
+  ],
+  [
+    "posts; users",
+    (db) =>
+      posts(db).where((eb) =>
+        eb.not(eb.exists(eb.selectFrom("users").select("name").where("user_id", "=", "u"))),
+      ),
+  ],
   ["posts.id=p; users", (db) => post(db).union(users(db))],
   ["*", (db) => post(db).where(sql<boolean>`exists (select 1 from users)`)],
 ];
@@ -39,11 +58,15 @@ const cases: readonly (readonly [string, (db: Db) => { execute(): Promise<unknow
 eachEngine("dependencies", (engine) => {
   test("conditions and joins narrow them, and everything else doesn't", async (t) => {
     const store = await engine.open(t, { migrations: [migration] });
-    await store.write(({ database }) => tablesOf<Tables>(database).insertInto("posts").values({ id: "p", user_id: "u" }).execute());
+    await store.write(({ database }) =>
+      tablesOf<Tables>(database).insertInto("posts").values({ id: "p", user_id: "u" }).execute(),
+    );
     const tracer = new Tracer();
     for (const [expected, query] of cases) {
       const found: Dependency[] = [];
-      await store.read((database) => tracer.trace(database, found, (traced) => query(tablesOf(traced)).execute()));
+      await store.read((database) =>
+        tracer.trace(database, found, (traced) => query(tablesOf(traced)).execute()),
+      );
       assert.equal(found.map((lists) => lists.join(" and ")).join("; "), expected, String(query));
     }
   });

@@ -1,9 +1,9 @@
 /** The files that come with the instructions. Instructors can add, replace and remove them. */
-import { refresh } from "../data.ts";
+
 import { FileTrigger } from "react-aria-components/FileTrigger";
 import { command, read } from "../client.ts";
 import type { Assignment } from "../contract.ts";
-import { useCommand } from "../data.ts";
+import { refresh, useCommand } from "../data.ts";
 import { UploadList } from "../materials/upload-list.tsx";
 import { useUploads } from "../materials/upload-queue.ts";
 import { atNode } from "../nodes.ts";

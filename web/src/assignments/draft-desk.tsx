@@ -1,8 +1,9 @@
 /** Where students write and upload their work before they submit it. */
-import { refresh } from "../data.ts";
+
 import { useState } from "react";
 import { command, read } from "../client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../contract.ts";
+import { refresh } from "../data.ts";
 import { UploadList } from "../materials/upload-list.tsx";
 import { useUploads } from "../materials/upload-queue.ts";
 import { Button, IconButton } from "../ui/button.tsx";

@@ -1,5 +1,5 @@
 /** The rubric editor. Before a change takes effect, it shows whose grades would change. */
-import { useEditing } from "../live/editing.ts";
+
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError } from "../client.ts";
@@ -8,6 +8,7 @@ import { useIsOpen } from "../courses/if-open.tsx";
 import { useCommand, useRead } from "../data.ts";
 import { forgetDraft, replaceDraft } from "../drafts.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { useEditing } from "../live/editing.ts";
 import { PlaceLink, places } from "../materials/place-link.tsx";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/choices.tsx";

@@ -1,9 +1,9 @@
 /** Files that the student gets with the grade. */
-import { refresh } from "../data.ts";
+
 import { command, read } from "../client.ts";
 import type { SubmissionToGrade } from "../contract.ts";
 import { IfOpen, useIsOpen } from "../courses/if-open.tsx";
-import { useCommand } from "../data.ts";
+import { refresh, useCommand } from "../data.ts";
 import { UploadList } from "../materials/upload-list.tsx";
 import { useUploads } from "../materials/upload-queue.ts";
 import { atNode } from "../nodes.ts";

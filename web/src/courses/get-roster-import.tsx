@@ -20,7 +20,6 @@ export type RosterImport = ReadOutput<"courses.getRosterImport">;
 type Row = ReadOutput<"courses.listRosterRows">["items"][number];
 type Outcome = Row["outcome"];
 
-const watchMs = 1_000;
 const outcomes: readonly Outcome[] = ["add", "change", "remove", "unknown", "invalid", "kept", "same"];
 const tones: Readonly<Partial<Record<Outcome, Tone>>> = {
   ...{ add: "good", change: "accent", remove: "danger", unknown: "warm", invalid: "warm" },
@@ -28,11 +27,7 @@ const tones: Readonly<Partial<Record<Outcome, Tone>>> = {
 
 export function RosterImportPage() {
   const { importId = "" } = useParams({ strict: false });
-  const one = useRead(
-    "courses.getRosterImport",
-    { importId },
-    { everyMs: watchMs, until: ({ state }) => state !== "reading" && state !== "applying" },
-  );
+  const one = useRead("courses.getRosterImport", { importId });
   return <Loaded of={one}>{(data) => <ImportView one={data} />}</Loaded>;
 }
 

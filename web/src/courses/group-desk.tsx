@@ -1,9 +1,9 @@
 /** Where instructors sort students into groups. */
-import { refresh } from "../data.ts";
+
 import { useState } from "react";
 import { command } from "../client.ts";
 import type { ReadOutput } from "../contract.ts";
-import { useCommand, usePages } from "../data.ts";
+import { refresh, useCommand, usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { Button } from "../ui/button.tsx";
 import { Checkbox, Select } from "../ui/choices.tsx";

@@ -1,7 +1,8 @@
 /** Marks an announcement as read after it has been on the screen for a moment. */
-import { refresh } from "../data.ts";
+
 import { useEffect, useRef } from "react";
 import { command } from "../client.ts";
+import { refresh } from "../data.ts";
 import { markNoticesRead } from "../notices/use-read-notices.ts";
 
 const sightMs = 1_500;
@@ -26,10 +27,7 @@ export function useReadOnSight(
         Promise.all([
           command("courses.markAnnouncementsRead", { courseId, announcementIds: [announcementId] }),
           markNoticesRead([announcementId]),
-        ]).then(
-          refresh,
-          () => {},
-        );
+        ]).then(refresh, () => {});
       }, sightMs);
     });
     observer.observe(current);

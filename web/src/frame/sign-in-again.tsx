@@ -1,9 +1,10 @@
 /** Lets people sign in again on top of the page when their session ends, so they lose nothing they typed. */
-import { refreshSession } from "../data.ts";
+
 import { Suspense, useEffect, useRef, useState } from "react";
 import { Dialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { read } from "../client.ts";
+import { refreshSession } from "../data.ts";
 import { countDrafts, onSignedOutElsewhere } from "../drafts.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { askHereWhenSignedOut } from "../session.ts";

@@ -23,7 +23,6 @@ type GradeImport = ReadOutput<"grades.getGradeImport">;
 type Cell = ReadOutput<"grades.listGradeImportCells">["items"][number];
 type Outcome = Cell["outcome"];
 
-const watchMs = 1_000;
 const tones: Readonly<Record<Outcome, Tone | undefined>> = {
   change: "accent",
   conflict: "danger",
@@ -35,11 +34,7 @@ export function GradeImportPage() {
   const text = useText();
   const { courseId } = useCourse();
   const { importId = "" } = useParams({ strict: false });
-  const one = useRead(
-    "grades.getGradeImport",
-    { importId },
-    { everyMs: watchMs, until: ({ state }) => state !== "reading" && state !== "applying" },
-  );
+  const one = useRead("grades.getGradeImport", { importId });
   return (
     <section className="stack" aria-labelledby="import">
       <Link to="/courses/$courseId/grades" params={{ courseId }}>

@@ -3,9 +3,10 @@
  * People can paste a column from a spreadsheet. Only one cell can have the focus at a time, and screen readers hear
  * whose grade it is.
  */
-import { useEditing } from "../live/editing.ts";
+
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
+import { useEditing } from "../live/editing.ts";
 import { type Text, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { beginsTyping, moveBy, readPasted, type Spot } from "./cell-text.ts";

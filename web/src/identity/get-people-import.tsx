@@ -21,7 +21,6 @@ export type PeopleImport = ReadOutput<"identity.getPeopleImport">;
 type Row = ReadOutput<"identity.listPeopleImportRows">["items"][number];
 type Outcome = Row["outcome"];
 
-const watchMs = 1_000;
 const outcomes: readonly Outcome[] = ["add", "change", "deactivate", "invalid", "kept", "same"];
 const tones: Readonly<Partial<Record<Outcome, Tone>>> = {
   add: "good",
@@ -32,11 +31,7 @@ const tones: Readonly<Partial<Record<Outcome, Tone>>> = {
 
 export function PeopleImportPage() {
   const { importId = "" } = useParams({ strict: false });
-  const one = useRead(
-    "identity.getPeopleImport",
-    { importId },
-    { everyMs: watchMs, until: ({ state }) => state !== "reading" && state !== "applying" },
-  );
+  const one = useRead("identity.getPeopleImport", { importId });
   return <Loaded of={one}>{(data) => <ImportView one={data} />}</Loaded>;
 }
 

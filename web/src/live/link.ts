@@ -93,7 +93,9 @@ export class Link {
 
   /** Browsers don't say why a socket didn't open. A request does, and it also finds another node. */
   async #findOutWhy(): Promise<void> {
-    const response = await fetchFromNodes(pathOf("identity.whoAmI"), { headers: sessionHeaders }).catch(() => null);
+    const response = await fetchFromNodes(pathOf("identity.whoAmI"), { headers: sessionHeaders }).catch(
+      () => null,
+    );
     this.#blocked = response?.ok ? this.#blocked + 1 : 0;
     const problem = response && (await problemOf(response));
     // There is no hurry: people may be signing out, or signing in again in another tab.

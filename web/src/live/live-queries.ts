@@ -1,5 +1,11 @@
 /** Keeps the reads on the page up to date. It tells the node which answers we show, and loads those that change. */
-import type { InfiniteData, Query, QueryCacheNotifyEvent, QueryClient, QueryKey } from "@tanstack/react-query";
+import type {
+  InfiniteData,
+  Query,
+  QueryCacheNotifyEvent,
+  QueryClient,
+  QueryKey,
+} from "@tanstack/react-query";
 import { readFrom } from "../client.ts";
 import type { LiveMessage } from "../contract.ts";
 import { isHeld, whenEditingEnds } from "./editing.ts";
@@ -78,7 +84,8 @@ export class LiveQueries {
     if (event.type === "updated" && event.action.type === "success") {
       const answers = new Map([...(this.#answers.get(query) ?? []), ...(this.#arriving.get(query) ?? [])]);
       const cursors = (query.state.data as Partial<InfiniteData<unknown>>).pageParams;
-      for (const cursor of answers.keys()) if (cursors?.includes(cursor ?? null) === false) answers.delete(cursor);
+      for (const cursor of answers.keys())
+        if (cursors?.includes(cursor ?? null) === false) answers.delete(cursor);
       this.#answers.set(query, answers);
     }
     this.#gathering ??= setTimeout(() => this.#report(), gatherMs);
@@ -88,13 +95,21 @@ export class LiveQueries {
   #report(): void {
     clearTimeout(this.#gathering);
     this.#gathering = undefined;
-    const shown = this.#client.getQueryCache().getAll()
+    const shown = this.#client
+      .getQueryCache()
+      .getAll()
       .flatMap((query) => this.#shownBy(query).map((answer) => ({ query, answer })));
     const news: Watch[] = [];
     const watches = shown.slice(0, watchesMax).map(({ query, answer }) => {
       const known = this.#watchesOf(query).find((each) => each.answer.input.cursor === answer.input.cursor);
       if (known?.answer === answer || known?.isRefused) return known;
-      const watch: Watch = known ?? { id: String(++this.#lastId), query, answer, digest: null, isRefused: false };
+      const watch: Watch = known ?? {
+        id: String(++this.#lastId),
+        query,
+        answer,
+        digest: null,
+        isRefused: false,
+      };
       if (watch.digest !== answer.digest) news.push(watch);
       return Object.assign(watch, { answer, digest: answer.digest });
     });

@@ -1,9 +1,9 @@
 /** Marks notifications as read when people open what they're about, however they got there. */
-import { refresh } from "../data.ts";
+
 import { useParams, useSearch } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { command } from "../client.ts";
-import { useRead } from "../data.ts";
+import { refresh, useRead } from "../data.ts";
 
 /** Used once, in the frame. It looks at the address, so pages don't need to do anything. */
 export function useReadNotices(isLooking: boolean): void {

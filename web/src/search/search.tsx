@@ -135,7 +135,6 @@ function Results({ address, onGo }: ResultsProps) {
     ...(course === undefined ? {} : { courseId: course }),
   });
   const first = list.data?.pages[0];
-  const isGrowing = first !== undefined && (first.index.isReading || !first.index.isCurrent);
   const isNarrowed = kind !== undefined || course !== undefined;
   const suggestion = first?.suggestion ?? null;
   return (

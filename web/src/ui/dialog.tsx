@@ -1,10 +1,11 @@
 /** Dialogs. They keep the focus inside and return it when they close. */
-import { useEditing } from "../live/editing.ts";
+
 import { type ReactNode, useRef, useState } from "react";
 import { Dialog as AriaDialog } from "react-aria-components/Dialog";
 import { Heading } from "react-aria-components/Heading";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { CallError } from "../client.ts";
+import { useEditing } from "../live/editing.ts";
 import { Button } from "./button.tsx";
 import { ErrorNotice } from "./notice.tsx";
 

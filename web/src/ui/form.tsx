@@ -1,6 +1,7 @@
 /** A form that runs one command, and keeps what people type until it's sent. */
-import { useEditing } from "../live/editing.ts";
+
 import { forgetDraft } from "../drafts.ts";
+import { useEditing } from "../live/editing.ts";
 import { Draft } from "./draft.tsx";
 import { besideFields } from "./field-errors.ts";
 import { PlainForm, type PlainFormProps } from "./plain-form.tsx";

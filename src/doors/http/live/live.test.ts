@@ -30,10 +30,12 @@ type Tables = { lines: { id: string; room_id: string; text: string } };
 const operation = operationFor<Tables>();
 const said = eventType<{ roomId: string; text: string }>("line.said");
 const hasLine = async (database: Database, id: string) =>
-  (await tablesOf<Tables>(database).selectFrom("lines").select("id").where("id", "=", id).execute()).length > 0;
+  (await tablesOf<Tables>(database).selectFrom("lines").select("id").where("id", "=", id).execute()).length >
+  0;
 const unlessLocked: Policy<unknown> = {
   claim: "anyone, unless there is a line with the id locked",
-  decide: async (question) => (await hasLine(question.database, "locked")) ? denyForbidden("Locked.") : signedIn.decide(question),
+  decide: async (question) =>
+    (await hasLine(question.database, "locked")) ? denyForbidden("Locked.") : signedIn.decide(question),
 };
 const list = operation({
   name: "chat.list",
@@ -43,7 +45,12 @@ const list = operation({
   output: z.object({ texts: z.array(z.string()) }),
   policy: unlessLocked,
   async handle({ db, input }) {
-    const rows = await db.selectFrom("lines").select("text").where("room_id", "=", input.roomId).orderBy("id").execute();
+    const rows = await db
+      .selectFrom("lines")
+      .select("text")
+      .where("room_id", "=", input.roomId)
+      .orderBy("id")
+      .execute();
     return { texts: rows.map(({ text }) => text).filter((text) => text !== "secret") };
   },
 });
@@ -56,7 +63,11 @@ const say = operation({
   policy: signedIn,
   async handle({ tx, emit, input: { id, roomId, text } }) {
     const row = { id, room_id: roomId, text };
-    await tx.insertInto("lines").values(row).onConflict((conflict) => conflict.column("id").doUpdateSet(row)).execute();
+    await tx
+      .insertInto("lines")
+      .values(row)
+      .onConflict((conflict) => conflict.column("id").doUpdateSet(row))
+      .execute();
     emit(said, { roomId, text });
     return {};
   },
@@ -69,10 +80,18 @@ const chat: Slice = {
   topics: [topic({ name: "chat.room", key: "roomId", events: [said], read: list })],
   tables: { lines: { personal: [] } },
   person: holdsNobody,
-  migrations: [{
-    name: "chat/0001-lines",
-    up: (schema) => [schema.createTable("lines").addColumn("id", "text", (column) => column.notNull().primaryKey()).addColumn("room_id", "text").addColumn("text", "text")],
-  }],
+  migrations: [
+    {
+      name: "chat/0001-lines",
+      up: (schema) => [
+        schema
+          .createTable("lines")
+          .addColumn("id", "text", (column) => column.notNull().primaryKey())
+          .addColumn("room_id", "text")
+          .addColumn("text", "text"),
+      ],
+    },
+  ],
 };
 const ada = { authorization: "Bearer ada" };
 const room = "chat.room/a";
@@ -91,7 +110,12 @@ async function openChat(t: TestContext, store?: Store) {
   });
   const clock = new ManualClock();
   const door = await createHttpDoor({
-    kernel: kernel.kernel, clock, log: () => {}, random: seededRandom(1), webRoot: null, version: "0",
+    kernel: kernel.kernel,
+    clock,
+    log: () => {},
+    random: seededRandom(1),
+    webRoot: null,
+    version: "0",
     sessions: { opens: [], ends: [], anonymous: [] },
     settings: { host: "127.0.0.1", port: 0, publicUrl: null, tls: null, trustedProxies: [] },
   });
@@ -106,11 +130,16 @@ async function openChat(t: TestContext, store?: Store) {
     await kernel.close();
   });
   return {
-    url, door, clock,
+    url,
+    door,
+    clock,
     figures: kernel.kernel.live.figures,
     say: (id: string, roomId: string, text = id) => kernel.must("bob", "chat.say", { id, roomId, text }),
     async watch(roomId: string) {
-      const { headers } = await fetch(`${url}/api/v1/chat/list?roomId=${roomId}`, { method: "HEAD", headers: ada });
+      const { headers } = await fetch(`${url}/api/v1/chat/list?roomId=${roomId}`, {
+        method: "HEAD",
+        headers: ada,
+      });
       return { id: roomId, read: "chat.list", input: { roomId }, digest: headers.get("lyceum-digest") ?? "" };
     },
     async connect(first: LiveRequest, headers: Record<string, string> = ada) {
@@ -121,7 +150,7 @@ async function openChat(t: TestContext, store?: Store) {
       send(first);
       /** Checks the next message, apart from beats. */
       async function gets<const Part extends Partial<LiveMessage>>(part: Part): Promise<LiveMessage & Part> {
-        const message = JSON.parse(String((await messages.next()).value[0]));
+        const message = JSON.parse(String((await messages.next()).value?.[0]));
         if (message.type === "beat") return gets(part);
         assert.partialDeepStrictEqual(message, part);
         return message;
@@ -139,7 +168,12 @@ eachEngine("live updates", (engine) => {
     await say("0", "a", "secret");
     page.send({ sync: 2 });
     await page.gets({ type: "synced", sync: 2 });
-    for (const [roomId, text] of [["a", "new"], ["a", "long ".repeat(99)], ["b", "gone"], ["a", "back"]] as const) {
+    for (const [roomId, text] of [
+      ["a", "new"],
+      ["a", "long ".repeat(99)],
+      ["b", "gone"],
+      ["a", "back"],
+    ] as const) {
       await say("1", roomId, text);
       await page.gets({ type: "changed", id: "a", digest: (await watch("a")).digest });
     }
@@ -196,7 +230,16 @@ test("strangers, other sites and bad requests are refused", async (t) => {
   assert.equal((await sendRaw(url + livePath, { method: "POST", headers: { cookie } })).status, 403);
   assert.equal((await sendRaw(url + livePath, { method: "GET", headers: ada })).status, 426);
   const good = await watch("a");
-  const page = await connect({ watch: [{ ...good, read: "chat.say" }, { ...good, input: {} }], listen: [{ topic: "nothing/a" }] }, { cookie, origin: url });
+  const page = await connect(
+    {
+      watch: [
+        { ...good, read: "chat.say" },
+        { ...good, input: {} },
+      ],
+      listen: [{ topic: "nothing/a" }],
+    },
+    { cookie, origin: url },
+  );
   for (const code of ["not_found", "invalid_input", "not_found"]) await page.gets({ type: "refused", code });
   page.socket.send("{");
   await page.gets({ type: "end", code: "invalid_input" });
@@ -219,7 +262,8 @@ test("clients that stop reading are dropped: when too much waits, or when they m
     socket.pause();
     t.after(() => socket.terminate());
   }
-  for (let sent = 0; sent < 200 && figures().live_connections === 2; sent++) await say("1", "a", "x".repeat(200_000));
+  for (let sent = 0; sent < 200 && figures().live_connections === 2; sent++)
+    await say("1", "a", "x".repeat(200_000));
   assert.equal(figures().live_connections, 1);
   clock.advance(2 * beatMs);
   for (let waits = 0; waits < 100 && figures().live_connections !== 0; waits++) await sleep(10);
@@ -230,7 +274,11 @@ test("server-sent events carry the same messages, and a stopping node sends ever
   const { url, connect, watch, say, door } = await openChat(t);
   const page = await connect({});
   const body = JSON.stringify({ watch: [await watch("a")], sync: 1 });
-  const response = await fetch(url + livePath, { method: "POST", headers: { ...ada, "content-type": "application/json" }, body });
+  const response = await fetch(url + livePath, {
+    method: "POST",
+    headers: { ...ada, "content-type": "application/json" },
+    body,
+  });
   const types: string[] = [];
   for await (const { event, data } of eventsOf<LiveMessage>(response)) {
     assert(event === "piece");

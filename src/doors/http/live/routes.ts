@@ -2,12 +2,13 @@
  * `/api/v1/live`: a WebSocket with GET, or server-sent events with POST where networks block those. Both are normal
  * routes, with the same limits, sessions and errors as all others.
  */
-import { eventText } from "#base/stream-events.ts";
+
 import { type IncomingMessage, type OutgoingHttpHeaders, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { WebSocketServer } from "ws";
 import type { JsonValue } from "#base/json.ts";
+import { eventText } from "#base/stream-events.ts";
 import type { Caller } from "#kernel/live/connection.ts";
 import { LiveRequest } from "#kernel/live/protocol.ts";
 import { parseInput } from "#kernel/problems.ts";
