@@ -2,6 +2,7 @@
  * No change goes unnoticed. Runs the commands of the authorization matrix in random order. After each, every read whose
  * answer differs must be among those that its dependencies name. `count` is the number of commands that succeed.
  */
+
 import assert from "node:assert/strict";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
@@ -10,6 +11,7 @@ import type { Store } from "#engines/store/port.ts";
 import { asRefusal } from "#kernel/errors.ts";
 import { type Dependency, Tracer } from "#kernel/live/dependencies.ts";
 import { DependencyIndex, touchedBy } from "#kernel/live/dependency-index.ts";
+import { canBeWatched, digestOf } from "#kernel/live/protocol.ts";
 import { parseInput } from "#kernel/problems.ts";
 import { answerRead } from "#kernel/read.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
@@ -37,7 +39,7 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
   const { store, registry } = test.kernel;
   const inputOf = (name: string) => present(school.inputs[name], `an input for ${name}`)();
   const reads = registry.operations
-    .filter(({ kind, heavy, prepareRead }) => kind === "read" && !heavy && prepareRead === null)
+    .filter((each) => each.kind === "read" && canBeWatched(each) && each.prepareRead === null)
     .flatMap((operation) => {
       const input = parseInput(operation.input, inputOf(operation.name)) as JsonObject;
       return roles.map((role) => ({ operation, input, role, answer: "" }));
@@ -45,6 +47,7 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
   type Read = (typeof reads)[number];
   const tracer = new Tracer();
   const index = new DependencyIndex<Read>();
+  const broad = new Set<string>();
   const due = new Set(reads);
   store.onChange((changes) => {
     for (const read of changes === null ? reads : index.affectedBy(touchedBy(changes))) due.add(read);
@@ -60,7 +63,7 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
       atLeast: null,
       origin: { door: "internal", address: null, agent: null },
     }).then(
-      ({ output }) => JSON.stringify(output),
+      ({ output }) => digestOf(operation, output),
       (error: unknown) => asRefusal(error)?.code ?? Promise.reject(error),
     );
   }
@@ -82,12 +85,7 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
         read: (work) => store.read((database) => tracer.trace(database, found, work)),
       });
       index.set(read, found);
-      if (command === "")
-        console.log(
-          "WIDE",
-          read.operation.name,
-          [...new Set(found.flat(2).filter((k) => !k.includes("=")))].join(),
-        );
+      for (const key of found.flat(2)) if (!key.includes("=")) broad.add(`${read.operation.name} (${key})`);
       if (answer !== read.answer) changed++;
       read.answer = answer;
     }
@@ -108,21 +106,18 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
     .sort((a, b) => a.place - b.place);
   await test.kernel.settle();
   await compare("");
-  test.clock.advance(3000);
-  for (const r of reads) {
-    const a = await answerOf(r, store);
-    if (a !== r.answer) console.log("WIDE-TIME", r.operation.name);
-    r.answer = a;
-  } // WIDE
+  test.clock.advance(1_001);
+  await compare("the clock: name such fields in clockFields");
   const total = { commands: 0, repeated: 0, changed: 0 };
   for (const { name } of commands) {
     if (!(await succeeds(name))) continue;
     await test.kernel.settle();
     total.repeated += due.size;
     total.changed += await compare(name);
-    if (++total.commands === count) break;
+    if (++total.commands >= count && total.changed > 0) break;
   }
   assert(total.changed > 0, "no command changed any answer");
+  print(`Reads that depend on a whole table: ${[...broad].join(", ")}`);
   print(
     `${reads.length} reads after each of ${total.commands} commands: ${total.repeated} were repeated, ${total.changed} had changed, none was missed`,
   );

@@ -138,6 +138,8 @@ export interface ReadSpec<
   strong?(input: z.output<Input>): boolean;
   /** For an answer that can soon change without a commit: when to look again for open pages. Null if it can't. */
   recheckMs?(output: z.output<Output>): number | null;
+  /** Output fields that follow the clock, such as `now`. For open pages, they don't count as a change. */
+  readonly clockFields?: readonly string[];
   /**
    * `blob`: the output is a `FileReference`, and the doors send the file.
    * `blobs`: the output contains `FileReference`s, and doors that can send the files after it.
@@ -207,6 +209,7 @@ export interface Operation {
   readonly whileClosed: "open" | null;
   readonly heavy: boolean;
   readonly strong: (input: never) => boolean;
+  readonly clockFields: readonly string[];
   readonly recheckMs: (output: never) => number | null;
   readonly accepts: "blob" | null;
   readonly returns: Returns | null;
@@ -295,6 +298,7 @@ export function operationFor<Tables>() {
       whileClosed: spec.whileClosed ?? null,
       heavy: spec.kind === "read" && spec.cost === "heavy",
       strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),
+      clockFields: spec.kind === "read" ? (spec.clockFields ?? []) : [],
       recheckMs: (spec.kind === "read" ? spec.recheckMs?.bind(spec) : undefined) ?? (() => null),
       accepts: spec.kind === "command" ? (spec.accepts ?? null) : null,
       returns: spec.kind === "read" ? (spec.returns ?? null) : null,

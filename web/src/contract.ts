@@ -5,9 +5,9 @@ import type {
   StreamName as AnyStreamName,
   FileLink,
   InputOf,
-  Operations,
   LiveMessage,
   LiveRequest,
+  Operations,
   OutputOf,
 } from "../../src/app/client-types.ts";
 

@@ -18,11 +18,7 @@ export function useJob<Name extends JobReadName>(
   input: ReadInput<Name>,
   options: { readonly enabled?: boolean } = {},
 ): UseQueryResult<ReadOutput<Name>> {
-  return useRead(name, input, {
-    ...options,
-    everyMs: 1_000,
-    until: (data) => (data as { job: Job | null }).job === null,
-  });
+  return useRead(name, input, options);
 }
 
 /** How far a job is, or that it has stopped. `label` says what it does. */

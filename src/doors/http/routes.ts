@@ -1,5 +1,6 @@
 /** Serves the operations over HTTP, with one route each. There are no rules of any feature here. */
 
+import { hash } from "node:crypto";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
@@ -8,7 +9,7 @@ import { invalidField, Refusal } from "#kernel/errors.ts";
 import type { FileReference } from "#kernel/held-blobs.ts";
 import type { InputLimits } from "#kernel/input-limits.ts";
 import type { Kernel, Log } from "#kernel/kernel.ts";
-import { digestOf } from "#kernel/live/protocol.ts";
+import { canBeWatched, digestOf } from "#kernel/live/protocol.ts";
 import type { Origin } from "#kernel/operation.ts";
 import { systemOnly } from "#kernel/policy.ts";
 import type { TicketedRead } from "#kernel/read-tickets.ts";
@@ -91,11 +92,12 @@ function readRoute(parts: RouteParts, operation: RegisteredOperation): Route {
       const url = await archiveUrl({ tokens: services.tokens, store }, await ticketed(), parts.clock.now());
       return sendAddress(request, reply, url, answer.output as JsonObject);
     }
+    if (canBeWatched(operation)) reply.header("lyceum-digest", digestOf(operation, answer.output));
     const output =
       operation.returns === "blobs" ? await withUrls(parts, answer.output, await ticketed()) : answer.output;
     return operation.returns === "text" && !prefersJson(request.headers.accept)
       ? sendText(request, reply, answer.output as TextFile)
-      : sendRead(request, reply, output, answer);
+      : sendRead(request, reply, output);
   };
 }
 
@@ -194,17 +196,8 @@ function moveToken(parts: RouteParts, reply: FastifyReply, answer: CallAnswer): 
 }
 
 /** Sends the output of a read, or 304 if the client already has it. */
-function sendRead(
-  request: FastifyRequest,
-  reply: FastifyReply,
-  output: JsonValue,
-  answer: CallAnswer,
-): FastifyReply {
-  const body = JSON.stringify(output);
-  const digest = digestOf(body);
-  // For live updates. Links to files don't count, because they change with time.
-  reply.header("lyceum-digest", output === answer.output ? digest : digestOf(JSON.stringify(answer.output)));
-  return sendTagged(request, reply, "application/json; charset=utf-8", body, digest);
+function sendRead(request: FastifyRequest, reply: FastifyReply, output: JsonValue): FastifyReply {
+  return sendTagged(request, reply, "application/json; charset=utf-8", JSON.stringify(output));
 }
 
 /** Sends text with its media type, so that browsers don't run anything in it or show it as a page. */
@@ -220,9 +213,8 @@ function sendTagged(
   reply: FastifyReply,
   contentType: string,
   body: string,
-  digest = digestOf(body),
 ): FastifyReply {
-  const tag = `W/"${digest}"`;
+  const tag = `W/"${hash("sha1", body, "base64url")}"`;
   reply
     .header("etag", tag)
     .header("cache-control", "private, no-cache")

@@ -6,8 +6,8 @@
 /** Such as `notices` and `notices.person_id=0193…`. Null if anything may have changed, even the schema. */
 export type Changes = readonly string[] | null;
 
-/** The names of columns with ids. PostgreSQL reads this pattern too. */
-export const idColumn = /(^|_)id$/;
+/** The names of columns with ids, such as `course_id` and `merged_into`. PostgreSQL reads this pattern too. */
+export const idColumn = /(^|_)(id|into)$/;
 
 /** Longer ids are cut, so that a row's keys always fit into a notification of PostgreSQL. */
 export const idLengthMax = 64;

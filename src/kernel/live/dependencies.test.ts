@@ -52,6 +52,18 @@ const cases: readonly (readonly [string, (db: Db) => { execute(): Promise<unknow
       ),
   ],
   ["posts.id=p; users", (db) => post(db).union(users(db))],
+  [
+    "posts.id=p; users",
+    (db) =>
+      post(db).innerJoin(users(db).select(db.fn.countAll().over().as("all")).as("by"), "by.id", "user_id"),
+  ],
+  [
+    "posts.id=p; users.id=u,users.id=p",
+    (db) =>
+      post(db).innerJoin("users", (join) =>
+        join.on((eb) => eb("users.id", "=", eb.fn.coalesce("user_id", "posts.id"))),
+      ),
+  ],
   ["*", (db) => post(db).where(sql<boolean>`exists (select 1 from users)`)],
 ];
 

@@ -104,10 +104,12 @@ async function dependenciesOf(
   // traced again.
   for (const [from, ids] of known) {
     for (const source of sources) {
-      const link = source.links.find(({ to }) => to.source === from);
+      const link = source.links.find(({ to }) => to.every((column) => column.source === from));
       if (link === undefined || known.has(source)) continue;
-      const values = ids.get(link.to.name) ?? (await idsIn(database, from.table, link.to.name, ids));
-      if (values !== null) known.set(source, new Map([[link.column, values]]));
+      const lists: (readonly string[] | null)[] = [];
+      for (const { name } of link.to)
+        lists.push(ids.get(name) ?? (await idsIn(database, from.table, name, ids)));
+      if (lists.every((list) => list !== null)) known.set(source, new Map([[link.column, lists.flat()]]));
     }
   }
   return sources.map((source) => {

@@ -1,7 +1,8 @@
 /** What clients and nodes send each other on `/api/v1/live`, as JSON. See `docs/operate/live.md`. */
 import { hash } from "node:crypto";
 import { z } from "zod";
-import type { JsonObject } from "#base/json.ts";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import type { Operation } from "../operation.ts";
 import { positionPattern } from "../position.ts";
 
 /** How many reads and topics one connection can follow. */
@@ -56,7 +57,13 @@ export type LiveMessage =
       readonly retryAfterMs: number | null;
     };
 
-/** A short name for the output of a read, given as JSON. It's the same on every node. */
-export function digestOf(json: string): string {
-  return hash("sha1", json, "base64url");
+/** A short name for the output of a read. It's the same on every node. */
+export function digestOf({ clockFields }: Pick<Operation, "clockFields">, output: JsonValue): string {
+  const fields = Object.entries(output ?? {}).filter(([name]) => !clockFields.includes(name));
+  return hash("sha1", JSON.stringify(clockFields.length === 0 ? output : fields), "base64url");
+}
+
+/** Long reads and archives cost too much to repeat. */
+export function canBeWatched({ heavy, returns }: Operation): boolean {
+  return !heavy && returns !== "archive";
 }

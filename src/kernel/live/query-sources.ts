@@ -7,6 +7,7 @@ import {
   AndNode,
   BinaryOperationNode,
   ColumnNode,
+  FunctionNode,
   IdentifierNode,
   type OperationNode,
   OperatorNode,
@@ -27,8 +28,8 @@ export interface Source {
   readonly table: string;
   /** A row only matters if each of these columns has one of the values… */
   readonly values: { readonly column: string; readonly oneOf: readonly unknown[] }[];
-  /** …and each of these equals a column of a row that matters in another source. */
-  readonly links: { readonly column: string; readonly to: Column }[];
+  /** …and each of these equals one of the columns of a row that matters in another source. */
+  readonly links: { readonly column: string; readonly to: readonly Column[] }[];
 }
 
 interface Column {
@@ -48,6 +49,7 @@ export function sourcesOf(query: OperationNode, idColumns: IdColumns): readonly 
   const sources: Source[] = [];
   const selects = new Map<OperationNode, Relation>();
   let hasRawTables = false;
+  let windows = 0;
   let isUnusual = false;
 
   function visit(node: OperationNode, scope: Scope): Relation {
@@ -61,7 +63,8 @@ export function sourcesOf(query: OperationNode, idColumns: IdColumns): readonly 
     }
     const raw = RawNode.is(node) ? node.sqlFragments.join(" ") : "";
     hasRawTables ||= /\b(from|join)\b/i.test(raw);
-    isUnusual ||= node.kind === "WithNode" || node.kind === "OverNode" || /\bover\b/i.test(raw);
+    isUnusual ||= node.kind === "WithNode";
+    if (node.kind === "OverNode" || /\bover\b/i.test(raw)) windows++;
     if (!ReferenceNode.is(node) && !ValueNode.is(node) && !PrimitiveValueListNode.is(node))
       for (const child of nodesIn(node)) visit(child, scope);
     return new Map();
@@ -78,12 +81,14 @@ export function sourcesOf(query: OperationNode, idColumns: IdColumns): readonly 
         if (column?.canNarrow !== true) continue;
         const oneOf = ValueNode.is(right) ? [right.value] : PrimitiveValueListNode.is(right) && right.values;
         const [selected] = selects.get(right)?.values() ?? [];
-        const to = selected ?? columnIn(right, scope, own);
+        const to = alternatives(right).map((each) => selected ?? columnIn(each, scope, own));
         if (oneOf) column.source.values.push({ column: column.name, oneOf });
-        else if (to !== undefined) column.source.links.push({ column: column.name, to });
+        else if (to.every((each) => each !== undefined))
+          column.source.links.push({ column: column.name, to });
       }
     };
 
+    const windowsBefore = windows;
     for (const child of nodesIn(rest)) visit(child, scope);
     narrow(node.where?.where, own);
     for (const { joinType, table, on } of joins) {
@@ -97,7 +102,8 @@ export function sourcesOf(query: OperationNode, idColumns: IdColumns): readonly 
     for (const other of setOperations) visit(other, outer);
 
     const selected = new Map<string, Column>();
-    const isPlain = !(node.limit ?? node.offset ?? node.fetch ?? node.distinctOn);
+    const isPlain =
+      windows === windowsBefore && !(node.limit ?? node.offset ?? node.fetch ?? node.distinctOn);
     for (const { selection } of setOperations.length === 0 ? (node.selections ?? []) : []) {
       const column = columnIn(AliasNode.is(selection) ? selection.node : selection, own, own);
       if (column !== undefined)
@@ -126,6 +132,10 @@ function equalities(node: OperationNode | undefined): (readonly [OperationNode, 
         [right, left],
       ]
     : [];
+}
+
+function alternatives(node: OperationNode): readonly OperationNode[] {
+  return FunctionNode.is(node) && node.func === "coalesce" ? node.arguments : [node];
 }
 
 /** The id column that `node` refers to. Without the name of a table, it must be in `own`. */

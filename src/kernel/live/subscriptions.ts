@@ -13,7 +13,7 @@ import { admit, answerRead, type PlannedRead, type ReadParts } from "../read.ts"
 import type { RegisteredOperation, Registry } from "../registry.ts";
 import { Check, type Checks } from "./checks.ts";
 import type { Dependency, Tracer } from "./dependencies.ts";
-import { digestOf, type LiveMessage } from "./protocol.ts";
+import { canBeWatched, digestOf, type LiveMessage } from "./protocol.ts";
 import type { Listener, Rooms } from "./rooms.ts";
 import type { Topic } from "./topic.ts";
 
@@ -51,7 +51,8 @@ export abstract class Subscription extends Check {
     const operation = subscriber.hub.registry.byName(read);
     if (operation?.kind !== "read" || operation.policy === systemOnly)
       throw new Refusal("not_found", `There is no read named ${read}.`);
-    if (operation.heavy) throw new Refusal("failed_precondition", `${read} takes too long to be watched.`);
+    if (!canBeWatched(operation))
+      throw new Refusal("failed_precondition", `${read} takes too long to be watched.`);
     this.id = id;
     this.owner = subscriber.claims.sessionId;
     this.subscriber = subscriber;
@@ -130,7 +131,7 @@ export class Watch extends Subscription {
     );
     const recheckMs = answer && this.operation.recheckMs(answer.output as never);
     if (recheckMs !== null) checks.touchAfter(this, recheckMs);
-    const digest = answer && digestOf(JSON.stringify(answer.output));
+    const digest = answer && digestOf(this.operation, answer.output);
     if (digest === this.digest || this.isEnded) return;
     this.digest = digest;
     const position = positionText(answer?.position ?? parts.store.status().position, parts.store);

@@ -1,5 +1,5 @@
 /** Everything that belongs to the courses slice. */
-import { announcementsTopic } from "./topics.ts";
+
 import type { Slice } from "#kernel/slice.ts";
 import { addAnnouncementFile } from "./add-announcement-file.ts";
 import { addGroups } from "./add-groups.ts";
@@ -96,6 +96,7 @@ import { signUpForGroup } from "./sign-up-for-group.ts";
 import { announcementSubject } from "./subjects.ts";
 import { coursesTables } from "./tables.ts";
 import { coursesActs, coursesThings } from "./things.ts";
+import { announcementsTopic } from "./topics.ts";
 import { trashCourse } from "./trash-course.ts";
 import { unpublishCourse } from "./unpublish-course.ts";
 import { updateAnnouncement } from "./update-announcement.ts";

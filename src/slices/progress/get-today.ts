@@ -24,6 +24,7 @@ export const getToday = operation({
   kind: "read",
   input: z.strictObject({}),
   output: Today,
+  clockFields: ["now", "newsSince"],
   policy: signedIn,
   underView: "narrowed",
   async handle({ actor, db, now, slices }) {
