@@ -8,7 +8,7 @@ import type { Peers } from "#engines/peer/port.ts";
 import type { Cluster, ClusterNode } from "#engines/store/replica/cluster.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { Finding } from "../finding.ts";
-import { type ClusterState, concernText } from "./status.ts";
+import { type ClusterState, concernText, troubleOf } from "./status.ts";
 
 /** A request between nodes: write `value` if there is one, then do a strong read. */
 interface ProbeQuestion {
@@ -53,13 +53,21 @@ export function createCheckup(parts: CheckupParts): () => Promise<Finding[]> {
     return answer as unknown as ProbeAnswer;
   }
 
-  /** The warnings of the cluster's status: clocks, and nodes that are behind. */
+  /** The warnings of the cluster's status: clocks, and nodes that are down, behind or out of space. */
   async function concerns(): Promise<Finding[]> {
     const state = (await kernel.callAs(actor, "cluster.getCluster", {})).output as unknown as ClusterState;
-    return state.concerns.map((concern) => ({
-      level: concern.kind === "behind" || concern.durationMs > clockMsBad ? "error" : "warn",
-      message: concernText(concern, state),
-    }));
+    const troubles = state.nodes
+      .filter(({ isReachable }) => !isReachable)
+      .flatMap((node) => troubleOf(node, false));
+    return [
+      ...troubles.map((message): Finding => ({ level: "error", message })),
+      ...state.concerns.map(
+        (concern): Finding => ({
+          level: concern.kind === "behind" || concern.durationMs > clockMsBad ? "error" : "warn",
+          message: concernText(concern, state),
+        }),
+      ),
+    ];
   }
 
   /** Writes through one node and reads on all of them. */
@@ -83,14 +91,8 @@ export function createCheckup(parts: CheckupParts): () => Promise<Finding[]> {
   }
 
   return async () => {
-    const all = cluster.view().nodes;
-    const nodes = all.filter(({ isReachable }) => isReachable);
-    const findings: Finding[] = all
-      .filter(({ isReachable }) => !isReachable)
-      .map(({ about }) => ({
-        level: "error",
-        message: `${about.name} (${about.peerAddress}) can't be reached. Start it, or check the network.`,
-      }));
+    const nodes = cluster.view().nodes.filter(({ isReachable }) => isReachable);
+    const findings: Finding[] = [];
     for (const node of nodes)
       findings.push(
         await look(node, nodes).catch(

@@ -54,7 +54,8 @@ export function concernText({ kind, nodeId, durationMs }: Concern, state: Cluste
 /** The effect of a wrong clock. */
 const lateWork = "Submissions could be marked as late or on time by mistake.";
 
-function troubleOf(node: NodeState, mayRemove: boolean): string[] {
+/** What is wrong with one node, one sentence each. */
+export function troubleOf(node: NodeState, mayRemove: boolean): string[] {
   const { id, name, isReachable, lagEntries, trouble, diskFreeBytes } = node;
   // A node with a full disk says so, but no longer confirms changes, so the leader counts it as unreachable.
   if (!isReachable && trouble === null) {
