@@ -7,7 +7,7 @@ import type { AxeResults } from "axe-core";
 import type { Browser, Page } from "playwright-core";
 import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo, pagesOf } from "./demo.ts";
-import { openSettled } from "./settled.ts";
+import { visitSettled } from "./settled.ts";
 
 const looks = [
   { width: 1280, height: 860, scheme: "light" },
@@ -49,7 +49,7 @@ async function lookAt(page: Page, path: string): Promise<void> {
   const troubles: string[] = [];
   const onTrouble = (error: Error) => troubles.push(error.message);
   page.on("pageerror", onTrouble);
-  await openSettled(page, path);
+  await visitSettled(page, path);
   assert.deepEqual(await findings(page), []);
   const [width, scrolls] = await page.evaluate(() => [
     document.querySelector("h1")?.getBoundingClientRect().width ?? 0,
@@ -63,7 +63,7 @@ async function lookAt(page: Page, path: string): Promise<void> {
 
 /** What axe finds, as `rule: element`; run through the debugger, which the page's own policy on scripts allows. */
 async function findings(page: Page): Promise<string[]> {
-  await page.evaluate(axe);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe);
   const results = await page.evaluate(() =>
     (globalThis as unknown as { axe: { run(options: object): Promise<AxeResults> } }).axe.run({
       runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],

@@ -9,7 +9,7 @@ import type { Browser, BrowserContext, Page } from "playwright-core";
 import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo, pagesOf } from "./demo.ts";
 import { type Fields, fillIn, formOn, go, secret, valuesIn, type Way, waysFrom } from "./forms.ts";
-import { openSettled } from "./settled.ts";
+import { openSettled, visitSettled } from "./settled.ts";
 
 /** Who signs in types an address and a password; a password manager keeps those, and a shared browser should not. */
 const keepsNothing = ["sign-in"];
@@ -48,13 +48,15 @@ test("no form loses what was typed, by Escape or by a reload, and none keeps a s
   assert(seen.size > 40, `only ${seen.size} forms were found`);
 });
 
-/** So that pressing every button changes nothing. */
+/** So that pressing every button changes nothing. Done in the page, because Playwright's routes turn off the cache. */
 async function refuseCommands(context: BrowserContext): Promise<void> {
-  await context.route("**/api/v1/**", (route) =>
-    route.request().method() === "POST"
-      ? route.fulfill({ status: 422, json: { code: "refused", detail: "Not in this test." } })
-      : route.fallback(),
-  );
+  await context.addInitScript(() => {
+    const send = fetch;
+    globalThis.fetch = async (url, init) =>
+      init?.method === "POST"
+        ? Response.json({ code: "refused", detail: "Not in this test." }, { status: 422 })
+        : send(url, init);
+  });
 }
 
 interface Typed {
@@ -72,7 +74,7 @@ async function lostOn(page: Page, path: string, seen: Set<string>): Promise<stri
   for (let way = ways.shift(); way !== undefined; way = ways.shift()) {
     if (!(await go(page, way))) {
       // A press before this one has changed the page.
-      await openSettled(page, path);
+      await visitSettled(page, path);
       if (!(await go(page, way))) continue;
     }
     const form = await formOn(page);
@@ -138,11 +140,11 @@ async function forget(page: Page, kept: readonly string[]): Promise<string[]> {
 
 const hasDialog = async (page: Page) => (await page.getByRole("dialog").count()) > 0;
 
-/** Back to the page as it was: by Escape, or by loading it if that isn't enough. */
+/** Back to the page as it was: by Escape, or by opening it again if that isn't enough. */
 async function leave(page: Page, path: string, { isInPage = false } = {}): Promise<void> {
   await page.keyboard.press("Escape");
   const isElsewhere = placeOf(page.url()) !== placeOf(new URL(path, demo.url).href);
-  if (isElsewhere || isInPage || (await hasDialog(page))) await openSettled(page, path);
+  if (isElsewhere || isInPage || (await hasDialog(page))) await visitSettled(page, path);
 }
 
 /** The address without what differs from one thing to the next. */
