@@ -2,12 +2,13 @@
 import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
+import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 
 export default defineConfig({
   root,
-  plugins: [react()],
+  plugins: [react(), reloadIfIncomplete()],
   build: {
     outDir: "dist",
     emptyOutDir: true,

@@ -100,6 +100,19 @@ test("every page comes by itself when the first answer to each of its requests i
   );
 });
 
+for (const [who, path] of [
+  [null, "/sign-in"],
+  ["mira", "/courses"],
+] as const)
+  test(`${path} doesn't stay blank if one of its first scripts is lost`, async (t) => {
+    const context = await demo.profileOf(who);
+    t.after(() => context.close());
+    await context.route(/\/assets\/.*\.js$/, badGateway, { times: 1 });
+    const page = await context.newPage();
+    await page.goto(path);
+    await page.getByRole("heading", { level: 1 }).waitFor();
+  });
+
 /** Advances the page's clock second by second until `isSo`, for ten minutes at most. */
 async function waitAway(page: Page, isSo: () => boolean | Promise<boolean>): Promise<void> {
   for (let seconds = 0; !(await isSo()); seconds++) {

@@ -1,4 +1,5 @@
 /** The security headers of every response. They come from Helmet and are created only once, when the door opens. */
+import { hash } from "node:crypto";
 import helmet, { type FastifyHelmetOptions } from "@fastify/helmet";
 import Fastify from "fastify";
 
@@ -20,8 +21,12 @@ export interface SecurityHeaders {
   readonly data: Headers;
 }
 
-/** `tls` tells whether people use HTTPS, directly or through a proxy. */
-export async function securityHeaders(options: { readonly tls: boolean }): Promise<SecurityHeaders> {
+export async function securityHeaders(options: {
+  /** Whether people use HTTPS, directly or through a proxy. */
+  readonly tls: boolean;
+  /** The only scripts that may run from inside the HTML. */
+  readonly inlineScripts: readonly string[];
+}): Promise<SecurityHeaders> {
   const shared: FastifyHelmetOptions = {
     // Without HTTPS, this header would lock people out of the school.
     strictTransportSecurity: options.tls ? { maxAge: 31_536_000, includeSubDomains: false } : false,
@@ -49,7 +54,11 @@ export async function securityHeaders(options: { readonly tls: boolean }): Promi
         mediaSrc: [self, "blob:"],
         objectSrc: [none],
         // pdf.js decodes some images with its own WebAssembly. This allows that, but not `eval`.
-        scriptSrc: [self, "'wasm-unsafe-eval'"],
+        scriptSrc: [
+          self,
+          "'wasm-unsafe-eval'",
+          ...options.inlineScripts.map((code) => `'sha256-${hash("sha256", code, "base64")}'`),
+        ],
         styleSrc: [self],
         workerSrc: [self],
         upgradeInsecureRequests: upgrade,

@@ -30,7 +30,7 @@ import { type Headers, securityHeaders } from "./security-headers.ts";
 import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
 import { addSisterNodes, connectingTo, sisterNodes } from "./sister-nodes.ts";
 import { addUploads, uploadsPath } from "./uploads.ts";
-import { addWebApp } from "./web-app.ts";
+import { addWebApp, inlineScriptsOf } from "./web-app.ts";
 import { addWellKnown } from "./well-known.ts";
 
 /** How often a closing door looks for idle connections. */
@@ -94,7 +94,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   let draining = false;
   const publicUrl = () => settings.publicUrl ?? listening?.url ?? "";
   const tls = settings.tls !== null || (settings.publicUrl?.startsWith("https:") ?? false);
-  const headers = await securityHeaders({ tls });
+  const headers = await securityHeaders({ tls, inlineScripts: await inlineScriptsOf(options.webRoot) });
   const app = openFastify(options, headers.data);
   const silent = silentConnections(app.server, clock);
   app.server.on("request", ({ socket }: IncomingMessage) => silent.heard(socket));

@@ -3,7 +3,7 @@
  * path that a browser opens is a page of the app.
  */
 import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import fastifyStatic from "@fastify/static";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
@@ -23,7 +23,7 @@ export async function addWebApp(
   root: string | null,
   headers: () => Headers,
 ): Promise<WebApp> {
-  if (root === null || !existsSync(join(root, "index.html"))) return { page: () => null };
+  if (!isBuilt(root)) return { page: () => null };
   await app.register(fastifyStatic, {
     root,
     serve: false,
@@ -49,6 +49,17 @@ export async function addWebApp(
       return reply.sendFile(path === "/sign-in" ? "sign-in.html" : "index.html");
     },
   };
+}
+
+/** The code of the scripts that the build has put into the HTML. */
+export async function inlineScriptsOf(root: string | null): Promise<string[]> {
+  if (!isBuilt(root)) return [];
+  const html = await readFile(join(root, "index.html"), "utf8");
+  return [...html.matchAll(/<script>([^<]*)<\/script>/g)].map(([, code = ""]) => code);
+}
+
+function isBuilt(root: string | null): root is string {
+  return root !== null && existsSync(join(root, "index.html"));
 }
 
 /** The addresses of all files in `root`, except hidden ones. */
