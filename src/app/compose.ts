@@ -21,6 +21,7 @@ import { countOpenJobs } from "#kernel/job-admin.ts";
 import { type Kernel, type Log, openKernel } from "#kernel/kernel.ts";
 import { createKeyring } from "#kernel/keyring.ts";
 import { createAttemptLimiter } from "#kernel/limiter.ts";
+import type { Slice } from "#kernel/slice.ts";
 import { createTokenSealer } from "#kernel/tokens.ts";
 import { admit, sealedAuthorityIn } from "#slices/cluster/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
@@ -55,6 +56,8 @@ export interface NodeParts {
   readonly random?: Random;
   /** Other rate limits, for measurements. */
   readonly limits?: RateLimits;
+  /** Other slices, for proofs. */
+  readonly slices?: readonly Slice[];
 }
 
 export interface Addresses {
@@ -166,7 +169,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       inspector: createFileInspector(),
       mailer,
       textIndex,
-      slices,
+      slices: parts.slices ?? slices,
       authenticator: createAuthenticator(tokens),
       tokens,
       limiter: createAttemptLimiter(),

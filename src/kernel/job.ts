@@ -21,7 +21,7 @@ export const lanes = {
   /** Work of a few seconds. */
   quick: { name: "quick", runningMax: 4 },
   mail: { name: "mail", runningMax: 4 },
-  /** Thousands of rows: imports, copies, erasures. More at once would only slow commands down. */
+  /** Thousands of rows: imports, copies, erasures. More at a time would only slow commands down. */
   bulk: { name: "bulk", runningMax: 2 },
   /** Each keeps a processor busy. */
   documents: { name: "documents", runningMax: 2 },

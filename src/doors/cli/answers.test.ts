@@ -64,6 +64,7 @@ test("work that was begun is asked for until it rests", async () => {
   );
   assert.deepEqual([last, pauses], [{ id: "i", state: "done" }, [100, 200, 400]]);
   assert.equal(hasFailed({ state: "failed" }), true);
+  assert.equal(hasFailed({ state: "running", job: { state: "parked" } }), true);
   assert.equal(hasFailed(last), false);
 });
 

@@ -54,7 +54,10 @@ export function hasFailed(output: JsonValue): boolean {
 
 function stateOf(output: JsonValue): string {
   const isObject = typeof output === "object" && output !== null && !Array.isArray(output);
-  return isObject && typeof output.state === "string" ? output.state : "";
+  if (!isObject) return "";
+  // Work whose job has stopped would otherwise be awaited forever.
+  if (["parked", "cancelled"].includes(stateOf(output.job ?? null))) return "failed";
+  return typeof output.state === "string" ? output.state : "";
 }
 
 function goesOn(output: z.ZodType): boolean {

@@ -24,6 +24,8 @@ export interface AttemptOptions extends StepParts {
   readonly dispatch: Dispatch;
   /** The position of the dispatcher's newest answer. This node's own copy can be behind it. */
   readonly position: () => number;
+  /** Called when the work is done and its result is on the way. */
+  readonly onFinishing: () => void;
   readonly services: Services;
   readonly log: Log;
 }
@@ -33,6 +35,8 @@ export class Attempt {
   readonly lease: Lease;
   /** Resolves when the end is reported, or can't be. Never rejects. */
   readonly ended: Promise<void>;
+  /** The work is done, and only the commit is left. */
+  isFinishing = false;
   readonly #options: AttemptOptions;
   readonly #abort = new AbortController();
   readonly #aborted = Promise.withResolvers<never>();
@@ -65,7 +69,10 @@ export class Attempt {
   async #work(claim: Claim): Promise<void> {
     try {
       const result = await Promise.race([this.#run(claim), this.#aborted.promise]);
-      await this.#deliver({ kind: "finish", lease: this.lease, result });
+      const delivered = this.#deliver({ kind: "finish", lease: this.lease, result });
+      this.isFinishing = true;
+      this.#options.onFinishing();
+      await delivered;
     } catch (error) {
       await this.#failed(claim, error).catch((err: unknown) => {
         // The row still says "running". The next claim finds it abandoned.

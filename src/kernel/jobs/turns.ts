@@ -52,7 +52,7 @@ export async function nextInTurn(database: Database, options: TurnOptions): Prom
   const busy = Map.groupBy(running, (row) => row.queue);
   // Enough queues to fill every free place from an idle one.
   const queues = await queuesInTurn(database, options, limit + busy.size);
-  // If short queues leave places free, the worker asks again at once.
+  // If short queues leave places free, the worker asks again immediately.
   const share = Math.min(limit, Math.ceil((limit + running.length) / queues.length));
   const candidates: { row: JobsTable; ahead: number }[] = [];
   for (const queue of queues) {

@@ -7,7 +7,7 @@ import { uuidv7 } from "#base/ids.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { Peers } from "#engines/peer/port.ts";
 import type { FeedTables } from "../feed-tables.ts";
-import type { Job } from "../job.ts";
+import type { Job, Lane } from "../job.ts";
 import type { Log } from "../kernel.ts";
 import type { Background } from "../leader-work.ts";
 import type { Leadership } from "../leadership.ts";
@@ -46,7 +46,7 @@ export function createWorker(options: WorkerOptions): Background {
   const lanes = [...Map.groupBy(options.jobs, (job) => job.lane)];
   assert(new Set(lanes.map(([{ name }]) => name)).size === lanes.length, "no two lanes have the same name");
   const nodeId = leadership?.selfId ?? null;
-  // With the node's id, a restarted node finds its old jobs at once.
+  // With the node's id, a restarted node finds its old jobs immediately.
   const worker = nodeId ?? uuidv7(clock.now(), options.random);
   const here = createDispatcher({ ...options, jobs, nodeId });
   const dispatch =
@@ -65,6 +65,7 @@ export function createWorker(options: WorkerOptions): Background {
   const forAttempts: AttemptOptions = {
     ...options,
     position: () => position,
+    onFinishing: () => loop.wake(),
     async dispatch(request) {
       const answer = await dispatch(request);
       position = Math.max(position, answer.position);
@@ -90,7 +91,7 @@ export function createWorker(options: WorkerOptions): Background {
     failed: (err, retryInMs) => log("error", "the queue of jobs failed", { retryInMs, err }),
   });
 
-  /** Claims what this node can start now. Returns whether to look again at once. */
+  /** Claims what this node can start now. Returns whether to look again immediately. */
   async function claim(): Promise<boolean> {
     const writes = leadership?.isLeader ?? true;
     const isClosed = (restoredCopy?.closedSince() ?? null) !== null;
@@ -121,14 +122,15 @@ export function createWorker(options: WorkerOptions): Background {
     const fences = new Map(value.running.map(({ id, fence }) => [id, fence]));
     const own = [...attempts];
     for (const attempt of own)
-      if (fences.get(attempt.lease.jobId) !== attempt.lease.fence) attempt.interrupt();
+      if (!attempt.isFinishing && fences.get(attempt.lease.jobId) !== attempt.lease.fence)
+        attempt.interrupt();
     const wanted = lanes
       .map(([lane, inLane]) => ({
         lane: lane.name,
         names: inLane
           .filter((job) => value.due[0]?.[job.name] !== null && mayRun(job))
           .map(({ name }) => name),
-        free: lane.runningMax - own.filter(({ job }) => job.lane === lane).length,
+        free: freeIn(lane),
       }))
       .filter(({ names, free }) => names.length > 0 && free > 0);
     const holding = own.map(({ lease }) => lease.jobId);
@@ -136,6 +138,13 @@ export function createWorker(options: WorkerOptions): Background {
     const hasWork =
       wanted.length > 0 || value.running.some((row) => isAbandoned(row, jobs.get(row.name), seeker));
     return hasWork ? { kind: "claim", worker, holding, lanes: wanted } : null;
+  }
+
+  function freeIn(lane: Lane): number {
+    const inLane = [...attempts].filter(({ job }) => job.lane === lane);
+    // The end of one job and the claim of the next can share a sync to disk. On PostgreSQL they would conflict.
+    const finishing = store.engine === "sqlite" ? inLane.filter(({ isFinishing }) => isFinishing).length : 0;
+    return lane.runningMax - inLane.length + Math.min(finishing, lane.runningMax);
   }
 
   function begin(claimed: Claim): void {

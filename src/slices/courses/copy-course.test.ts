@@ -6,6 +6,7 @@ import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { blobGraceMs } from "#kernel/blob-holds.ts";
 import { coursePartFor } from "#kernel/course-life.ts";
+import { requeueJob, withdrawJob } from "#kernel/job-admin.ts";
 import { holdsNobody } from "#kernel/person-life.ts";
 import type { Slice } from "#kernel/slice.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -251,6 +252,22 @@ eachCourse("copying a course", [materialsSlice, assignmentsSlice, queriesSlice, 
     // The code is available again.
     const again = await copy({ term: failing.course?.term });
     assert.equal((await settled(again)).state, "done");
+  });
+
+  test("a copy shows that its job was canceled, and has nothing twice when that runs again", async () => {
+    const { store } = built().test.kernel;
+    trouble.times = 1;
+    const begun = await copy();
+    const jobId = (await settled(begun)).job?.id ?? "";
+    await store.write(({ database }) => withdrawJob(database, jobId, built().test.clock.now()));
+    assert.equal((await settled(begun)).job?.state, "cancelled");
+    await store.write(({ database }) => requeueJob(database, jobId, 0));
+    const { state, job, course } = await settled(begun);
+    assert.deepEqual([state, job], ["done", null]);
+    const outline = await call<CourseOutline>("instructor", "courses.getOutline", {
+      courseId: course?.courseId ?? "",
+    });
+    assert.equal(outline.sections.length, 1);
   });
 
   test("who may copy, and what is refused", async () => {
