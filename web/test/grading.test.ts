@@ -56,7 +56,7 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
         buffer: Buffer.from("# Sheet\n"),
       });
     await ines.getByRole("button", { name: /^sheet\.md/ }).waitFor();
-    await ines.getByRole("button", { name: say("attachments.remove", { file: "sheet.md" }) }).click();
+    await ines.getByRole("button", { name: say("attach.remove", { file: "sheet.md" }) }).click();
     await ines.getByText(say("attachments.removed", { file: "sheet.md" })).waitFor();
     await ines.getByRole("button", { name: say("draft.undo") }).click();
     await ines.getByRole("button", { name: /^sheet\.md/ }).waitFor();

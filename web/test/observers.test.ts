@@ -70,9 +70,7 @@ test("an observer reads that a file was given back, and cannot open it", async (
     .getByRole("complementary")
     .locator("input[type=file]")
     .setInputFiles({ name: "annotated.md", mimeType: "text/markdown", buffer: Buffer.from("# Look\n") });
-  await teacher.page
-    .getByRole("button", { name: say("attachments.remove", { file: "annotated.md" }) })
-    .waitFor();
+  await teacher.page.getByRole("button", { name: say("attach.remove", { file: "annotated.md" }) }).waitFor();
   const tutor = await demo.openAs("kofi", pathOf("observed-course"));
   const main = tutor.page.getByRole("main");
   await main.getByText(say("observed.feedbackFiles", { count: 1, name: "Mira Osei" })).waitFor();

@@ -1,16 +1,16 @@
 /** Where students write and upload their work before they submit it. */
 
 import { useState } from "react";
+import { AttachmentList } from "../attachments/attachment-list.tsx";
+import { UploadField } from "../attachments/upload-field.tsx";
 import { command, read } from "../client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../contract.ts";
-import { refresh } from "../data.ts";
-import { UploadList } from "../materials/upload-list.tsx";
+import { refresh, useCommand } from "../data.ts";
 import { useUploads } from "../materials/upload-queue.ts";
-import { Button, IconButton } from "../ui/button.tsx";
+import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/fields.tsx";
-import { FileDrop } from "../ui/file-drop.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
-import { bytesText, timeText } from "../ui/pieces.tsx";
+import { timeText } from "../ui/pieces.tsx";
 import { locale, useText } from "../ui/text.ts";
 import { acceptOf, takenText } from "./accepted.ts";
 import { type DraftText, useDraftText } from "./draft-text.ts";
@@ -33,11 +33,11 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
   const written = useDraftText(assignmentId, draft);
   const [isHandingIn, setHandingIn] = useState(false);
   const [error, setError] = useState<unknown>(null);
-  const { queue, items } = useUploads(async (uploadId, _file, key) => {
+  const uploads = useUploads(async (uploadId, _file, key) => {
     await command("assignments.addDraftFile", { assignmentId, uploadId }, key);
     await refresh();
   });
-  const waiting = items.filter(({ state }) => state !== "done" && state !== "failed").length;
+  const { queue, items, pending: waiting } = uploads;
   const room = filesMax - draft.files.length - waiting;
   const unfinished = useUnfinishedFiles(assignmentId, items);
   const isEmpty = draft.files.length === 0 && written.text.trim() === "";
@@ -69,20 +69,14 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
       {acceptsText && <Answer written={written} isReadOnly={isReadOnly} />}
       <Leftovers assignment={assignment} draft={draft} written={written} isReadOnly={isReadOnly} />
       <DraftFiles assignmentId={assignmentId} draft={draft} isReadOnly={isReadOnly} />
-      {room > 0 && (
-        <FileDrop
-          label={text("submit.dropMany", { count: filesMax })}
-          hint={takenText(assignment, text)}
-          accept={acceptOf(assignment)}
-          many={room > 1}
-          isDisabled={isReadOnly}
-          onFiles={(files) => {
-            for (const { id, state } of items) if (state === "done") queue.dismiss(id);
-            queue.add(files.slice(0, room));
-          }}
-        />
-      )}
-      <UploadList queue={queue} items={items.filter(({ state }) => state !== "done")} />
+      <UploadField
+        uploads={uploads}
+        label={text("submit.dropMany", { count: filesMax })}
+        hint={takenText(assignment, text)}
+        accept={acceptOf(assignment)}
+        room={room}
+        isDisabled={isReadOnly}
+      />
       {unfinished.names.map((name) => (
         <Notice key={name} tone="warm" title={text("submit.unfinished", { file: name })}>
           <p>{text("submit.unfinishedHint")}</p>
@@ -176,45 +170,18 @@ interface DraftFilesProps {
 
 function DraftFiles({ assignmentId, draft, isReadOnly }: DraftFilesProps) {
   const text = useText();
-  const [error, setError] = useState<unknown>(null);
+  const remove = useCommand("assignments.removeDraftFile");
   if (draft.files.length === 0) return null;
   return (
     <div className="stack-tight">
       <h3>{text("submit.draftFiles")}</h3>
-      <ErrorNotice error={error} />
-      <ul className="list">
-        {draft.files.map(({ fileId, file: { fileName, bytes } }) => (
-          <li key={fileId}>
-            <div className="grow">
-              <p className="item-title">{fileName}</p>
-              <p className="faint">
-                {bytesText(bytes)} · {text("submit.notYet")}
-              </p>
-            </div>
-            <IconButton
-              icon="download"
-              label={text("submit.download", { file: fileName })}
-              onPress={() =>
-                void read("assignments.downloadDraftFile", { assignmentId, fileId }).then(
-                  ({ url }) => location.assign(`${url}?download`),
-                  setError,
-                )
-              }
-            />
-            <IconButton
-              icon="close"
-              label={text("submit.removeFile", { file: fileName })}
-              isDisabled={isReadOnly}
-              onPress={() =>
-                void command("assignments.removeDraftFile", { assignmentId, fileId }).then(
-                  () => refresh(),
-                  setError,
-                )
-              }
-            />
-          </li>
-        ))}
-      </ul>
+      <AttachmentList
+        items={draft.files}
+        keyOf={({ fileId }) => fileId}
+        noteOf={() => text("submit.notYet")}
+        linkOf={({ fileId }) => read("assignments.downloadDraftFile", { assignmentId, fileId })}
+        onRemove={isReadOnly ? undefined : ({ fileId }) => remove.run({ assignmentId, fileId })}
+      />
     </div>
   );
 }

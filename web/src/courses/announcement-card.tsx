@@ -2,11 +2,11 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { dateTimeIn } from "../assignments/course-dates.ts";
+import { AttachmentList } from "../attachments/attachment-list.tsx";
 import { read } from "../client.ts";
 import type { Announcement, Course } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { Markdown } from "../materials/markdown.tsx";
-import { AttachmentList } from "../queries/attachments.tsx";
 import { Button } from "../ui/button.tsx";
 import { Menu, type MenuAction } from "../ui/menu.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
@@ -130,8 +130,9 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
       </h3>
       {body !== "" && <Markdown source={body} />}
       <AttachmentList
-        attachments={announcement.files.map(({ fileId, file }) => ({ attachmentId: fileId, file }))}
-        urlOf={urlOfFile}
+        items={announcement.files}
+        keyOf={({ fileId }) => fileId}
+        linkOf={({ fileId }) => read("courses.getAnnouncementFile", { fileId })}
       />
       <Readers announcement={announcement} />
       {mayChange && (
@@ -144,10 +145,6 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
       )}
     </article>
   );
-}
-
-async function urlOfFile(fileId: string): Promise<string> {
-  return (await read("courses.getAnnouncementFile", { fileId })).url;
 }
 
 function When({ announcement, course }: Pick<AnnouncementCardProps, "announcement" | "course">) {

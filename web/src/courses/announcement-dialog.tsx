@@ -2,11 +2,11 @@
 import { useState } from "react";
 import { dateTimeIn } from "../assignments/course-dates.ts";
 import { fieldOf, instantOf } from "../assignments/course-time.ts";
+import { AttachmentsField, useFiles } from "../attachments/attachments-field.tsx";
 import { CallError, command, read } from "../client.ts";
 import type { Announcement, Course } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { PageConflict } from "../materials/page-conflict.tsx";
-import { AttachmentsField, useFiles } from "../queries/attachments.tsx";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/choices.tsx";
 import { Dialog } from "../ui/dialog.tsx";

@@ -1,5 +1,6 @@
 /** Adds, replaces and removes captions (WebVTT files) of a recording. */
 import { useState } from "react";
+import { UploadField } from "../attachments/upload-field.tsx";
 import type { Material } from "../contract.ts";
 import { useCommand, useRead } from "../data.ts";
 import { forgetDraft } from "../drafts.ts";
@@ -7,12 +8,10 @@ import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Draft } from "../ui/draft.tsx";
 import { TextField } from "../ui/fields.tsx";
-import { FileDrop } from "../ui/file-drop.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { EmptyState } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
-import { UploadList } from "./upload-list.tsx";
 import { useUploads } from "./upload-queue.ts";
 import "./messages.ts";
 
@@ -44,7 +43,7 @@ function Captions({ material }: { readonly material: Material }) {
   const add = useCommand("materials.addCaptions");
   const remove = useCommand("materials.removeCaptions");
   const shownLabel = label.trim() === "" ? languageName(language) : label.trim();
-  const { queue, items } = useUploads(async (uploadId, _file, key) => {
+  const uploads = useUploads(async (uploadId, _file, key) => {
     const before = captions.filter((each) => each.language.toLowerCase() === language.toLowerCase());
     await add.run({ materialId, language, label: shownLabel, uploadId }, key);
     // Remove the old captions only after the new ones are saved.
@@ -96,13 +95,14 @@ function Captions({ material }: { readonly material: Material }) {
           maxLength={60}
         />
       </Draft>
-      <FileDrop
+      <UploadField
+        uploads={uploads}
         label={text("captions.drop")}
         hint={text("captions.dropHint")}
         accept={[".vtt", "text/vtt"]}
-        onFiles={(files) => queue.add(files)}
+        room={1}
+        showsDone
       />
-      <UploadList queue={queue} items={items} />
     </div>
   );
 }

@@ -4,6 +4,7 @@
  */
 import { Navigate, useParams, useRouter } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
+import { UploadField } from "../attachments/upload-field.tsx";
 import { CallError, command, read } from "../client.ts";
 import type { Material } from "../contract.ts";
 import { useIsOpen } from "../courses/if-open.tsx";
@@ -13,7 +14,6 @@ import { Loaded } from "../frame/loaded.tsx";
 import { atNode } from "../nodes.ts";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/fields.tsx";
-import { FileDrop } from "../ui/file-drop.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { PageTitle } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
@@ -22,7 +22,6 @@ import { Markdown } from "./markdown.tsx";
 import { PageConflict } from "./page-conflict.tsx";
 import { PageImageDialog } from "./page-image.tsx";
 import { PlaceLink, places } from "./place-link.tsx";
-import { UploadList } from "./upload-list.tsx";
 import { useUploads } from "./upload-queue.ts";
 import "./messages.ts";
 import "./reader.css";
@@ -145,7 +144,7 @@ function Editor({ material, saved, begun }: EditorProps) {
     setConflict(null);
   }
 
-  const { queue, items } = useUploads(async (uploadId, _file, key) => {
+  const uploads = useUploads(async (uploadId, _file, key) => {
     const { imageId } = await command("materials.addPageImage", { materialId, uploadId }, key);
     setImages(addressesOf(await read("materials.getPage", { materialId })));
     setAsked((before) => [...before, imageId]);
@@ -208,13 +207,14 @@ function Editor({ material, saved, begun }: EditorProps) {
           <Markdown source={source} imageUrl={(id) => images.get(id) ?? null} />
         </section>
       </div>
-      <FileDrop
+      <UploadField
+        uploads={uploads}
         label={text("page.dropImage")}
         hint={text("page.dropImageHint")}
         accept={["image/png", "image/jpeg", "image/gif", "image/webp"]}
-        onFiles={(files) => queue.add(files)}
+        room={1}
+        showsDone
       />
-      <UploadList queue={queue} items={items} />
       <PageImageDialog
         key={imageId ?? ""}
         image={imageId === undefined ? null : { url: images.get(imageId) ?? null }}

@@ -1,16 +1,15 @@
 /** The revisions of a material, with buttons to open or restore one. */
+import { UploadField } from "../attachments/upload-field.tsx";
 import type { Material } from "../contract.ts";
 import { useCommand, useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { FileDrop } from "../ui/file-drop.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { Badge, DateTime } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { PlaceLink, places } from "./place-link.tsx";
-import { UploadList } from "./upload-list.tsx";
 import { useUploads } from "./upload-queue.ts";
 import "./messages.ts";
 
@@ -37,21 +36,20 @@ function History({ material, onClose }: { readonly material: Material; readonly 
   const withdraw = useCommand("materials.withdrawMaterialRevision");
   const replace = useCommand("materials.replaceMaterialFile");
   const version = now.data?.version ?? material.version;
-  const { queue, items } = useUploads(async (uploadId, _file, key) => {
+  const uploads = useUploads(async (uploadId, _file, key) => {
     await replace.run({ materialId, version, uploadId }, key);
     toast(text("history.replaced", { title }));
   });
   return (
     <div className="stack">
       {kind === "file" && (
-        <>
-          <FileDrop
-            label={text("history.drop")}
-            hint={text("history.dropHint")}
-            onFiles={(files) => queue.add(files)}
-          />
-          <UploadList queue={queue} items={items} />
-        </>
+        <UploadField
+          uploads={uploads}
+          label={text("history.drop")}
+          hint={text("history.dropHint")}
+          room={1}
+          showsDone
+        />
       )}
       <ErrorNotice error={restore.error ?? withdraw.error} />
       <Loaded of={revisions}>

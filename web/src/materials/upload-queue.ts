@@ -228,11 +228,15 @@ export class UploadQueue {
   }
 }
 
-/** The queue lives as long as the component. People are warned if they leave during an upload. */
-export function useUploads(finish: Finish): {
+export interface Uploads {
   readonly queue: UploadQueue;
   readonly items: readonly UploadItem[];
-} {
+  /** How many files are still on their way. */
+  readonly pending: number;
+}
+
+/** The queue lives as long as the component. People are warned if they leave during an upload. */
+export function useUploads(finish: Finish): Uploads {
   const kept = useRef<UploadQueue | null>(null);
   kept.current ??= new UploadQueue();
   const queue = kept.current;
@@ -248,7 +252,8 @@ export function useUploads(finish: Finish): {
     addEventListener("beforeunload", ask);
     return () => removeEventListener("beforeunload", ask);
   }, [isBusy]);
-  return { queue, items };
+  const pending = items.filter(({ state }) => state !== "done" && state !== "failed").length;
+  return { queue, items, pending };
 }
 
 /**

@@ -1,5 +1,6 @@
 /** The form for an answer or a follow-up. The browser keeps the draft until it's sent. */
 import { useEffect, useRef, useState } from "react";
+import { AttachmentsField } from "../attachments/attachments-field.tsx";
 import { CallError } from "../client.ts";
 import type { QueryThread } from "../contract.ts";
 import { useCommand } from "../data.ts";
@@ -9,7 +10,7 @@ import { Form } from "../ui/form.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
-import { AttachmentsField, useAttachments } from "./attachments.tsx";
+import { useAttachments } from "./attachments.tsx";
 import "./messages.ts";
 
 /** How often colleagues are told that someone is still writing. */

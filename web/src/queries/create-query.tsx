@@ -1,7 +1,7 @@
 /** Asks the instructors of a course a question. */
-
 import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { AttachmentsField } from "../attachments/attachments-field.tsx";
 import type { Course } from "../contract.ts";
 import { isOpen } from "../courses/course-context.ts";
 import { useCommand, useRead } from "../data.ts";
@@ -14,7 +14,7 @@ import { EmptyState, PageHead } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { aboutFrom, type QuerySubject, useSubjectTitle } from "./about.tsx";
-import { AttachmentsField, useAttachments } from "./attachments.tsx";
+import { useAttachments } from "./attachments.tsx";
 import { CourseCrumbs } from "./crumbs.tsx";
 import { Similar } from "./similar.tsx";
 import "./messages.ts";

@@ -1,5 +1,4 @@
 /** A question with its answers. */
-
 import { Link, useParams } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import { CallError } from "../client.ts";
@@ -14,7 +13,7 @@ import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton } from "../ui/p
 import { useText } from "../ui/text.ts";
 import { SubjectLink } from "./about.tsx";
 import { AnswerForm } from "./answer-query.tsx";
-import { AttachmentList } from "./attachments.tsx";
+import { QueryFiles } from "./attachments.tsx";
 import { CourseCrumbs } from "./crumbs.tsx";
 import { EditText } from "./edit-text.tsx";
 import { Revisions } from "./list-revisions.tsx";
@@ -122,7 +121,7 @@ function Question({ thread, isChangeable, mayTeach }: QuestionProps) {
         ...(query.editedAt === null ? [] : [text("query.edited")]),
       ]}
     >
-      <AttachmentList attachments={attachments} />
+      <QueryFiles attachments={attachments} />
       <div className="row">
         {isChangeable && query.isOwn && query.answerCount === 0 && !query.isMerged && (
           <Button look="quiet" onPress={() => setEditing(true)}>
@@ -173,7 +172,7 @@ function AnswerPost({ thread, answer, mayTeach, isClosed }: AnswerPostProps) {
         ...(answer.editedAt === null ? [] : [text("query.edited")]),
       ]}
     >
-      <AttachmentList attachments={answer.attachments} />
+      <QueryFiles attachments={answer.attachments} />
       <ErrorNotice error={endorse.error} />
       <div className="row">
         {answer.isOwn && !isClosed && (
