@@ -17,6 +17,7 @@ import { createMailer } from "#engines/mail/mailer.ts";
 import { callBack, callBackProof } from "#engines/peer/call-back.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
+import { usedBlobsOf } from "#kernel/collector.ts";
 import { countOpenJobs } from "#kernel/job-admin.ts";
 import { type Kernel, type Log, openKernel } from "#kernel/kernel.ts";
 import { createKeyring } from "#kernel/keyring.ts";
@@ -123,6 +124,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     seen.cluster = cluster;
     const localBlobs = await openLocalBlobStore({
       folder: places.blobs,
+      usedBlobs: (names) => usedBlobsOf(store, names),
       clock,
       random,
       report: (report) => log(report.kind === "recovered" ? "info" : "error", "files on disk", { ...report }),

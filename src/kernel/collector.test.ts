@@ -11,7 +11,7 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { blobGraceMs, blobMigrations, heldBlobs } from "./blob-holds.ts";
-import { collectSchedule, orphanAgeMs, sweepSchedule } from "./collector.ts";
+import { collectSchedule, orphanAgeMs, sweepSchedule, usedBlobsOf } from "./collector.ts";
 import { Refusal } from "./errors.ts";
 import { scrubSchedule } from "./scrub.ts";
 
@@ -63,6 +63,17 @@ async function put(blobs: BlobStore, text: string) {
 }
 
 eachEngine("blobs in use", (engine) => {
+  test("only held blobs are free of their sender's limit", async (t) => {
+    const { blobs, store, hold, release } = await setUp(t, engine);
+    const [held, released, unused] = await Promise.all([put(blobs, "a"), put(blobs, "b"), put(blobs, "c")]);
+    for (const blob of [held, released]) await hold(blob, "materials:1");
+    await release(released.sha256, "materials:1");
+    assert.deepEqual(
+      await usedBlobsOf(store, [held.sha256, released.sha256, unused.sha256]),
+      new Set([held.sha256]),
+    );
+  });
+
   test("a blob stays while anybody refers to it, and goes after the grace time", async (t) => {
     const { clock, blobs, hold, release, collect } = await setUp(t, engine);
     const blob = await put(blobs, "a worksheet");

@@ -130,3 +130,20 @@ async function knownOf(store: Store, names: readonly string[]): Promise<Set<stri
   );
   return new Set(value.map(({ sha256 }) => sha256));
 }
+
+/** Which of these blobs a row holds. The others count against the limit of the person who uploaded them. */
+export async function usedBlobsOf(store: Store, names: readonly string[]): Promise<Set<string>> {
+  const used = new Set<string>();
+  for (let start = 0; start < names.length; start += collectChunkMax) {
+    const { value } = await store.read((database) =>
+      tablesOf<BlobTables>(database)
+        .selectFrom("blobs")
+        .select("sha256")
+        .where("sha256", "in", names.slice(start, start + collectChunkMax))
+        .where("released_at", "is", null)
+        .execute(),
+    );
+    for (const { sha256 } of value) used.add(sha256);
+  }
+  return used;
+}

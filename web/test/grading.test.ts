@@ -55,11 +55,11 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
         mimeType: "text/markdown",
         buffer: Buffer.from("# Sheet\n"),
       });
-    await ines.getByRole("button", { name: /^sheet\.md/ }).waitFor();
+    await ines.getByRole("button", { name: say("attach.download", { file: "sheet.md" }) }).waitFor();
     await ines.getByRole("button", { name: say("attach.remove", { file: "sheet.md" }) }).click();
     await ines.getByText(say("attachments.removed", { file: "sheet.md" })).waitFor();
     await ines.getByRole("button", { name: say("draft.undo") }).click();
-    await ines.getByRole("button", { name: /^sheet\.md/ }).waitFor();
+    await ines.getByRole("button", { name: say("attach.download", { file: "sheet.md" }) }).waitFor();
   });
 
   await step("writes a rubric and says that two mark", async () => {
@@ -84,7 +84,7 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
 
   const lena = await open("lena", page);
   await step("the student sees file and rubric, hands in and gets a receipt", async () => {
-    await lena.getByRole("button", { name: /^sheet\.md/ }).waitFor();
+    await lena.getByRole("button", { name: say("attach.download", { file: "sheet.md" }) }).waitFor();
     assert.equal(await lena.getByRole("button", { name: say("remove") }).count(), 0);
     await lena.getByText(say("rubric.forStudents", { points: 10 })).waitFor();
     await lena.getByLabel(say("submit.answer")).fill("It was **short**.");

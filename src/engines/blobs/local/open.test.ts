@@ -10,15 +10,20 @@ import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { BlobError, type BlobStore } from "../port.ts";
+import { nodeFiles } from "./file-port.ts";
 import { openLocalBlobStore } from "./open.ts";
-import type { BlobLimits, BlobReport } from "./options.ts";
+import type { BlobLimits, BlobReport, LocalBlobStoreOptions } from "./options.ts";
 
 const mebibyte = 1024 * 1024;
 const shaOf = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
 const isBlobError = (code: BlobError["code"]) => (error: unknown) =>
   error instanceof BlobError && error.code === code;
 
-async function setUp(t: TestContext, limits: Partial<BlobLimits> = {}) {
+async function setUp(
+  t: TestContext,
+  limits: Partial<BlobLimits> = {},
+  more: Partial<LocalBlobStoreOptions> = {},
+) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-blobs-"));
   const clock = new ManualClock();
   const reports: BlobReport[] = [];
@@ -29,6 +34,7 @@ async function setUp(t: TestContext, limits: Partial<BlobLimits> = {}) {
       random: seededRandom(clock.now()),
       limits: { diskReserveBytes: 0, ...limits },
       report: (report) => reports.push(report),
+      ...more,
     });
   const blobs = await start();
   t.after(async () => {
@@ -260,4 +266,59 @@ test("names from outside never reach the file system", async (t) => {
     bytesExpected: 1,
   });
   assert.equal((await blobs.upload(id))?.fileName, "fdp.exe");
+});
+
+const begin = (blobs: BlobStore, mebibytes: number | null, owner = "person:ada") =>
+  blobs.beginUpload({ owner, fileName: "a.bin", bytesExpected: mebibytes && mebibytes * mebibyte });
+
+test("unfinished and unused uploads count against their owner's limit, even if deleted or after a restart", async (t) => {
+  const used = new Set<string>();
+  const { blobs, clock, start } = await setUp(
+    t,
+    { unusedBytesPerOwnerMax: 3 * mebibyte },
+    { usedBlobs: async () => used },
+  );
+  const overLimit = { code: "too_large", message: /your limit of 3 MiB/ };
+  const first = await put(blobs, Buffer.alloc(2 * mebibyte, 1));
+  const unfinished = await begin(blobs, 1);
+  await assert.rejects(begin(blobs, 1), overLimit);
+  await begin(blobs, 3, "person:bo");
+
+  await blobs.abandonUpload(unfinished.id);
+  used.add(first.sha256);
+  const second = await put(blobs, Buffer.alloc(3 * mebibyte, 2));
+  await blobs.abandonUpload(second.id);
+  await blobs.close();
+  clock.advance(1);
+  const again = await start();
+  assert.equal(await again.upload(second.id), null);
+  await assert.rejects(begin(again, 1), overLimit);
+
+  clock.advance(24 * 3_600_000);
+  assert.equal(await again.expireUploads(), 3);
+  await begin(again, 3);
+  await again.close();
+});
+
+test("an upload of unknown size stops at its owner's limit, however often it's continued", async (t) => {
+  const { blobs } = await setUp(
+    t,
+    { unusedBytesPerOwnerMax: 3 * mebibyte },
+    { usedBlobs: async () => new Set() },
+  );
+  const { id } = await begin(blobs, null);
+  for (const offset of [0, 3, 3]) {
+    const source = Readable.from(Array(5).fill(Buffer.alloc(mebibyte)));
+    await assert.rejects(blobs.appendToUpload(id, offset * mebibyte, source), isBlobError("too_large"));
+  }
+  assert.equal((await blobs.upload(id))?.bytesReceived, 3 * mebibyte);
+});
+
+test("on a small disk, one owner gets half of what is free, also with many uploads at once", async (t) => {
+  const files = { ...nodeFiles, freeBytes: async () => 8 * mebibyte };
+  const { blobs } = await setUp(t, {}, { files, usedBlobs: async () => new Set() });
+  await assert.rejects(begin(blobs, 5), /at most 4 MiB/);
+  await begin(blobs, 2);
+  const tried = await Promise.allSettled([2, 2, 2].map((size) => begin(blobs, size)));
+  assert.ok(tried.filter(({ status }) => status === "fulfilled").length <= 1);
 });

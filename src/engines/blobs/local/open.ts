@@ -34,6 +34,8 @@ import {
   defaultBlobLimits,
   type LocalBlobStoreOptions,
 } from "./options.ts";
+import type { UsedBlobs } from "./owner-share.ts";
+import { countEveryBytes, demandFairShare } from "./owner-share.ts";
 import { type Places, placeBlob, placesIn } from "./places.ts";
 import { BlobReader } from "./read-blob.ts";
 import { recoverUploads } from "./recover.ts";
@@ -67,6 +69,8 @@ interface UploadState {
   record: UploadRecord;
   /** The hash of the durable bytes. Null if they must be read again. */
   hash: Hash | null;
+  /** See `CountedUpload`. */
+  bytesCounted: number;
   /** Set while a call works on the upload. */
   work: { readonly interruption: Interruption; readonly over: Promise<void> } | null;
 }
@@ -78,6 +82,7 @@ class LocalBlobStore implements LocalBlobs {
   readonly #random: Random;
   readonly #report: (report: BlobReport) => void;
   readonly #limits: BlobLimits;
+  readonly #usedBlobs: UsedBlobs | undefined;
   readonly #files: FilePort;
   readonly #places: Places;
   readonly #uploads = new Map<string, UploadState>();
@@ -98,9 +103,11 @@ class LocalBlobStore implements LocalBlobs {
     this.#random = options.random;
     this.#report = (each) => options.report?.(each);
     this.#limits = { ...defaultBlobLimits, ...options.limits };
+    this.#usedBlobs = options.usedBlobs;
     this.#files = files;
     this.#places = places;
-    for (const record of records) this.#uploads.set(record.id, { record, hash: null, work: null });
+    for (const record of records)
+      this.#uploads.set(record.id, { record, hash: null, bytesCounted: 0, work: null });
   }
 
   async beginUpload(wish: {
@@ -124,6 +131,7 @@ class LocalBlobStore implements LocalBlobs {
         expiresAt: now + this.#limits.uploadLifetimeMs,
       },
       hash: createHash("sha256"),
+      bytesCounted: 0,
       work: null,
     };
     // Counted from now on, so that many uploads started at the same time can't exceed the limit.
@@ -131,6 +139,7 @@ class LocalBlobStore implements LocalBlobs {
     try {
       return await this.#working(state, async () => {
         await this.#demandRoom(bytesExpected ?? 0);
+        await this.#demandShare(owner);
         await this.#save(state, {});
         if (bytesExpected === 0) await this.#withPart(state, (part) => this.#finish(state, part));
         return viewOf(state);
@@ -181,6 +190,8 @@ class LocalBlobStore implements LocalBlobs {
     const state = this.#uploads.get(id);
     if (state === undefined) return;
     await this.#working(state, async () => {
+      if (state.record.finished !== null && state.record.expiresAt > this.#clock.now())
+        return this.#save(state, { isAbandoned: true, fileName: "" });
       // Delete the record first. Bytes without a record are cleaned up at the next start, but a record without bytes
       // would look like damage.
       await this.#files.unlink(this.#places.record(id));
@@ -348,7 +359,15 @@ class LocalBlobStore implements LocalBlobs {
         await this.#demandRoom(0);
         await this.#save(state, { bytesDurable: bytes, expiresAt: this.#newExpiry() });
       };
-      const demandFits = (bytes: number) => this.#demandFits(bytes, state.record.bytesExpected);
+      const demandFits = async (bytes: number) => {
+        const { owner, bytesExpected } = state.record;
+        this.#demandFits(bytes, bytesExpected);
+        if (bytesExpected !== null || bytes < state.bytesCounted + countEveryBytes) return;
+        state.bytesCounted = bytes;
+        await this.#demandShare(owner);
+      };
+      // Count again from the start, or each new attempt would get past the limit by a little more.
+      state.bytesCounted = 0;
       const silence = this.#watchSilence(work);
       const taken = await takeBytes(
         source,
@@ -465,7 +484,8 @@ class LocalBlobStore implements LocalBlobs {
 
   #living(id: string): UploadState | null {
     const state = uuidPattern.test(id) ? this.#uploads.get(id) : undefined;
-    return state === undefined || state.record.expiresAt <= this.#clock.now() ? null : state;
+    if (state === undefined || state.record.isAbandoned) return null;
+    return state.record.expiresAt <= this.#clock.now() ? null : state;
   }
 
   #demandLiving(id: string): UploadState {
@@ -504,6 +524,18 @@ class LocalBlobStore implements LocalBlobs {
         `You're uploading ${unfinished.length} files at the same time, which is the maximum. Wait until one is done.`,
       );
     await this.abandonUpload(oldest.record.id);
+  }
+
+  async #demandShare(owner: string): Promise<void> {
+    const usedBlobs = this.#usedBlobs;
+    if (usedBlobs === undefined) return;
+    const { unusedBytesPerOwnerMax: bytesMax, diskReserveBytes } = this.#limits;
+    const now = this.#clock.now();
+    const own = [...this.#uploads.values()].filter(
+      ({ record }) => record.owner === owner && record.expiresAt > now,
+    );
+    const freeBytes = (await this.#files.freeBytes(this.#places.uploads)) - diskReserveBytes;
+    await demandFairShare(own, { bytesMax, freeBytes, usedBlobs });
   }
 
   async #demandRoom(bytes: number): Promise<void> {

@@ -2,6 +2,7 @@
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
 import type { FilePort } from "./file-port.ts";
+import type { UsedBlobs } from "./owner-share.ts";
 
 /** What admins should know. */
 export type BlobReport =
@@ -27,6 +28,8 @@ export interface LocalBlobStoreOptions {
   readonly random: Random;
   /** Called for damage, and for repairs after a crash. Written to the log. */
   readonly report?: (report: BlobReport) => void;
+  /** Needed to limit each owner's unused uploads. Without it, they have no limit. */
+  readonly usedBlobs?: UsedBlobs;
   /** Tests pass a file system that fails. */
   readonly files?: FilePort;
 }
@@ -36,6 +39,8 @@ export interface BlobLimits {
   readonly fileBytesMax: number;
   /** Maximum number of unfinished uploads per owner. */
   readonly unfinishedPerOwnerMax: number;
+  /** Maximum size of an owner's unfinished and unused uploads together. Less if the disk is nearly full. */
+  readonly unusedBytesPerOwnerMax: number;
   /** How long an inactive upload is kept. */
   readonly uploadLifetimeMs: number;
   /** Disconnects a sender that is silent for this long. The upload can be resumed. */
@@ -47,6 +52,7 @@ export interface BlobLimits {
 export const defaultBlobLimits: BlobLimits = {
   fileBytesMax: 5 * 1024 ** 3,
   unfinishedPerOwnerMax: 32,
+  unusedBytesPerOwnerMax: 10 * 1024 ** 3,
   uploadLifetimeMs: 24 * 60 * 60 * 1_000,
   silenceMsMax: 60_000,
   diskReserveBytes: 256 * 1024 ** 2,

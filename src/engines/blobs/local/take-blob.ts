@@ -31,7 +31,7 @@ export async function takeBlob(taking: BlobTaking): Promise<void> {
   const part = await files.open(places.part(id), "create");
   try {
     const hash = createHash("sha256");
-    const demandFits = (bytes: number) => {
+    const demandFits = async (bytes: number) => {
       if (bytes > blob.bytes) throw wrongBytes(blob);
     };
     const checkpoint = async () => {

@@ -14,7 +14,7 @@ export interface Taking {
   readonly from: number;
   readonly hash: Hash;
   /** Throws if the total would be too large. */
-  readonly demandFits: (bytes: number) => void;
+  readonly demandFits: (bytes: number) => Promise<void>;
   /** Called with the number of durable bytes. Not called again before it has resolved. */
   readonly checkpoint: (bytes: number) => Promise<void>;
 }
@@ -92,7 +92,7 @@ export async function takeBytes(
         break;
       }
       const chunk = next.value;
-      brokenBy = refusalOf(taking, arrived + chunk.byteLength);
+      brokenBy = await refusalOf(taking, arrived + chunk.byteLength);
       if (brokenBy !== null || chunk.byteLength === 0) continue;
       onBytes();
       hash.update(chunk);
@@ -119,9 +119,9 @@ export async function takeBytes(
   return { bytes: arrived, brokenBy };
 }
 
-function refusalOf(taking: Taking, bytes: number): Taken["brokenBy"] {
+async function refusalOf(taking: Taking, bytes: number): Promise<Taken["brokenBy"]> {
   try {
-    taking.demandFits(bytes);
+    await taking.demandFits(bytes);
     return null;
   } catch (cause) {
     return { cause };

@@ -20,6 +20,8 @@ export interface UploadRecord {
    */
   readonly finished: FinishedUpload | null;
   readonly expiresAt: number;
+  /** Deleted after it was finished. Its blob stays on the disk, so it counts for its owner until it expires. */
+  readonly isAbandoned?: true;
 }
 
 const recordFormat = 1;
