@@ -40,9 +40,9 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
   await page.getByRole("dialog").getByText(say("csv.outText")).waitFor();
   assert.equal(await page.getByText(say("csv.outBack")).count(), 0);
   await page.goto(`/courses/${courseId}/people`);
-  await page.getByRole("link", { name: say("roster.earlier") }).click();
-  await page.getByText(say("roster.archived")).waitFor();
-  assert.equal(await page.getByRole("heading", { name: say("roster.title") }).count(), 0);
+  await page.getByRole("link", { name: say("memberImport.earlier") }).click();
+  await page.getByText(say("memberImport.archived")).waitFor();
+  assert.equal(await page.getByRole("heading", { name: say("memberImport.title") }).count(), 0);
   const assignments = await demo.call<{ items: { assignmentId: string; title: string }[] }>(
     "ines",
     "assignments.listAssignments",

@@ -6,14 +6,11 @@ import { type Expression, type ExpressionBuilder, isExpression, type Kysely } fr
 import { present } from "#base/assert.ts";
 import type { TablesWith } from "../drop-rows.ts";
 import { Refusal } from "../errors.ts";
-import type { FileKindName } from "../file-kinds.ts";
-import { pagesOf, requireFile, requireKind } from "../file-kinds.ts";
-import type { UploadedBlob } from "../held-blobs.ts";
-import { uploadOf } from "../held-blobs.ts";
+import { type FileKindName, pagesOf, requireFile, requireKind } from "../file-kinds.ts";
+import { type UploadedBlob, uploadOf } from "../held-blobs.ts";
 import type { PrepareContext } from "../operation.ts";
 import type { Step } from "../step.ts";
-import type { FileColumns } from "./file-columns.ts";
-import { columnsOfFile } from "./file-columns.ts";
+import { columnsOfFile, type FileColumns } from "./file-columns.ts";
 
 type Column<Row> = keyof Row & string;
 

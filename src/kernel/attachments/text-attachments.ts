@@ -2,12 +2,10 @@
 import type { Kysely } from "kysely";
 import { changedBy } from "../actor.ts";
 import type { TablesWith } from "../drop-rows.ts";
-import type { Problem } from "../errors.ts";
-import { invalidField } from "../errors.ts";
+import { invalidField, type Problem } from "../errors.ts";
 import type { CommandContext } from "../operation.ts";
 import type { ScheduleRun } from "../slice-schedule.ts";
-import type { AnyTables } from "./attachments.ts";
-import { attachments, matching } from "./attachments.ts";
+import { type AnyTables, attachments, matching } from "./attachments.ts";
 import type { FileColumns } from "./file-columns.ts";
 
 /** Unsent files of one kind that a person can have in a course. */

@@ -8,8 +8,7 @@ import type { Contributors } from "../contributions/point.ts";
 import { jobFor, lanes } from "../job.ts";
 import type { Step } from "../step.ts";
 import type { CountColumns, ImporterSpec, LineQuery } from "./spec.ts";
-import type { ImportColumns, ImportLineColumns } from "./tables.ts";
-import { importTables } from "./tables.ts";
+import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 
 /** The job that applies an importer's previews. */
 export function applyJobOf<Tables, Row extends ImportColumns, Line extends ImportLineColumns>(
@@ -18,22 +17,26 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
   const tables = importTables<Tables, Row, Line>(spec);
   const { applier } = spec;
 
-  /** Applies the next lines. Returns whether there may be more. */
-  async function applyNext(step: Step<Tables>, importId: string, slices: Contributors): Promise<boolean> {
+  /** Applies the next lines. Returns how many are done so far, or null at the end. */
+  async function applyNext(
+    step: Step<Tables>,
+    importId: string,
+    slices: Contributors,
+  ): Promise<number | null> {
     const { tx, now } = step;
     const row = await tables.find(tx, importId);
-    if (row?.state !== "applying") return false;
+    if (row?.state !== "applying") return null;
     const problem = (await applier.problem?.(tx, row)) ?? null;
     if (problem !== null) {
       await tables.update(tx, importId, { state: "failed", problem, ended_at: now });
-      return false;
+      return null;
     }
     const all = tables.selectLines(tx, importId) as unknown as LineQuery<Line>;
     const lines: Line[] = await applier.pending(all, row).execute();
     if (lines.length === 0) {
       await tables.update(tx, importId, { state: "done", ended_at: now });
       applier.finish?.(step, row);
-      return false;
+      return null;
     }
     const done: Line[] = [];
     for (const changes of await applier.apply(step, row, lines, slices)) {
@@ -44,7 +47,7 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
     const { position } = present(done.at(-1), "a step applies at least one line");
     const skipped = row.skipped + done.filter((line) => line.skipped !== null).length;
     await tables.update(tx, importId, { ...applier.advance(row, position, done), skipped });
-    return true;
+    return position + 1;
   }
 
   return jobFor<Tables>()({
@@ -53,9 +56,17 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
     inputSchema: z.strictObject({ importId: z.string() }),
     lane: lanes.bulk,
     attemptsMax: 20,
-    async run({ input, write, signal, services }) {
-      while (await write((step) => applyNext(step, input.importId, services.slices))) signal.throwIfAborted();
-      return {};
+    async run({ input: { importId }, read, write, progress, services, signal }) {
+      const [last] = await read((db) =>
+        tables.selectLines(db, importId).clearOrderBy().orderBy("position", "desc").limit(1).execute(),
+      );
+      const total = (last?.position ?? 0) + 1;
+      for (;;) {
+        signal.throwIfAborted();
+        const done = await write((step) => applyNext(step, importId, services.slices));
+        if (done === null) return {};
+        progress(done / total, `${done} of ${total}`);
+      }
     },
   });
 }

@@ -5,10 +5,10 @@
  */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import type { Actor } from "../actor.ts";
-import { changedBy } from "../actor.ts";
+import { type Actor, changedBy } from "../actor.ts";
 import { Refusal } from "../errors.ts";
 import { uploadOf } from "../held-blobs.ts";
+import { type JobProgress, jobAbout } from "../jobs/progress.ts";
 import type { CommandContext } from "../operation.ts";
 import { cutPage, decodeCursor, pageById } from "../paging.ts";
 import { denyNotFound, refusalOfDecision } from "../policy.ts";
@@ -16,10 +16,8 @@ import { scheduleFor } from "../slice-schedule.ts";
 import type { Step } from "../step.ts";
 import { applyJobOf } from "./apply-job.ts";
 import { readJobOf } from "./read-job.ts";
-import type { CountColumns, ImporterSpec, OwnColumns } from "./spec.ts";
-import { zeroCounts } from "./spec.ts";
-import type { ImportColumns, ImportLineColumns } from "./tables.ts";
-import { importTables } from "./tables.ts";
+import { type CountColumns, type ImporterSpec, type OwnColumns, zeroCounts } from "./spec.ts";
+import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 
 export const applyRefusals = {
   not_ready: "failed_precondition",
@@ -46,6 +44,7 @@ export function importer<
   Output,
 >(spec: ImporterSpec<Tables, Row, Line, Counts, Output>) {
   type Db = Kysely<Tables>;
+  type Shown = Output & { job: JobProgress | null };
   type Read<Input> = { readonly db: Db; readonly actor: Actor; readonly input: Input };
   type Command<Input> = Step<Tables> &
     Pick<CommandContext<Tables, Input, unknown>, "actor" | "input" | "blob">;
@@ -60,9 +59,19 @@ export function importer<
     return row;
   }
 
+  async function showAll(db: Db, rows: readonly Row[], actor: Actor): Promise<Shown[]> {
+    const shown: Shown[] = [];
+    for (const output of await spec.show(db, rows, actor)) {
+      const { id, state } = present(rows[shown.length], "one row makes one import");
+      const type = state === "reading" ? readJob : state === "applying" ? applyJob : null;
+      shown.push({ ...output, job: type && (await jobAbout(db, [type], id)) });
+    }
+    return shown;
+  }
+
   /** An import for the API. */
-  async function show(db: Db, actor: Actor, importId: string): Promise<Output> {
-    const [shown] = await spec.show(db, [await find(db, importId)], actor);
+  async function show(db: Db, actor: Actor, importId: string): Promise<Shown> {
+    const [shown] = await showAll(db, [await find(db, importId)], actor);
     return present(shown, "one row makes one import");
   }
 
@@ -75,7 +84,7 @@ export function importer<
     async upload(
       context: Command<unknown>,
       columns: Omit<OwnColumns<Row>, Counts["entries" | Line["outcome"]]>,
-    ): Promise<Output> {
+    ): Promise<Shown> {
       const { tx, actor, now } = context;
       const file = uploadOf(context);
       const id = context.newId();
@@ -94,14 +103,14 @@ export function importer<
         applied_by: null,
         ended_at: null,
       });
-      await context.enqueue(readJob, { importId: id });
+      await context.enqueue(readJob, { importId: id }, courseOf(columns));
       return show(tx, actor, id);
     },
 
     /** A page of a course's imports, or of the school's for null. Newest first. */
     async list({ db, actor, input }: Read<PageInput>, courseId: string | null) {
       const page = await pageById(tables.select(db, courseId), input, "newest first");
-      return { ...page, items: await spec.show(db, page.items, actor) };
+      return { ...page, items: await showAll(db, page.items, actor) };
     },
 
     /** A page of an import's lines, optionally only those with one outcome. */
@@ -126,7 +135,7 @@ export function importer<
     async apply(
       { tx, actor, input: { importId }, enqueue }: Command<OfImport>,
       confirm: (row: Row) => Promise<Partial<OwnColumns<Row>>>,
-    ): Promise<Output> {
+    ): Promise<Shown> {
       const row = await find(tx, importId);
       if (row.state !== "ready")
         throw new Refusal(
@@ -135,7 +144,10 @@ export function importer<
             ? "The file is still being read."
             : "This import was already applied or canceled, or the file couldn't be read. Upload the file again.",
         );
-      const [running] = await tables.select(tx, courseOf(row)).where("state", "=", "applying").execute();
+      const [running] = await tables
+        .select(tx, courseOf(row).courseId ?? null)
+        .where("state", "=", "applying")
+        .execute();
       if (running !== undefined)
         throw new Refusal(
           "another_import_runs",
@@ -146,12 +158,12 @@ export function importer<
         state: "applying",
         applied_by: changedBy(actor),
       });
-      await enqueue(applyJob, { importId });
+      await enqueue(applyJob, { importId }, courseOf(row));
       return show(tx, actor, importId);
     },
 
     /** Cancels an import. One that is being applied can't be canceled, so that nothing is half done. */
-    async cancel(context: Command<OfImport>): Promise<Output> {
+    async cancel(context: Command<OfImport>): Promise<Shown> {
       const { tx, actor, input, now } = context;
       const row = await find(tx, input.importId);
       if (row.state === "applying" || row.state === "done")
@@ -196,8 +208,9 @@ export function importer<
   };
 }
 
-function courseOf(row: ImportColumns & { readonly course_id?: string }): string | null {
-  return row.course_id ?? null;
+/** Empty for an import of the whole school. */
+function courseOf(row: object): { readonly courseId?: string } {
+  return "course_id" in row ? { courseId: String(row.course_id) } : {};
 }
 
 /** The fields that every import has in the API. */

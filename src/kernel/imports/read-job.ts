@@ -1,11 +1,8 @@
 /** Reads the file of an import into its preview. Starts over if interrupted, because no one has seen the result yet. */
 import { z } from "zod";
-import type { JobRun } from "../job.ts";
-import { jobFor, lanes } from "../job.ts";
-import type { CountColumns, ImporterSpec, NewLine } from "./spec.ts";
-import { UnreadableImport, zeroCounts } from "./spec.ts";
-import type { ImportColumns, ImportLineColumns } from "./tables.ts";
-import { importTables } from "./tables.ts";
+import { type JobRun, jobFor, lanes } from "../job.ts";
+import { type CountColumns, type ImporterSpec, type NewLine, UnreadableImport, zeroCounts } from "./spec.ts";
+import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 
 /** Entries to compare, and lines to write, at a time. */
 const chunkMax = 250;

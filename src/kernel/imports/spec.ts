@@ -80,7 +80,7 @@ export interface ImporterSpec<
   /** Reads the file and saves what would happen. Returns the parts that it didn't use, or throws `UnreadableImport`. */
   preview(context: PreviewContext<Tables, Row, Line>): Promise<readonly string[]>;
   readonly applier: Applier<Tables, Row, Line>;
-  /** The imports for the API, in the same order. */
+  /** The imports for the API, in the same order. The importer adds the field `job`. */
   show(db: Kysely<Tables>, rows: readonly Row[], actor: Actor): Promise<Output[]>;
 }
 

@@ -1,6 +1,5 @@
 /** Attached files, with buttons to download and remove them. */
-import type { ReactNode } from "react";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { atNode } from "../nodes.ts";
 import { IconButton } from "../ui/button.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";

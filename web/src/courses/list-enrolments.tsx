@@ -94,7 +94,7 @@ export function PeopleTab({ course: found }: { readonly course: Course }) {
                 className="button"
                 data-look="plain"
               >
-                {text(isOpen(found) ? "roster.title" : "roster.earlier")}
+                {text(isOpen(found) ? "memberImport.title" : "memberImport.earlier")}
               </Link>
               <IfOpen>
                 <Button icon="plus" onPress={() => setOpen({ kind: "add" })}>

@@ -65,12 +65,12 @@ export const coursesRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "people/imports",
-    component: lazyRouteComponent(() => import("./import-roster.tsx"), "ImportRosterPage"),
+    component: lazyRouteComponent(() => import("./imports/import-members.tsx"), "ImportMembersPage"),
   }),
   createRoute({
     getParentRoute: () => course,
     path: "people/imports/$importId",
-    component: lazyRouteComponent(() => import("./get-roster-import.tsx"), "RosterImportPage"),
+    component: lazyRouteComponent(() => import("./imports/get-member-import.tsx"), "MemberImportPage"),
   }),
   createRoute({
     getParentRoute: () => course,

@@ -1,5 +1,4 @@
 /** The grades of a course. Instructors see the gradebook; students see their own grades. */
-
 import { Link } from "@tanstack/react-router";
 import { useDeferredValue, useState, useSyncExternalStore } from "react";
 import type { ReadOutput } from "../contract.ts";
@@ -14,9 +13,9 @@ import { TextField } from "../ui/fields.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { EmptyState } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
-import { CsvDialog } from "./csv-dialog.tsx";
 import { StudentGrades } from "./get-student-grades.tsx";
 import { GradebookGrid } from "./gradebook-grid.tsx";
+import { CsvDialog } from "./imports/csv-dialog.tsx";
 import "./grades.css";
 import "./messages.ts";
 import { OneStudent } from "./one-student.tsx";

@@ -16,6 +16,6 @@ export const gradesRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "grades/imports/$importId",
-    component: lazyRouteComponent(() => import("./get-grade-import.tsx"), "GradeImportPage"),
+    component: lazyRouteComponent(() => import("./imports/get-grade-import.tsx"), "GradeImportPage"),
   }),
 ] as const;

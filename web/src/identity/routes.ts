@@ -44,12 +44,12 @@ export const identityRoutes = [
   createRoute({
     getParentRoute: () => column,
     path: "people/imports",
-    component: lazyRouteComponent(() => import("./import-people.tsx"), "ImportPeoplePage"),
+    component: lazyRouteComponent(() => import("./imports/import-people.tsx"), "ImportPeoplePage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "people/imports/$importId",
-    component: lazyRouteComponent(() => import("./get-people-import.tsx"), "PeopleImportPage"),
+    component: lazyRouteComponent(() => import("./imports/get-people-import.tsx"), "PeopleImportPage"),
   }),
   createRoute({
     getParentRoute: () => column,

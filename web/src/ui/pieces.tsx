@@ -6,7 +6,13 @@ import { locale, useText } from "./text.ts";
 
 export type Tone = "accent" | "warm" | "good" | "danger";
 
-export function Badge({ tone, children }: { readonly tone?: Tone; readonly children: ReactNode }) {
+export function Badge({
+  tone,
+  children,
+}: {
+  readonly tone?: Tone | undefined;
+  readonly children: ReactNode;
+}) {
   return (
     <span className="badge" {...(tone ? { "data-tone": tone } : {})}>
       {children}

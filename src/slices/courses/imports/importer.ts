@@ -36,7 +36,11 @@ export const memberImporter = importer({
   show: importsOf,
 });
 
-async function importsOf(db: Db, rows: readonly MemberImportsTable[], actor: Actor): Promise<MemberImport[]> {
+async function importsOf(
+  db: Db,
+  rows: readonly MemberImportsTable[],
+  actor: Actor,
+): Promise<Omit<MemberImport, "job">[]> {
   const sets = new Map<string, string>();
   for (const id of new Set(rows.flatMap((row) => row.group_set_id ?? []))) {
     const set = await groupSetById(db, id);

@@ -1,6 +1,7 @@
 /** The API's types for imports of members, and their limits. */
 import { z } from "zod";
 import { importStates } from "#kernel/imports/tables.ts";
+import { jobField } from "#kernel/jobs/progress.ts";
 import { CourseRole, idField } from "../schema.ts";
 
 export const memberImportOutcomes = [
@@ -59,6 +60,7 @@ export const MemberImport = z
     mayInvite: z.boolean().meta({ description: "Whether you can invite the unknown people to the school." }),
     madeAt: z.int().meta({ description: "Milliseconds UTC." }),
     endedAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
+    job: jobField,
   })
   .meta({ id: "RosterImport" });
 export type MemberImport = z.output<typeof MemberImport>;

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import type { ReportColumns } from "#kernel/imports/csv.ts";
-import { reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
+import { type ReportColumns, reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
 import { TextFile } from "#kernel/text-file.ts";
 import { idField } from "#slices/courses/api.ts";
 import { keepsGradebookOfImport } from "../policy.ts";

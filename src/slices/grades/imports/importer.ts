@@ -38,7 +38,7 @@ export const gradeImporter = importer({
   show: importsOf,
 });
 
-async function importsOf(db: Db, rows: readonly GradeImportsTable[]): Promise<GradeImport[]> {
+async function importsOf(db: Db, rows: readonly GradeImportsTable[]): Promise<Omit<GradeImport, "job">[]> {
   const people = await peopleByIds(
     db,
     rows.map((row) => row.made_by),

@@ -2,16 +2,14 @@
 import type { Kysely } from "kysely";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { type CsvRow, openCsvFile } from "#kernel/csv-file.ts";
-import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
-import { UnreadableImport } from "#kernel/imports/spec.ts";
+import { type NewLine, type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
 import { markKey, studentIdsOf } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { type Book, gradesIn, loadBook, loadLines } from "../gradebook.ts";
 import { type Base, isAboutColumns, outcomeOf, readBase, readCell } from "../grades-csv.ts";
 import type { GradeColumn } from "../schema.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
-import type { Layout } from "./layout.ts";
-import { knownTitles, layoutOf } from "./layout.ts";
+import { knownTitles, type Layout, layoutOf } from "./layout.ts";
 import { gradeImportCellsMax } from "./schema.ts";
 
 type Db = Kysely<GradesTables>;

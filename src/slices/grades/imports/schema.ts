@@ -1,6 +1,7 @@
 /** The API's types for imports of grades, and their limits. */
 import { z } from "zod";
 import { importStates } from "#kernel/imports/tables.ts";
+import { jobField } from "#kernel/jobs/progress.ts";
 import { PersonName } from "#slices/courses/api.ts";
 
 export const gradeImportBytesMax = 8 * 1_024 * 1_024;
@@ -55,6 +56,7 @@ export const GradeImport = z
     madeBy: PersonName,
     madeAt: z.int().meta({ description: "Milliseconds UTC." }),
     endedAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
+    job: jobField,
   })
   .meta({ id: "GradeImport" });
 export type GradeImport = z.output<typeof GradeImport>;

@@ -3,8 +3,7 @@
  * Changes made by hand since then are kept, unless the file has changed too.
  */
 import { cleanLine } from "#base/folding.ts";
-import type { SchoolRole } from "#kernel/actor.ts";
-import { schoolRoles } from "#kernel/actor.ts";
+import { type SchoolRole, schoolRoles } from "#kernel/actor.ts";
 import { foldEmail } from "../names.ts";
 import { emailField, nameField } from "../schema.ts";
 import type { FileRow } from "./import-file.ts";

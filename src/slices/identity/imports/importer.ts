@@ -32,7 +32,7 @@ export const peopleImporter = importer({
   show: async (_db, rows) => rows.map(importOfRow),
 });
 
-function importOfRow(row: PeopleImportsTable): PeopleImport {
+function importOfRow(row: PeopleImportsTable): Omit<PeopleImport, "job"> {
   return {
     id: row.id,
     ...importFields(row),

@@ -2,8 +2,7 @@ import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/paging.ts";
 import { hasRole } from "#kernel/policy.ts";
 import { idField } from "../schema.ts";
-import type { PeopleImportRowsTable } from "../tables.ts";
-import { operation } from "../tables.ts";
+import { operation, type PeopleImportRowsTable } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";
 import { importOutcomeField, PeopleImportRow, rolesOfText } from "./schema.ts";
 

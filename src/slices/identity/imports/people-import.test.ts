@@ -27,7 +27,11 @@ async function preview(test: TestSchool, text: string, more: object = {}): Promi
 
 async function apply(test: TestSchool, importId: string, more: object = {}): Promise<PeopleImport> {
   const { admin } = test.school;
-  await test.must(admin.token, "identity.applyPeopleImport", { importId, ...more });
+  const { job } = await test.must<PeopleImport>(admin.token, "identity.applyPeopleImport", {
+    importId,
+    ...more,
+  });
+  assert.equal(job?.state, "waiting");
   await test.kernel.settle();
   return test.must<PeopleImport>(admin.token, "identity.getPeopleImport", { importId });
 }

@@ -1,6 +1,7 @@
 /** The API's types for imports of people. */
 import { z } from "zod";
 import { importStates } from "#kernel/imports/tables.ts";
+import { jobField } from "#kernel/jobs/progress.ts";
 import { roleField } from "../schema.ts";
 import { importOutcomes } from "./decisions.ts";
 
@@ -35,6 +36,7 @@ export const PeopleImport = z
     }),
     madeAt: z.int(),
     endedAt: z.int().nullable(),
+    job: jobField,
   })
   .meta({ id: "PeopleImport" });
 export type PeopleImport = z.output<typeof PeopleImport>;

@@ -1,23 +1,24 @@
 /** An import of grades: first its preview and conflicts, then its result. */
 import { Link, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { read } from "../client.ts";
-import type { ReadOutput } from "../contract.ts";
-import { useCourse } from "../courses/course-context.ts";
-import { IfOpen } from "../courses/if-open.tsx";
-import { useCommand, usePages, useRead } from "../data.ts";
-import { Loaded, Paged } from "../frame/loaded.tsx";
-import { Button } from "../ui/button.tsx";
-import { saveCsv } from "../ui/csv-pieces.ts";
-import { ErrorNotice, Notice } from "../ui/notice.tsx";
-import { Badge, DateTime, EmptyState, type Tone } from "../ui/pieces.tsx";
-import { ProgressBar } from "../ui/progress.tsx";
-import { Segments } from "../ui/segments.tsx";
-import { type Column, Table } from "../ui/table.tsx";
-import { useText } from "../ui/text.ts";
-import "./grades.css";
-import "./messages.ts";
-import { pointsText } from "./numbers.ts";
+import { read } from "../../client.ts";
+import type { ReadOutput } from "../../contract.ts";
+import { useCourse } from "../../courses/course-context.ts";
+import { IfOpen } from "../../courses/if-open.tsx";
+import { useCommand, usePages } from "../../data.ts";
+import { Loaded, Paged } from "../../frame/loaded.tsx";
+import { ImportPreview } from "../../imports/import-preview.tsx";
+import { ImportState, ImportView } from "../../imports/import-view.tsx";
+import { useJob } from "../../job.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { Badge, DateTime, EmptyState, type Tone } from "../../ui/pieces.tsx";
+import { Segments } from "../../ui/segments.tsx";
+import { type Column, Table } from "../../ui/table.tsx";
+import { useText } from "../../ui/text.ts";
+import "../grades.css";
+import "../messages.ts";
+import { pointsText } from "../numbers.ts";
 
 type GradeImport = ReadOutput<"grades.getGradeImport">;
 type Cell = ReadOutput<"grades.listGradeImportCells">["items"][number];
@@ -34,7 +35,7 @@ export function GradeImportPage() {
   const text = useText();
   const { courseId } = useCourse();
   const { importId = "" } = useParams({ strict: false });
-  const one = useRead("grades.getGradeImport", { importId });
+  const one = useJob("grades.getGradeImport", { importId });
   return (
     <section className="stack" aria-labelledby="import">
       <Link to="/courses/$courseId/grades" params={{ courseId }}>
@@ -51,9 +52,7 @@ function View({ one }: { readonly one: GradeImport }) {
   return (
     <>
       <p className="row">
-        <Badge {...(one.state === "done" ? { tone: "good" as const } : {})}>
-          {text(`csv.state.${one.state}`)}
-        </Badge>
+        <ImportState state={one.state} />
         <span className="faint">
           {one.exportedAt === null ? (
             text("csv.notExported")
@@ -64,36 +63,27 @@ function View({ one }: { readonly one: GradeImport }) {
           )}
         </span>
       </p>
-      {one.problem !== null && (
-        <Notice tone="danger" title={text("csv.failed")}>
-          <p>{one.problem}</p>
-        </Notice>
-      )}
-      {one.ignoredColumns.length > 0 && (
-        <Notice>{text("csv.ignored", { columns: one.ignoredColumns.join(", ") })}</Notice>
-      )}
-      {one.state === "ready" && (
-        <IfOpen>
-          <Decide one={one} />
-        </IfOpen>
-      )}
-      {one.state === "applying" && (
-        <ProgressBar
-          label={text("csv.applying")}
-          percent={one.toApply === 0 ? 100 : Math.round((100 * (one.applied + one.skipped)) / one.toApply)}
-        />
-      )}
-      {one.state === "done" && (
-        <Notice tone={one.skipped > 0 ? "warm" : "good"} title={text("csv.done", { count: one.applied })}>
-          {one.skipped > 0 && <p>{text("csv.skipped", { count: one.skipped })}</p>}
-        </Notice>
-      )}
-      {(one.state === "ready" || one.state === "done") && (
-        <>
-          <Report importId={one.importId} />
-          <Cells one={one} />
-        </>
-      )}
+      <ImportView
+        one={one}
+        linesRead={one.linesRead}
+        preview={
+          <IfOpen>
+            <Decide one={one} />
+          </IfOpen>
+        }
+        downloads={[
+          {
+            label: text("import.report"),
+            load: () => read("grades.getGradeImportReport", { importId: one.importId }),
+          },
+        ]}
+        result={
+          <Notice tone={one.skipped > 0 ? "warm" : "good"} title={text("csv.done", { count: one.applied })}>
+            {one.skipped > 0 && <p>{text("csv.skipped", { count: one.skipped })}</p>}
+          </Notice>
+        }
+      />
+      {(one.state === "ready" || one.state === "done") && <Cells one={one} />}
     </>
   );
 }
@@ -101,14 +91,16 @@ function View({ one }: { readonly one: GradeImport }) {
 function Decide({ one }: { readonly one: GradeImport }) {
   const text = useText();
   const resolve = useCommand("grades.resolveGradeConflicts");
-  const apply = useCommand("grades.applyGradeImport");
-  const cancel = useCommand("grades.cancelGradeImport");
   const { importId } = one;
   const choose = (choice: "file" | "here") =>
     void resolve.run({ importId, choice, positions: [] }).catch(() => undefined);
   return (
-    <section className="card stack" aria-labelledby="preview">
-      <h3 id="preview">{text("csv.preview")}</h3>
+    <ImportPreview
+      apply={["grades.applyGradeImport", { importId }]}
+      cancel={["grades.cancelGradeImport", { importId }]}
+      canApply={one.openConflicts === 0 && one.toApply > 0}
+      applyLabel={text("csv.apply", { count: one.toApply })}
+    >
       <p>
         {text("csv.counts", {
           changes: one.changes,
@@ -138,42 +130,8 @@ function Decide({ one }: { readonly one: GradeImport }) {
           </div>
         </Notice>
       )}
-      <ErrorNotice error={resolve.error ?? apply.error ?? cancel.error} />
-      <div className="row">
-        <Button
-          look="primary"
-          isDisabled={one.openConflicts > 0 || one.toApply === 0}
-          isPending={apply.isPending}
-          onPress={() => void apply.run({ importId }).catch(() => undefined)}
-        >
-          {text("csv.apply", { count: one.toApply })}
-        </Button>
-        <Button
-          isPending={cancel.isPending}
-          onPress={() => void cancel.run({ importId }).catch(() => undefined)}
-        >
-          {text("csv.cancel")}
-        </Button>
-      </div>
-    </section>
-  );
-}
-
-function Report({ importId }: { readonly importId: string }) {
-  const text = useText();
-  const [error, setError] = useState<unknown>(null);
-  const save = () =>
-    void read("grades.getGradeImportReport", { importId }).then(
-      (file) => saveCsv(file.fileName, file.text),
-      setError,
-    );
-  return (
-    <div>
-      <Button icon="download" onPress={save}>
-        {text("csv.report")}
-      </Button>
-      <ErrorNotice error={error} />
-    </div>
+      <ErrorNotice error={resolve.error} />
+    </ImportPreview>
   );
 }
 
@@ -198,10 +156,7 @@ function Cells({ one }: { readonly one: GradeImport }) {
     { title: text("csv.column"), cell: ({ columnTitle }) => columnTitle || "–" },
     {
       title: text("status"),
-      cell: ({ outcome }) => {
-        const tone = tones[outcome];
-        return <Badge {...(tone === undefined ? {} : { tone })}>{text(`csv.outcome.${outcome}`)}</Badge>;
-      },
+      cell: ({ outcome }) => <Badge tone={tones[outcome]}>{text(`csv.outcome.${outcome}`)}</Badge>,
     },
     { title: text("csv.inFile"), cell: ({ fileText }) => fileText || text("gradebook.noMark") },
     { title: text("csv.here"), cell: (cell) => <Here cell={cell} /> },

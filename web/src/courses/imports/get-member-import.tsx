@@ -1,0 +1,146 @@
+/** An import of members: first its preview, then its progress and result. */
+import { Link, useParams } from "@tanstack/react-router";
+import { useState } from "react";
+import { command, read } from "../../client.ts";
+import type { ReadOutput } from "../../contract.ts";
+import { usePages, useRead } from "../../data.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { ImportPreview } from "../../imports/import-preview.tsx";
+import { type ImportDownload, ImportState, ImportView, inPieces } from "../../imports/import-view.tsx";
+import { PersonLines } from "../../imports/person-lines.tsx";
+import { useJob } from "../../job.tsx";
+import { Checkbox } from "../../ui/choices.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { useText } from "../../ui/text.ts";
+import { useIsOpen } from "../if-open.tsx";
+import "../course-pages.css";
+import "../messages.ts";
+
+type MemberImport = ReadOutput<"courses.getRosterImport">;
+type Row = ReadOutput<"courses.listRosterRows">["items"][number];
+type Outcome = Row["outcome"];
+
+export function MemberImportPage() {
+  const { importId = "" } = useParams({ strict: false });
+  const one = useJob("courses.getRosterImport", { importId });
+  return <Loaded of={one}>{(data) => <View one={data} />}</Loaded>;
+}
+
+function View({ one }: { readonly one: MemberImport }) {
+  const text = useText();
+  const isOpenCourse = useIsOpen();
+  const { importId, courseId, adds, changes, removals, invited, skipped } = one;
+  const downloads: ImportDownload[] = [
+    {
+      label: text("import.report"),
+      load: inPieces(one, "report", (cursor) => read("courses.getRosterReport", { importId, ...cursor })),
+    },
+  ];
+  if (one.unknown > 0)
+    downloads.push({
+      label: text("memberImport.take.unknown"),
+      load: inPieces(one, "unknown", (cursor) =>
+        read("courses.getRosterReport", { importId, outcome: "unknown", ...cursor }),
+      ),
+    });
+  if (one.mayInvite && invited > 0)
+    downloads.push({
+      label: text("import.links"),
+      load: inPieces(one, "links", (cursor) =>
+        command("courses.issueRosterInvitations", { importId, ...cursor }),
+      ),
+    });
+  return (
+    <div className="stack-wide">
+      <div className="stack-tight">
+        <Link to="/courses/$courseId/people/imports" params={{ courseId }}>
+          {text(isOpenCourse ? "memberImport.title" : "memberImport.earlier")}
+        </Link>
+        <div className="row">
+          <h2>{one.fileName}</h2>
+          <ImportState state={one.state} />
+        </div>
+      </div>
+      <ImportView
+        one={one}
+        linesRead={one.rowsRead}
+        preview={isOpenCourse && <Preview one={one} />}
+        downloads={downloads}
+        result={
+          <Notice
+            tone={skipped + one.invalid + one.unknown - invited > 0 ? "warm" : "good"}
+            title={text("import.doneTitle")}
+          >
+            <p>{text("memberImport.done", { adds, changes, removals })}</p>
+            {invited > 0 && <p>{text("memberImport.invited", { count: invited })}</p>}
+            {skipped > 0 && <p>{text("memberImport.skipped", { count: skipped })}</p>}
+          </Notice>
+        }
+      />
+      {one.state !== "reading" && <Rows one={one} />}
+    </div>
+  );
+}
+
+function Preview({ one }: { readonly one: MemberImport }) {
+  const text = useText();
+  const sendsMail = useRead("identity.getSchool", {}).data?.sendsMail === true;
+  const [inviteUnknown, setInviteUnknown] = useState(false);
+  const { importId, adds, changes, removals, unknown, invalid } = one;
+  const byMail = inviteUnknown && sendsMail;
+  return (
+    <ImportPreview
+      apply={["courses.applyRoster", { importId, inviteUnknown, byMail, confirmRemovals: removals }]}
+      cancel={["courses.cancelRoster", { importId }]}
+      canApply={adds + changes + removals + one.same > 0 || inviteUnknown}
+      confirm={
+        one.mustConfirm && { title: text("memberImport.brakeTitle", { count: removals }), count: removals }
+      }
+    >
+      <p>
+        {text("memberImport.preview", {
+          adds,
+          changes,
+          removals,
+          rest: one.same + one.kept,
+          unknown,
+          invalid,
+        })}
+      </p>
+      {one.newGroups > 0 && <p>{text("memberImport.newGroups", { count: one.newGroups })}</p>}
+      {unknown > 0 &&
+        (one.mayInvite ? (
+          <Checkbox isSelected={inviteUnknown} onChange={setInviteUnknown}>
+            {text("memberImport.invite", { count: unknown })}{" "}
+            <span className="faint">
+              {text(sendsMail ? "memberImport.inviteByMail" : "memberImport.inviteNoMail")}
+            </span>
+          </Checkbox>
+        ) : (
+          <p className="soft">{text("memberImport.unknownHint", { count: unknown })}</p>
+        ))}
+    </ImportPreview>
+  );
+}
+
+function Rows({ one }: { readonly one: MemberImport }) {
+  const text = useText();
+  const [outcome, setOutcome] = useState<Outcome | "all">("all");
+  const rows = usePages("courses.listRosterRows", {
+    importId: one.importId,
+    ...(outcome === "all" ? {} : { outcome }),
+  });
+  const { unknown, invalid, kept, same, groupSet } = one;
+  return (
+    <PersonLines<Row>
+      rows={rows}
+      counts={{ add: one.adds, change: one.changes, remove: one.removals, unknown, invalid, kept, same }}
+      outcome={outcome}
+      onOutcome={setOutcome}
+      more={[
+        { title: text("role"), cell: (row) => (row.role === null ? "–" : text(`courseRole.${row.role}`)) },
+        ...(groupSet === null ? [] : [{ title: groupSet.name, cell: (row: Row) => row.group ?? "–" }]),
+      ]}
+    />
+  );
+}
