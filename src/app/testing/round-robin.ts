@@ -1,6 +1,8 @@
 /**
  * A simple load balancer that sends each request to the next node, even on the same connection. It knows nothing about
- * sessions or uploads, and only skips nodes that refuse the connection.
+ * sessions or uploads, and only skips nodes that refuse the connection. If a node dies during a request, the client
+ * gets a 502, except when a browser opens a page: no code of ours runs yet that could ask again, so the balancer does,
+ * as docs/operate/cluster.md tells operators.
  */
 import { once } from "node:events";
 import { createServer, request as forward, type IncomingMessage, type ServerResponse } from "node:http";
@@ -33,11 +35,19 @@ export async function openRoundRobin(nodes: () => readonly string[]): Promise<Ro
     return null;
   }
 
-  const server = createServer(async (request, response) => {
+  async function pass(request: IncomingMessage, response: ServerResponse, mayRetry: boolean): Promise<void> {
     const socket = await nextNode();
     if (socket === null) response.writeHead(503).end();
-    else passOn(request, response, socket);
-  });
+    else
+      passOn(request, response, socket, () => {
+        if (mayRetry) void pass(request, response, false);
+        else response.writeHead(502).end();
+      });
+  }
+
+  const server = createServer((request, response) =>
+    pass(request, response, request.method === "GET" && request.headers["sec-fetch-dest"] === "document"),
+  );
   server.on("upgrade", async ({ method, url, headers }: IncomingMessage, client: Socket, head: Buffer) => {
     upgraded.add(client);
     client.on("error", () => client.destroy()).on("close", () => upgraded.delete(client));
@@ -79,7 +89,12 @@ async function connectionTo(node: string): Promise<Socket | null> {
   }
 }
 
-function passOn(request: IncomingMessage, response: ServerResponse, socket: Socket): void {
+function passOn(
+  request: IncomingMessage,
+  response: ServerResponse,
+  socket: Socket,
+  onNoAnswer: () => void,
+): void {
   const { method, url: path, headers } = request;
   const passed = forward({ method, path, headers, createConnection: () => socket }, (answer) => {
     response.writeHead(answer.statusCode ?? 502, answer.headers);
@@ -89,7 +104,7 @@ function passOn(request: IncomingMessage, response: ServerResponse, socket: Sock
   passed.on("error", () => {
     // The node failed during the request. Before its response has started, balancers can still send an error.
     if (response.headersSent) response.destroy();
-    else response.writeHead(502).end();
+    else onNoAnswer();
   });
   // The node may keep the connection open. The next request gets a new one.
   response.on("close", () => socket.destroy());
