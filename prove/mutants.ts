@@ -8,10 +8,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { assert } from "#base/assert.ts";
-import { type Mutant, mutants } from "./mutants/mutants.ts";
+import { featureMutants } from "./mutants/features.ts";
+import { type Mutant, storeMutants } from "./mutants/mutants.ts";
 import type { ProofOptions } from "./run.ts";
 
 const root = join(import.meta.dirname, "..");
+const mutants = [...storeMutants, ...featureMutants];
 const run = promisify(execFile);
 const testMsMax = 60_000;
 
@@ -21,7 +23,7 @@ export const hasSample = false;
 export async function prove({ count, seed, print }: ProofOptions): Promise<void> {
   const copy = mkdtempSync(join(tmpdir(), "lyceum-mutants-"));
   try {
-    for (const each of ["src", "package.json"])
+    for (const each of ["bin", "src", "package.json"])
       cpSync(join(root, each), join(copy, each), { recursive: true });
     symlinkSync(join(root, "node_modules"), join(copy, "node_modules"), "junction");
     const chosen = some(count, seed);

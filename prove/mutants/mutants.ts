@@ -17,7 +17,7 @@ const membership = "src/engines/store/replica/membership.test.ts";
 const promises = "src/raft/promises.test.ts";
 const stories = "src/raft/stories.test.ts";
 
-export const mutants: readonly Mutant[] = [
+export const storeMutants: readonly Mutant[] = [
   {
     name: "membership-not-kept-in-batch",
     file: "src/engines/store/sqlite/writer.ts",
