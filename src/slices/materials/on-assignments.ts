@@ -14,8 +14,10 @@ export const onAssignments: ClusterFollower = {
   name: "materials.onAssignments",
   events: (slices) => rulesOf(slices).flatMap(({ events }) => events),
   async take({ database, slices, event }) {
+    // An empty list is invalid SQL, which would stop this follower for all courses.
     for (const change of rulesOf(slices).flatMap((rule) => rule.read(event) ?? []))
-      await queryFor(tablesOf<MaterialsTables>(database), change).execute();
+      if (!("studentIds" in change) || change.studentIds.length > 0)
+        await queryFor(tablesOf<MaterialsTables>(database), change).execute();
   },
 };
 
