@@ -10,6 +10,7 @@ import yauzl from "yauzl";
 import yazl from "yazl";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import type { Slice } from "#kernel/slice.ts";
 import { openNode } from "../compose.ts";
 import { readConfig, settings } from "../config.ts";
 import { slices } from "../slices.ts";
@@ -29,8 +30,8 @@ export interface Release {
 export function storedNames(): string[] {
   return [
     ...Object.values(settings).map(({ name }) => `setting ${name}`),
-    ...slices.flatMap(({ jobs = [] }) => jobs.map(({ name }) => `job ${name}`)),
-    ...slices.flatMap(({ followers = [] }) => followers.map(({ name }) => `subscriber ${name}`)),
+    ...slices.flatMap(({ jobs = [] }: Slice) => jobs.map(({ name }) => `job ${name}`)),
+    ...slices.flatMap(({ followers = [] }: Slice) => followers.map(({ name }) => `subscriber ${name}`)),
   ];
 }
 
