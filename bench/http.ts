@@ -23,6 +23,7 @@ interface Load {
   readonly url: string;
   readonly method: "GET" | "POST";
   readonly token: string | null;
+  readonly paths?: readonly string[];
 }
 
 interface Figures {
@@ -95,7 +96,8 @@ function stop(child: ChildProcess): Promise<void> {
   });
 }
 
-async function load(wish: Load, durationMs: number): Promise<Figures> {
+/** Sends requests from another process, as fast as they are answered. */
+export async function load(wish: Load, durationMs: number): Promise<Figures> {
   const program = join(import.meta.dirname, "http", "load.ts");
   const { stdout } = await promisify(execFile)(process.execPath, [
     program,

@@ -223,7 +223,9 @@ export class RealNode {
 
 /** Our environment, without settings that someone has for their own school. */
 export function environment(): NodeJS.ProcessEnv {
-  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("LYCEUM_")));
+  const others = Object.entries(process.env).filter(([name]) => !name.startsWith("LYCEUM_"));
+  // The nodes share this machine.
+  return { ...Object.fromEntries(others), LYCEUM_PROCESSES: "1" };
 }
 
 function parsed(line: string): LogLine | null {

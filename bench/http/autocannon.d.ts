@@ -3,6 +3,7 @@ declare module "autocannon" {
   namespace autocannon {
     interface Request {
       readonly method: string;
+      readonly path?: string;
       readonly body?: string;
       readonly headers?: Readonly<Record<string, string>>;
       readonly setupRequest?: (request: Request) => Request;

@@ -1,11 +1,13 @@
 /** The load, in its own process: 64 connections that ask as fast as they get answers. Prints one line of JSON. */
 import autocannon from "autocannon";
 
-const { url, method, token, durationMs } = JSON.parse(process.argv[2] ?? "") as {
+const { url, method, token, durationMs, paths } = JSON.parse(process.argv[2] ?? "") as {
   url: string;
   method: "GET" | "POST";
   token: string | null;
   durationMs: number;
+  /** Reads these in turn, instead of the path of `url`. */
+  paths?: string[];
 };
 const run = `${Date.now()}`;
 let sequence = 0;
@@ -28,7 +30,9 @@ const result = await autocannon({
   url,
   connections: 64,
   duration: durationMs / 1_000,
-  requests: [method === "GET" ? { method, headers } : { method, headers, setupRequest: command }],
+  requests: paths?.map((path) => ({ method, headers, path })) ?? [
+    method === "GET" ? { method, headers } : { method, headers, setupRequest: command },
+  ],
 });
 const answered = result["2xx"];
 if (result.non2xx > 0 || result.errors > 0 || answered === 0)

@@ -2,18 +2,17 @@
  * The composition root is the only place that knows a node's engines, slices and doors. From top to bottom: the store
  * and files, the kernel, then the doors.
  */
+
 import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
-import { createGrpcDoor } from "#doors/grpc/door.ts";
 import type { RateLimits } from "#doors/http/rate-limits.ts";
-import { createHttpDoor, type HttpAddress } from "#doors/http/server.ts";
+import type { HttpAddress } from "#doors/http/server.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
-import { createMailer } from "#engines/mail/mailer.ts";
 import { callBack, callBackProof } from "#engines/peer/call-back.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
@@ -37,14 +36,15 @@ import { handOver, logLeadership, openGroup } from "./cluster/open-group.ts";
 import { keepCertificateFresh } from "./cluster/renewal.ts";
 import type { Config } from "./config.ts";
 import { openControlSocket } from "./control-socket.ts";
-import { isLoopback } from "./exposure.ts";
 import { createHeavyReaders } from "./heavy-reader.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
+import { openDoors } from "./open-doors.ts";
+import { openMailer } from "./open-mailer.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
 import { type Places, placesOf } from "./places.ts";
+import { type Helpers, startHelpers } from "./processes/supervisor.ts";
 import { needsOfRoles } from "./roles.ts";
 import { daysLeft, openServedCertificate, type ServedCertificate } from "./served-certificate.ts";
-import { sessionOperations } from "./session-operations.ts";
 import { slices } from "./slices.ts";
 import { version } from "./version.ts";
 
@@ -157,11 +157,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       log,
     });
     opened.push(() => heavyReaders.close());
-    const mailer = createMailer({
-      smtpUrl: config.smtpUrl,
-      from: config.mailFrom ?? "Lyceum <lyceum@localhost>",
-      outbox: places.outbox,
-    });
+    const mailer = openMailer(config);
     opened.push(() => mailer.close());
     const textIndex = openTextIndex({ folder: places.textIndex, clock });
     opened.push(() => textIndex.close());
@@ -239,58 +235,53 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           certificate = await openServedCertificate({ files, clock, log });
           opened.push(() => certificate?.close());
         }
-        const tls = certificate?.pair ?? null;
-        const http = await createHttpDoor({
+        const tls = () => certificate?.pair ?? null;
+        const { webRoot, limits } = parts;
+        let helpers: Helpers | null = null;
+        const doors = await openDoors({
           kernel,
+          config,
           log,
           clock,
           random,
-          version,
-          webRoot: parts.webRoot,
-          sessions: sessionOperations,
+          webRoot,
+          limits,
+          tls: tls(),
+          // Many schools never use gRPC. But in a cluster, a pause at the first call could cause an election.
+          isGrpcLazy: membership === null,
           async figures() {
             const { waiting, running, parked } = (await store.read(countOpenJobs)).value;
             return {
               jobs_waiting: waiting,
               jobs_running: running,
               jobs_parked: parked,
+              ...helpers?.figures(),
               ...(cluster === null ? {} : await clusterFigures(kernel)),
               ...(certificate === null
                 ? {}
                 : { tls_certificate_days_left: daysLeft(certificate.expiresAt(), clock.now()) }),
             };
           },
-          settings: {
-            host: config.host,
-            port: config.httpPort,
-            publicUrl: config.publicUrl,
+        });
+        opened.push(async () => void (await Promise.all([helpers?.close(), doors.close()])));
+        address = await doors.http.listen();
+        const grpc = await doors.grpc.start();
+        certificate?.onChange(doors.setCertificate);
+        const count = (config.processes ?? 1) - 1;
+        const setup = { config: { ...config, publicUrl: publicUrl() }, masterKey, webRoot, limits };
+        if (count > 0)
+          helpers = startHelpers({
+            count,
+            setup,
+            kernel,
+            doors,
+            heavyRead: heavyReaders.read,
             tls,
-            trustedProxies: config.trustedProxies,
-            ...(parts.limits === undefined ? {} : { limits: parts.limits }),
-          },
-        });
-        opened.push(() => http.close());
-        address = await http.listen();
-        const door = createGrpcDoor({
-          kernel,
-          log,
-          clock,
-          // gRPC without TLS only works on this machine, even behind a proxy that handles TLS for HTTP.
-          host: tls !== null || isLoopback(config.host) ? config.host : "127.0.0.1",
-          port: config.grpcPort,
-          // Many schools never use gRPC. But in a cluster, a pause at the first call could cause an election.
-          isLazy: membership === null,
-          ...(tls === null ? {} : { tls }),
-        });
-        opened.push(() => door.close());
-        const grpc = await door.start();
-        certificate?.onChange((renewed) => {
-          http.useCertificate(renewed);
-          door.useCertificate(renewed);
-        });
+            clock,
+            log,
+          });
         const listening = { httpUrl: address.url, grpc };
         announcer?.announce(membership?.listensAt(listening) ?? aboutAlone(config, listening));
-        opened.push(() => kernel.drainStreams());
         // Runs first when the node closes, so that its last requests still find a leader.
         if (cluster !== null) opened.push(() => handOver(cluster, clock, log));
         return { http: address, grpc };

@@ -204,6 +204,14 @@ export const settings = {
     fallback: ["web", "worker"],
     parse: rolesOf,
   }),
+  processes: setting<number | null>({
+    name: "processes",
+    summary:
+      "How many processes answer requests. Default for lyceum serve: one for every two cores and 2 GiB of memory, up to 8.",
+    takes: "a whole number from 1 to 64",
+    fallback: null,
+    parse: wholeNumber(1, 64),
+  }),
   logLevel: setting<LogLevel>({
     name: "log-level",
     summary: "The least severe messages to log.",

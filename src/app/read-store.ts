@@ -6,16 +6,19 @@ import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
 /** The store to read. */
 export type ReadSource =
   | { readonly engine: "sqlite"; readonly folder: string }
-  | { readonly engine: "postgres"; readonly url: string; readonly statementMsMax: number };
+  | {
+      readonly engine: "postgres";
+      readonly url: string;
+      readonly statementMsMax?: number;
+      readonly readersMax?: number;
+    };
 
 export async function openStoreToRead(source: ReadSource): Promise<Pick<Store, "read" | "close">> {
   if (source.engine === "sqlite") return openSqliteReader({ folder: source.folder });
-  const { url, statementMsMax } = source;
   const { openPostgresStore } = await import("#engines/store/postgres/open.ts");
   return openPostgresStore({
-    url,
-    statementMsMax,
     readersMax: 1,
+    ...source,
     clock: systemClock,
     log: { error: (_facts, message) => void process.stderr.write(`${message}\n`) },
   });

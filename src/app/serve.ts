@@ -1,4 +1,5 @@
 /** `lyceum serve` runs a school in production. */
+
 import { setTimeout } from "node:timers/promises";
 import { Unavailable } from "#engines/errors.ts";
 import { setUpToken } from "#slices/identity/api.ts";
@@ -6,6 +7,7 @@ import { openNode } from "./compose.ts";
 import type { Config } from "./config.ts";
 import { refuseClearText, refuseLonelyRoles } from "./exposure.ts";
 import { createLog } from "./log.ts";
+import { defaultProcessCount } from "./processes/process-count.ts";
 import { goLive, untilStopped } from "./run-node.ts";
 import { ownUser, requireReadable } from "./service-user.ts";
 import { installedWeb } from "./web-build.ts";
@@ -20,7 +22,8 @@ export async function serve(config: Config): Promise<number> {
   requireReadable(config, ownUser());
   const log = createLog(config.logLevel);
   const webRoot = config.webRoot ?? (await installedWeb((line) => log("warn", line)));
-  const node = await openNode({ config, log, webRoot });
+  const processes = config.processes ?? defaultProcessCount();
+  const node = await openNode({ config: { ...config, processes }, log, webRoot });
   await goLive(node, log).catch(async (error: unknown) => {
     await node.close();
     throw error;

@@ -1,28 +1,13 @@
-import "reflect-metadata";
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type TestContext } from "node:test";
-import * as x509 from "@peculiar/x509";
 import { ManualClock } from "#base/clock.ts";
 import { openServedCertificate } from "./served-certificate.ts";
+import { selfSigned } from "./testing/self-signed.ts";
 
 const dayMs = 24 * 3_600_000;
-
-async function selfSigned(now: number, days: number) {
-  const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
-  const keys = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    name: "CN=school.example",
-    notBefore: new Date(now - dayMs),
-    notAfter: new Date(now + days * dayMs),
-    signingAlgorithm: algorithm,
-    keys,
-  });
-  const pkcs8 = await crypto.subtle.exportKey("pkcs8", keys.privateKey);
-  return { cert: certificate.toString("pem"), key: x509.PemConverter.encode(pkcs8, "PRIVATE KEY") };
-}
 
 async function setUp(t: TestContext, days: number) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-certificate-"));

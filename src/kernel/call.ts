@@ -260,8 +260,9 @@ async function asSeen<T>(
 }
 
 /** Sends a command to the leader, with what only this node can find out about it. */
-async function command(kernel: Kernel, parts: CallParts, asked: ForwardedCall): Promise<CallAnswer> {
-  const { membership } = parts;
+export async function command(kernel: Kernel, parts: CallParts, asked: ForwardedCall): Promise<CallAnswer> {
+  const { membership, mainProcess } = parts;
+  if (mainProcess !== undefined) return mainProcess.command(asked);
   if (membership === null) return callHere(kernel, parts, asked);
   const { router, leadership } = membership;
   if (router === null) {

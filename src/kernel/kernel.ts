@@ -22,17 +22,19 @@ import {
   call,
   callAs,
   callHere,
+  command,
   demandStillGiven,
   redeem,
   ticketedRead,
   whoIs,
 } from "./call.ts";
+import type { ForwardedCall } from "./forwarded-call.ts";
 import type { Group } from "./group.ts";
 import { createLastUse } from "./last-use.ts";
 import type { Background } from "./leader-work.ts";
 import { followLeadership, type Leadership } from "./leadership.ts";
 import { createLive, type Live } from "./live/live.ts";
-import { createNodeReports, type DiskSpace } from "./node-reports.ts";
+import { createNodeReports, type DiskSpace, type NodeReport } from "./node-reports.ts";
 import { hasOnlyCopies } from "./only-copies.ts";
 import type { HeavyReader } from "./read.ts";
 import type { GivenFile, TicketedRead } from "./read-tickets.ts";
@@ -79,6 +81,14 @@ export interface KernelParts {
   readonly certificateExpiresAt?: () => number | null;
   /** The log archive from the settings, if there is one. */
   readonly logArchive?: Services["logArchive"];
+  /** Only in a helper process, which runs no commands and no background work. */
+  readonly mainProcess?: MainProcess;
+}
+
+/** What the kernel of a node's main process does for the kernels of its helper processes. */
+export interface MainProcess {
+  command(call: ForwardedCall): Promise<CallAnswer>;
+  readonly nodeReports: () => ReadonlyMap<string, NodeReport>;
 }
 
 export interface Kernel {
@@ -112,6 +122,7 @@ export interface Kernel {
   readInstants(operation: RegisteredOperation, input: JsonValue): Promise<JsonValue>;
   /** Runs an operation as Lyceum itself, for startup, schedules and the node's command line. */
   callAs(actor: Extract<Actor, { kind: "system" }>, operation: string, input: JsonValue): Promise<CallAnswer>;
+  readonly forHelpers: MainProcess;
   /** Why requests should go to another node right now, or null. */
   unready(): string | null;
   /** Starts the background work: followers, jobs and schedules. Some of it runs only on the leader. */
@@ -127,7 +138,8 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
   const { store, blobs, tokens, limiter, inspector, mailer, textIndex, publicUrl, clock, random } = parts;
   const registry = createRegistry(parts.slices);
   const migrations = migrationsOf(parts.slices);
-  await store.migrate(migrations);
+  const isMain = parts.mainProcess === undefined;
+  if (isMain) await store.migrate(migrations);
   const restoredCopy = await watchRestoredCopy(store);
   const { cluster } = store;
   const group = parts.group ?? null;
@@ -164,20 +176,22 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
           certificateExpiresAt: parts.certificateExpiresAt ?? (() => null),
           clock,
         });
+  const nodeReports = parts.mainProcess?.nodeReports ?? reports?.all ?? (() => new Map());
   const standing =
-    leadership === null || cluster === null || reports === null
+    leadership === null || cluster === null
       ? null
-      : createStanding({ store, cluster, leadership, reports: reports.all, clock });
+      : createStanding({ store, cluster, leadership, reports: nodeReports, clock });
   await standing?.arrived(arriveMsMax);
-  const background: readonly Background[] = [
-    await clusterWork({ parts, services, leadership, restoredCopy }),
-    nodeWork({ parts, services, leadership }),
-    ...(reports === null ? [] : [reports]),
-  ];
+  const background: readonly Background[] = isMain
+    ? [
+        await clusterWork({ parts, services, leadership, restoredCopy }),
+        nodeWork({ parts, services, leadership }),
+        ...(reports === null ? [] : [reports]),
+      ]
+    : [];
 
   const streams = createOpenStreams(clock);
-  const sight =
-    cluster === null || reports === null ? null : { view: () => cluster.view(), reports: reports.all };
+  const sight = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
   const live = createLive({ ...parts, restoredCopy, sight }, registry);
 
   const kernel: Kernel = {
@@ -206,6 +220,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
         requestId: `internal:${actor.name}`,
         origin: { door: "internal", address: null, agent: null },
       }),
+    forHelpers: { command: (asked) => command(kernel, callParts, asked), nodeReports },
     unready: () => standing?.unready() ?? (restoredCopy.closedSince() === null ? null : closedMessage),
     start() {
       for (const each of background) each.start();

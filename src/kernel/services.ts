@@ -71,7 +71,7 @@ export interface Services {
   /** Whether a node has the only known copy of a file in use. Null for a single node. */
   readonly hasOnlyCopies: ((nodeId: string) => Promise<boolean>) | null;
   /** When sessions were last used, from all nodes. */
-  readonly lastUse: Pick<LastUse, "collect">;
+  readonly lastUse: LastUse;
   /** Removes all traces of deleted data from this node's files at its next start. See the store's port. */
   readonly leaveNoTraceOf: (deletedAt: number) => void;
   /** This node's log archive, and how long it's kept (null for forever). Null if there is none. */

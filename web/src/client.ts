@@ -157,7 +157,7 @@ export async function* stream<Name extends StreamName>(
   const init = { ...post(input, crypto.randomUUID(), "text/event-stream"), signal };
   const response = await patiently(() => responseTo(pathOf(name), init), signal);
   for await (const { event, data } of eventsOf<StreamPiece<Name>>(response)) {
-    if (event === "end") return;
+    if (event === "end") return readFrom(data.position);
     if (event === "error") throw await problemOf(new Response(JSON.stringify(data), { status: data.status }));
     yield data;
   }

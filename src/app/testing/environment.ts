@@ -4,6 +4,8 @@
  */
 export const bareEnvironment = {
   PATH: process.env.PATH,
+  // The same on every machine.
+  LYCEUM_PROCESSES: "1",
   NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
   NODE_OPTIONS: `--import=${import.meta.resolve("../../../bin/quick-imports.js")}`,
 };

@@ -13,7 +13,7 @@ import {
   type ServerHttp2Session,
   type ServerHttp2Stream,
 } from "node:http2";
-import { type AddressInfo, BlockList, isIPv6 } from "node:net";
+import { type AddressInfo, BlockList, isIPv6, type Server } from "node:net";
 import { Server as TlsServer } from "node:tls";
 import { present } from "#base/assert.ts";
 import { hangUp, rememberSocket } from "#base/hang-up.ts";
@@ -34,12 +34,14 @@ export interface GrpcDoorOptions extends GrpcCallsOptions {
 }
 
 export interface GrpcDoor {
+  /** For sharing its port with other processes. */
+  readonly server: Server;
   /** Starts listening and returns the address. */
   start(): Promise<{ readonly host: string; readonly port: number }>;
   /** The current address, or null. */
   address(): { readonly host: string; readonly port: number } | null;
   /** Uses another certificate for new connections. Only if the door was opened with one. */
-  useCertificate(tls: NonNullable<GrpcDoorOptions["tls"]>): void;
+  setCertificate(tls: NonNullable<GrpcDoorOptions["tls"]>): void;
   /** Accepts no more calls, waits for the current ones, then closes all connections. */
   close(): Promise<void>;
 }
@@ -98,8 +100,9 @@ export function createGrpcDoor(options: GrpcDoorOptions): GrpcDoor {
   }
 
   return {
+    server,
     address,
-    useCertificate(next) {
+    setCertificate(next) {
       if (server instanceof TlsServer) server.setSecureContext({ ...next });
     },
     async start() {

@@ -7,10 +7,16 @@ const bucketBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10] a
 export const openMetricsMediaType = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 export interface Metrics {
-  /** Returns a function that counts a request of `operation`. It's created once per operation to be fast. */
+  /** Returns a function that counts a request of `operation`. */
   readonly observerOf: (operation: string) => (status: number, durationMs: number) => void;
   readonly render: (store: Store, more: Readonly<Record<string, number>>) => string;
+  /** Returns the requests so far and forgets them, so that another process can `add` them. */
+  readonly take: () => RequestSeries;
+  readonly add: (taken: RequestSeries) => void;
 }
+
+/** Requests by operation. */
+export type RequestSeries = ReadonlyMap<string, Series>;
 
 interface Series {
   readonly byStatus: Map<number, number>;
@@ -20,17 +26,19 @@ interface Series {
 }
 
 export function createMetrics(): Metrics {
-  const byOperation = new Map<string, Series>();
+  let byOperation = new Map<string, Series>();
+  function seriesOf(operation: string): Series {
+    let series = byOperation.get(operation);
+    if (series === undefined) {
+      series = { byStatus: new Map(), buckets: bucketBounds.map(() => 0), sumSeconds: 0, count: 0 };
+      byOperation.set(operation, series);
+    }
+    return series;
+  }
   return {
     observerOf(operation) {
-      const series: Series = {
-        byStatus: new Map(),
-        buckets: new Array<number>(bucketBounds.length).fill(0),
-        sumSeconds: 0,
-        count: 0,
-      };
-      byOperation.set(operation, series);
       return (status, durationMs) => {
+        const series = seriesOf(operation);
         const seconds = durationMs / 1_000;
         series.byStatus.set(status, (series.byStatus.get(status) ?? 0) + 1);
         series.sumSeconds += seconds;
@@ -38,6 +46,22 @@ export function createMetrics(): Metrics {
         const bucket = bucketBounds.findIndex((bound) => seconds <= bound);
         if (bucket !== -1) series.buckets[bucket] = (series.buckets[bucket] ?? 0) + 1;
       };
+    },
+    take() {
+      const taken = byOperation;
+      byOperation = new Map();
+      return taken;
+    },
+    add(taken) {
+      for (const [operation, more] of taken) {
+        const series = seriesOf(operation);
+        const { byStatus, buckets } = series;
+        for (const [status, count] of more.byStatus)
+          byStatus.set(status, (byStatus.get(status) ?? 0) + count);
+        for (const [at, count] of more.buckets.entries()) buckets[at] = (buckets[at] ?? 0) + count;
+        series.sumSeconds += more.sumSeconds;
+        series.count += more.count;
+      }
     },
     render(store, more) {
       const lines = [...requestLines(byOperation), ...storeLines(store)];
@@ -59,7 +83,6 @@ function requestLines(byOperation: ReadonlyMap<string, Series>): string[] {
     "# HELP lyceum_http_request_duration_seconds From the request's arrival to the end of the answer.",
   ];
   for (const [operation, series] of byOperation) {
-    if (series.count === 0) continue;
     for (const [status, count] of series.byStatus)
       counts.push(`lyceum_http_requests_total{operation="${operation}",status="${status}"} ${count}`);
     let below = 0;

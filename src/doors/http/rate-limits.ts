@@ -1,7 +1,9 @@
 /** Limits how often a client can send requests, with headers that tell clients when to slow down. */
-import rateLimit from "@fastify/rate-limit";
+
+import rateLimit, { type FastifyRateLimitStore } from "@fastify/rate-limit";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Refusal } from "#kernel/errors.ts";
+import { type RequestCounts, windowMs } from "./request-counts.ts";
 import type { SessionCookies } from "./session-cookie.ts";
 
 export interface RateLimits {
@@ -19,20 +21,20 @@ export const defaultRateLimits: RateLimits = {
   addressPerMinuteMax: 60_000,
 };
 
-const windowMs = 60_000;
-/** How many clients are remembered. */
-const callersMax = 20_000;
-
 /** Adds the limits to every route of `app` without `rateLimit: false`. */
 export async function addRateLimits(
   app: FastifyInstance,
   limits: RateLimits,
   cookies: SessionCookies,
+  requests: RequestCounts,
 ): Promise<void> {
   await app.register(rateLimit, {
     hook: "onRequest",
     enableDraftSpec: true,
-    cache: callersMax,
+    store: class implements FastifyRateLimitStore {
+      incr: FastifyRateLimitStore["incr"] = (caller, done) => done(null, requests.count(caller));
+      child = (): FastifyRateLimitStore => this;
+    },
     timeWindow: windowMs,
     keyGenerator: (request) => callerOf(request, cookies),
     max: (_request, key) =>

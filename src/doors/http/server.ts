@@ -4,7 +4,7 @@
  */
 
 import type { IncomingMessage } from "node:http";
-import type { AddressInfo } from "node:net";
+import type { AddressInfo, Server } from "node:net";
 import { Server as TlsServer } from "node:tls";
 import compress from "@fastify/compress";
 import Fastify, { type FastifyInstance, type FastifyRequest } from "fastify";
@@ -20,11 +20,12 @@ import { addDocs } from "./docs-page.ts";
 import { cachedFileUrls } from "./file-urls.ts";
 import { addFiles, signedAddressMax } from "./files.ts";
 import { addLive } from "./live/routes.ts";
-import { createMetrics } from "./metrics.ts";
+import { createMetrics, type Metrics } from "./metrics.ts";
 import { openApiDocument } from "./openapi.ts";
 import { positionCookies } from "./position.ts";
 import { HttpRefusal, sendProblem } from "./problem.ts";
 import { addRateLimits, defaultRateLimits, type RateLimits } from "./rate-limits.ts";
+import { createRequestCounts, type RequestCounts } from "./request-counts.ts";
 import { addOperationRoutes, publicOperations } from "./routes.ts";
 import { type Headers, securityHeaders } from "./security-headers.ts";
 import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
@@ -71,13 +72,20 @@ export interface HttpDoorOptions {
   readonly sessions: SessionOperations;
   /** More metrics for /metrics, by name. */
   readonly figures?: () => Promise<Readonly<Record<string, number>>>;
+  /** The whole metrics page, if another process makes it. */
+  readonly metricsText?: () => Promise<string>;
 }
 
 export interface HttpDoor {
+  /** For sharing its port, its rate limits and its metrics with other processes. */
+  readonly server: Server;
+  readonly requests: RequestCounts;
+  readonly metrics: Metrics;
+  readonly metricsText: () => Promise<string>;
   /** Starts listening. Returns the address with the actual port. */
   listen(): Promise<HttpAddress>;
   /** Uses another certificate for new connections. Only if the door was opened with one. */
-  useCertificate(tls: TlsPair): void;
+  setCertificate(tls: TlsPair): void;
   /** Accepts no more requests, waits for the current ones, then closes the port. */
   close(): Promise<void>;
 }
@@ -105,6 +113,10 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     isSister: (origin) => sisters.has(origin),
   });
   const metrics = createMetrics();
+  const requests = createRequestCounts(clock);
+  const metricsText =
+    options.metricsText ??
+    (async () => metrics.render(kernel.store, { ...kernel.live.figures(), ...(await options.figures?.()) }));
 
   const dataHeaders = Object.entries(headers.data);
   app.addHook("onRequest", (request, reply, done) => {
@@ -117,13 +129,12 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     return reply;
   });
   await addSisterNodes(app, sisters);
-  await addRateLimits(app, settings.limits ?? defaultRateLimits, cookies);
+  await addRateLimits(app, settings.limits ?? defaultRateLimits, cookies, requests);
   await app.register(compress, { globalDecompression: false, encodings: ["br", "gzip"], threshold: 1_024 });
   const webApp = await addWebApp(app, options.webRoot, () => pageHeaders(headers.page, sisters.origins()));
   addWellKnown(app, {
     kernel,
-    metrics,
-    figures: async () => ({ ...kernel.live.figures(), ...(await options.figures?.()) }),
+    metricsText,
     isDraining: () => draining,
   });
   const positions = positionCookies({ store: kernel.store, tls });
@@ -169,13 +180,19 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     return webApp.page(request, reply) ?? notFound(path);
   });
 
+  await app.ready();
+
   return {
+    server: app.server,
+    requests,
+    metrics,
+    metricsText,
     async listen() {
       await app.listen({ host: settings.host, port: settings.port });
       listening = addressOf(app, settings);
       return listening;
     },
-    useCertificate(tls) {
+    setCertificate(tls) {
       if (app.server instanceof TlsServer) app.server.setSecureContext({ ...tls });
     },
     async close() {

@@ -3,13 +3,11 @@ import { BlockList, isIPv6 } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Refusal } from "#kernel/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import { type Metrics, openMetricsMediaType } from "./metrics.ts";
+import { openMetricsMediaType } from "./metrics.ts";
 
 export interface WellKnownParts {
   readonly kernel: Kernel;
-  readonly metrics: Metrics;
-  /** More metrics, by name without the prefix. */
-  readonly figures: () => Promise<Readonly<Record<string, number>>>;
+  readonly metricsText: () => Promise<string>;
   /** True once the node has been told to stop. */
   readonly isDraining: () => boolean;
 }
@@ -50,7 +48,7 @@ export function addWellKnown(app: FastifyInstance, parts: WellKnownParts): void 
       );
     if (!isNear(request.ip))
       throw new Refusal("forbidden", "Metrics are only available on this machine and its private network.");
-    const text = parts.metrics.render(parts.kernel.store, await parts.figures());
+    const text = await parts.metricsText();
     return reply.header("content-type", openMetricsMediaType).header("cache-control", "no-store").send(text);
   });
 }

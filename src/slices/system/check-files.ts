@@ -10,7 +10,7 @@ const count = z.int().nonnegative();
 /** Progress is sent at most this often, however many files there are. */
 const progressStepsMax = 200;
 
-/** Does at once what each node does slowly in the background. For after a restore or trouble with a disk. */
+/** Does now what each node does slowly in the background. For after a restore or trouble with a disk. */
 export const checkFiles = operation({
   name: "system.checkFiles",
   summary: "Reads every file on the node that answers, and repairs damaged ones from other nodes.",

@@ -76,7 +76,9 @@ export function startChildNode(folder: NodeFolder): ChildNode {
 
 /** The nodes don't get the settings of the shell, because their folders have their own. */
 function environmentOfChild(): NodeJS.ProcessEnv {
-  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("LYCEUM_")));
+  const others = Object.entries(process.env).filter(([name]) => !name.startsWith("LYCEUM_"));
+  // The nodes share this machine.
+  return { ...Object.fromEntries(others), LYCEUM_PROCESSES: "1" };
 }
 
 async function endOf(child: ChildProcess): Promise<string> {

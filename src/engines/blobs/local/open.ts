@@ -37,7 +37,7 @@ import {
 import type { UsedBlobs } from "./owner-share.ts";
 import { countEveryBytes, demandFairShare } from "./owner-share.ts";
 import { type Places, placeBlob, placesIn } from "./places.ts";
-import { BlobReader } from "./read-blob.ts";
+import { readBlob } from "./read-blob.ts";
 import { recoverUploads } from "./recover.ts";
 import { takeBlob } from "./take-blob.ts";
 import { Interruption, takeBytes } from "./take-bytes.ts";
@@ -209,20 +209,7 @@ class LocalBlobStore implements LocalBlobs {
 
   async open(sha256: string, range?: { readonly start: number; readonly end: number }): Promise<Readable> {
     const file = await this.#openBlob(sha256);
-    try {
-      const { bytes } = await file.stat();
-      const { start, end } = range ?? { start: 0, end: bytes - 1 };
-      assert(
-        range === undefined || (start >= 0 && start <= end && end < bytes),
-        `bytes ${start} to ${end} do not lie in a blob of ${bytes}`,
-      );
-      const verify = start === 0 && end === bytes - 1;
-      const onDamage = () => this.#report({ kind: "damaged", sha256 });
-      return new BlobReader({ file, sha256, from: start, to: end + 1, verify, onDamage });
-    } catch (error) {
-      await file.close();
-      throw error;
-    }
+    return readBlob({ file, sha256, range, onDamage: () => this.#report({ kind: "damaged", sha256 }) });
   }
 
   /** A single machine has no other copy. */

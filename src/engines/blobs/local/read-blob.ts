@@ -2,14 +2,49 @@
  * Reads a blob with constant memory. A complete read is hashed on the way, and the last piece is held back until the
  * hash is right. So no one ever gets a complete but damaged file.
  */
+
 import { createHash, type Hash } from "node:crypto";
 import { Readable } from "node:stream";
+import { assert } from "#base/assert.ts";
 import { BlobError } from "../port.ts";
 import type { PortFile } from "./file-port.ts";
 
 const pieceBytes = 256 * 1024;
 
-export interface BlobReading {
+export interface ReadBlobOptions {
+  readonly file: PortFile;
+  readonly sha256: string;
+  /** The first and the last byte. Default: all. */
+  readonly range: { readonly start: number; readonly end: number } | undefined;
+  /** Gets the size of the damaged file. */
+  readonly onDamage: (bytes: number) => void;
+}
+
+/** A stream of the blob in an open file. The file is closed in any case. */
+export async function readBlob({ file, sha256, range, onDamage }: ReadBlobOptions): Promise<Readable> {
+  try {
+    const { bytes } = await file.stat();
+    const { start, end } = range ?? { start: 0, end: bytes - 1 };
+    assert(
+      range === undefined || (start >= 0 && start <= end && end < bytes),
+      `bytes ${start} to ${end} do not lie in a blob of ${bytes}`,
+    );
+    const verify = start === 0 && end === bytes - 1;
+    return new BlobReader({
+      file,
+      sha256,
+      from: start,
+      to: end + 1,
+      verify,
+      onDamage: () => onDamage(bytes),
+    });
+  } catch (error) {
+    await file.close();
+    throw error;
+  }
+}
+
+interface BlobReading {
   readonly file: PortFile;
   readonly sha256: string;
   /** The first byte, and the one after the last. */
@@ -22,7 +57,7 @@ export interface BlobReading {
 }
 
 /** A stream of the bytes. Closes the file when it ends, fails or is destroyed. */
-export class BlobReader extends Readable {
+class BlobReader extends Readable {
   readonly #reading: BlobReading;
   readonly #hash: Hash | null;
   #position: number;

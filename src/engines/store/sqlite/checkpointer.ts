@@ -3,7 +3,7 @@
  * grows beyond a second limit, it happens between two batches, so that the log can start from its beginning again. The
  * commit log may only be trimmed after a complete, synced checkpoint.
  */
-import type { Connection } from "./connection.ts";
+import { type Connection, lockWaitMsMax } from "./connection.ts";
 import type { SqliteLimits } from "./limits.ts";
 import { readMeta } from "./meta.ts";
 import type { Report } from "./report.ts";
@@ -36,6 +36,9 @@ interface WalState {
 const frameBytes = 4096 + 24;
 /** Checking costs microseconds, which would slow down batches of one command. */
 const batchesPerLook = 16;
+/** How long a restart of the log can delay commands: this many short waits. */
+const restartTriesMax = 10;
+const restartWaitMs = 5;
 
 export class Checkpointer {
   readonly #options: CheckpointerOptions;
@@ -44,6 +47,8 @@ export class Checkpointer {
   #working: Promise<void> | null = null;
   #alarmed = false;
   #batches = 0;
+  /** The size of the log when we last waited for readers. */
+  #waitedAtBytes = 0;
   #closing = false;
   completed = 0;
 
@@ -60,7 +65,8 @@ export class Checkpointer {
     const pendingBytes = (wal.log - wal.checkpointed) * frameBytes;
     const bytes = wal.log * frameBytes;
     if (this.#working !== null) return;
-    if (bytes > limits.walInlineBytes) this.#inline();
+    this.#waitedAtBytes = Math.min(this.#waitedAtBytes, bytes);
+    if (bytes > limits.walInlineBytes) this.#inline(bytes);
     else if (pendingBytes > limits.walWorkerBytes) this.#askWorker();
     this.#watchSize(bytes);
   }
@@ -77,11 +83,30 @@ export class Checkpointer {
     await this.#worker?.close();
   }
 
-  #inline(): void {
+  #inline(bytes: number): void {
     try {
+      if (bytes > this.#waitedAtBytes + 2 * this.#options.limits.walInlineBytes) {
+        this.#waitedAtBytes = bytes;
+        this.#waitForReaders();
+      }
       this.#checkpoint();
     } catch (error) {
       this.#options.onTrouble(error);
+    }
+  }
+
+  /**
+   * The log only starts again at a moment when no read uses it. With busy readers in other processes, that moment never
+   * comes unless commands pause for it. A long read can't be waited for, so this is brief and rare.
+   */
+  #waitForReaders(): void {
+    const { database } = this.#options.connection;
+    database.exec(`PRAGMA busy_timeout = ${restartWaitMs}`);
+    try {
+      for (let tries = 0; tries < restartTriesMax; tries++)
+        if (database.prepare("PRAGMA wal_checkpoint(RESTART)").get()?.busy === 0) return;
+    } finally {
+      database.exec(`PRAGMA busy_timeout = ${lockWaitMsMax}`);
     }
   }
 

@@ -24,6 +24,9 @@ interface Prepared {
 /** A command or read may only run statements that begin like this: no transaction control, DDL or PRAGMA. */
 const allowedStatement = /^\s*(?:select|insert|update|delete|with|values|replace|explain)\b/i;
 
+/** How long a connection waits for a lock. */
+export const lockWaitMsMax = 5_000;
+
 export class Connection {
   readonly database: DatabaseSync;
   readonly #prepared: LRUCache<string, Prepared>;
@@ -37,7 +40,7 @@ export class Connection {
       readOnly: role === "read",
       // A replica that applies changesets must not run cascades or checks a second time.
       enableForeignKeyConstraints: role === "write",
-      timeout: 5_000,
+      timeout: lockWaitMsMax,
     });
     this.#prepared = new LRUCache({ max: statementsMax });
     this.database.exec(`PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 0; PRAGMA temp_store = MEMORY;

@@ -59,16 +59,18 @@ function openGeneration(options: StoreReaderOptions): StoreReader & { readonly g
   const file = paths.database;
   const watcher = new Connection(file, "read", 8);
   requireKnownFormat(watcher.database, file);
+  const applied = watcher.database.prepare("SELECT applied FROM _meta");
+  const position = () => (applied.get() as { applied: number }).applied;
   const readers = new Readers({
     file,
     limits: { ...sqliteLimits, ...options.limits },
     clock: options.clock ?? systemClock,
     turns: new TurnWatch(),
-    position: () => readMeta(watcher.database).index,
+    position,
     refusal: () => (fs.existsSync(join(paths.generation, divergedName)) ? diverged() : null),
   });
   // The other process commits. Each commit changes the write-ahead log, which may also disappear and come back.
-  const changes = fs.watch(paths.generation, () => readers.committed(readMeta(watcher.database).index));
+  const changes = fs.watch(paths.generation, () => readers.committed(position()));
   changes.unref();
   return {
     generation,

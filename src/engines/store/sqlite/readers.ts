@@ -18,6 +18,8 @@ interface Reader {
   readonly begin: StatementSync;
   readonly applied: StatementSync;
   readonly end: StatementSync;
+  /** The number of migrations when its statements were prepared. */
+  schema: number | null;
 }
 
 interface Waiter {
@@ -98,10 +100,6 @@ export class Readers {
     for (const waiter of [...this.#waitingForPosition]) if (waiter.position <= position) waiter.wake();
   }
 
-  forgetStatements(): void {
-    for (const { connection } of this.#all) connection.forgetStatements();
-  }
-
   close(): void {
     for (const { connection } of this.#all) connection.close();
     this.#all = [];
@@ -113,7 +111,10 @@ export class Readers {
     const lease = new Lease(reader.connection);
     try {
       // The first query fixes the snapshot. This one also returns its position.
-      const { applied } = reader.applied.get() as { applied: number };
+      const { applied, schema } = reader.applied.get() as { applied: number; schema: number | null };
+      // Statements remember their columns, and the migration may have run in another process.
+      if (schema !== reader.schema) reader.connection.forgetStatements();
+      reader.schema = schema;
       const outcome = await withoutWaiting("a read", this.#options.turns, () => work(lease.database));
       if (!outcome.ok) throw outcome.error;
       return { value: outcome.value, position: applied };
@@ -130,8 +131,9 @@ export class Readers {
     const reader = {
       connection,
       begin: database.prepare("BEGIN"),
-      applied: database.prepare("SELECT applied FROM _meta"),
+      applied: database.prepare("SELECT applied, (SELECT max(number) FROM _migrations) AS schema FROM _meta"),
       end: database.prepare("ROLLBACK"),
+      schema: null,
     };
     this.#all.push(reader);
     return reader;

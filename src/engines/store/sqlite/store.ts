@@ -120,7 +120,6 @@ export class SqliteStore implements Store {
       turns,
       report,
       onCommitted: (position, changesets) => this.#committed(position, changesets),
-      onSchemaChanged: () => this.#readers.forgetStatements(),
       isMark: (entry) => this.#hashRounds.isMark(entry),
       onMark: (entry) => this.#hashRounds.met(entry),
       onDiverged: (error) => this.#rebuild.begin(error.message),

@@ -1,16 +1,23 @@
 /** Checkpoints, trimming, snapshots, restoring, reading from another process, and the doctor's checks. */
+
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import fs from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
+import { Worker } from "node:worker_threads";
 import { ManualClock } from "#base/clock.ts";
 import { Unavailable } from "../../errors.ts";
 import type { Store } from "../port.ts";
+import { Checkpointer } from "./checkpointer.ts";
+import { Connection } from "./connection.ts";
 import type { SqliteLimits } from "./limits.ts";
+import { sqliteLimits } from "./limits.ts";
 import { openSqliteStore } from "./open.ts";
 import { openSqliteReader } from "./reader.ts";
 import { installSnapshot, restoredPositionGap } from "./restore.ts";
+import { installGeneration, removeStaleGenerations } from "./snapshot-install.ts";
 import {
   addNote,
   smallLimits as limits,
@@ -53,6 +60,47 @@ test("the write-ahead log and the log of commands stay small under constant writ
   assert.ok((figures.wal_bytes ?? 0) < 6 << 20, `${figures.wal_bytes} bytes of write-ahead log`);
   assert.ok((figures.log_bytes ?? 0) < 2 << 20, `${figures.log_bytes} bytes of log for 3 MB of entries`);
   await store.close();
+});
+
+test("the write-ahead log starts again even if other processes read all the time", async (t) => {
+  const folder = temporaryFolder(t);
+  const store = await openSqliteStore({ folder, limits: eager });
+  await store.migrate([notesMigration]);
+  await store.close();
+  const file = join(folder, "gen-1", "state.db");
+  const connection = new Connection(file, "apply", 8);
+  // Two short reads that always overlap.
+  const reading = `
+    const { workerData, parentPort } = require("node:worker_threads");
+    const open = () => new (require("node:sqlite").DatabaseSync)(workerData, { readOnly: true, timeout: 5000 });
+    const both = [open(), open()];
+    setInterval(() => {
+      const [older] = both.reverse();
+      if (older.isTransaction) older.exec("ROLLBACK");
+      older.exec("BEGIN; SELECT count(*) FROM notes");
+      parentPort.postMessage("reading");
+    }, 5);`;
+  const readers = new Worker(reading, { eval: true, workerData: file });
+  await once(readers, "message");
+  const checkpointer = new Checkpointer({
+    connection,
+    worker: () => assert.fail("checkpoints are inline"),
+    limits: { ...sqliteLimits, walInlineBytes: 1 << 16, walWorkerBytes: Number.POSITIVE_INFINITY },
+    report: () => {},
+    onDurable: () => {},
+    onTrouble: assert.ifError,
+  });
+  const frames = () => Number(connection.database.prepare("PRAGMA wal_checkpoint(NOOP)").get()?.log);
+  let restarts = 0;
+  for (let batch = 0; batch < 3_000 && restarts < 3; batch++) {
+    const before = frames();
+    checkpointer.betweenBatches();
+    connection.database.exec("UPDATE _meta SET applied = applied + 1");
+    if (frames() < before) restarts++;
+  }
+  await readers.terminate();
+  connection.close();
+  assert.equal(restarts, 3);
 });
 
 test("while a read in another process holds its snapshot the log is not trimmed beyond it, and the alarm is given", async (t) => {
@@ -142,8 +190,37 @@ test("a reader beside the writer sees what is committed and waits for a position
   const waiting = reader.read(noteIds, { atLeast: position + 1 });
   await store.write((tx) => addNote(tx.database, "b"));
   assert.deepEqual((await waiting).value, ["a", "b"]);
+  const columns = async () => {
+    const { value } = await reader.read((database) =>
+      notesIn(database).selectFrom("notes").selectAll().execute(),
+    );
+    return Object.keys(value[0] ?? {});
+  };
+  const before = await columns();
+  await store.migrate([
+    notesMigration,
+    { name: "notes/0002-color", up: (schema) => [schema.alterTable("notes").addColumn("color", "text")] },
+  ]);
+  assert.deepEqual(await columns(), [...before, "color"]);
   await reader.close();
   await store.close();
+});
+
+test("a reader beside the writer follows when a snapshot replaces the database", async (t) => {
+  const folder = temporaryFolder(t);
+  const store = await openSqliteStore({ folder, limits });
+  await store.migrate([notesMigration]);
+  const reader = openSqliteReader({ folder });
+  const file = join(folder, "..", "snapshot.db");
+  const { position } = await store.snapshotTo(file);
+  await store.write((tx) => addNote(tx.database, "only in the old one"));
+  await store.close();
+  assert.equal((await reader.read(noteIds)).value.length, 1);
+  await installGeneration({ folder, file, id: { index: position, term: 1 } });
+  removeStaleGenerations(folder);
+  const answer = { value: [], position };
+  assert.deepEqual(await Promise.all([reader.read(noteIds), reader.read(noteIds)]), [answer, answer]);
+  await reader.close();
 });
 
 test("a read that asks for a position still to come waits for it, and gives up after its time", async (t) => {

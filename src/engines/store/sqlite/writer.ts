@@ -31,7 +31,6 @@ export interface WriterOptions {
   readonly report: Report;
   /** Called after each commit, when the answers have been sent. Without changesets, anything may have changed. */
   readonly onCommitted: (position: number, changesets?: readonly Uint8Array[]) => void;
-  readonly onSchemaChanged: () => void;
   /** The transaction ends after such an entry, and this is called before anything else is written. */
   readonly isMark: (entry: Entry) => boolean;
   readonly onMark: (entry: Entry) => Promise<void>;
@@ -340,7 +339,6 @@ export class Writer {
   #schemaChanged(): void {
     this.#generation.forgetStatements();
     this.#options.schema.changed(this.#generation.connection.database);
-    this.#options.onSchemaChanged();
   }
 
   #readState(): void {

@@ -1,0 +1,69 @@
+/** Opens the HTTP and gRPC doors from the settings, the same way in every process of a node. */
+import { createGrpcDoor, type GrpcDoor } from "#doors/grpc/door.ts";
+import type { RateLimits } from "#doors/http/rate-limits.ts";
+import { createHttpDoor, type HttpDoor, type HttpDoorOptions, type TlsPair } from "#doors/http/server.ts";
+import type { Config } from "./config.ts";
+import { isLoopback } from "./exposure.ts";
+import { sessionOperations } from "./session-operations.ts";
+import { version } from "./version.ts";
+
+export interface DoorsOptions extends Omit<HttpDoorOptions, "settings" | "version" | "sessions"> {
+  readonly config: Config;
+  readonly tls: TlsPair | null;
+  readonly limits: RateLimits | undefined;
+  readonly isGrpcLazy: boolean;
+}
+
+export interface Doors {
+  readonly http: HttpDoor;
+  readonly grpc: GrpcDoor;
+  /** Uses another certificate for new connections. */
+  setCertificate(tls: TlsPair): void;
+  /** Ends streams, finishes the current requests, and closes the ports. */
+  close(): Promise<void>;
+}
+
+/** Both doors, ready to listen. */
+export async function openDoors({
+  config,
+  tls,
+  limits,
+  isGrpcLazy,
+  ...options
+}: DoorsOptions): Promise<Doors> {
+  const { kernel, log, clock } = options;
+  const http = await createHttpDoor({
+    ...options,
+    version,
+    sessions: sessionOperations,
+    settings: {
+      host: config.host,
+      port: config.httpPort,
+      publicUrl: config.publicUrl,
+      tls,
+      trustedProxies: config.trustedProxies,
+      ...(limits === undefined ? {} : { limits }),
+    },
+  });
+  const grpc = createGrpcDoor({
+    kernel,
+    log,
+    clock,
+    // gRPC without TLS only works on this machine, even behind a proxy that handles TLS for HTTP.
+    host: tls !== null || isLoopback(config.host) ? config.host : "127.0.0.1",
+    port: config.grpcPort,
+    isLazy: isGrpcLazy,
+    ...(tls === null ? {} : { tls }),
+  });
+  return {
+    http,
+    grpc,
+    setCertificate(renewed) {
+      http.setCertificate(renewed);
+      grpc.setCertificate(renewed);
+    },
+    async close() {
+      await Promise.all([kernel.drainStreams(), grpc.close(), http.close()]);
+    },
+  };
+}

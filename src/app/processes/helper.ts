@@ -1,0 +1,118 @@
+/** The program of a helper process: the same doors and kernel as in the main process, on ports that lead there. */
+
+import { flushCompileCache } from "node:module";
+import type { Server } from "node:net";
+import { Worker } from "node:worker_threads";
+import { systemClock as clock } from "#base/clock.ts";
+import { systemRandom as random } from "#base/random.ts";
+import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { openKernel } from "#kernel/kernel.ts";
+import { createKeyring } from "#kernel/keyring.ts";
+import { createAttemptLimiter } from "#kernel/limiter.ts";
+import { createTokenSealer } from "#kernel/tokens.ts";
+import { createAuthenticator } from "#slices/identity/api.ts";
+import { createLog } from "../log.ts";
+import { openDoors } from "../open-doors.ts";
+import { openMailer } from "../open-mailer.ts";
+import { placesOf } from "../places.ts";
+import { openStoreToRead } from "../read-store.ts";
+import { slices } from "../slices.ts";
+import { version } from "../version.ts";
+import { openChannel } from "./channel.ts";
+import { helperBlobs } from "./helper-blobs.ts";
+import { helperStore } from "./helper-store.ts";
+import type { HelperParts, MainParts, PortMessage } from "./protocol.ts";
+
+/** PostgreSQL allows few connections, and one process can't keep many busy. */
+const readersMax = 4;
+
+if (process.argv[2] !== version)
+  throw new Error("Lyceum was updated while this node was running. Restart the node.");
+// A terminal signals all processes. The main process decides what happens.
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
+// Without this, a busy helper could outlive the main process and block its ports.
+new Worker(new URL("../lifeline.ts", import.meta.url));
+process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
+
+const main = openChannel<MainParts>(process, (): HelperParts => parts);
+const node = main.remote("node");
+const { config, masterKey, webRoot, limits, state: first } = await node.setup();
+const log = createLog(config.logLevel);
+const reader = await openStoreToRead(
+  config.databaseUrl === null
+    ? { engine: "sqlite", folder: placesOf(config).store }
+    : { engine: "postgres", url: config.databaseUrl, readersMax },
+);
+const { store, commits, state, update } = helperStore({ main, reader, state: first, clock });
+const { blobs, uploads } = helperBlobs(main, log);
+const tokens = createTokenSealer({ keyring: createKeyring({ store, masterKey, clock, random }), random });
+const kernel = await openKernel({
+  store,
+  blobs,
+  inspector: createFileInspector(),
+  mailer: openMailer(config),
+  textIndex: main.remote("textIndex", {
+    get knownPosition() {
+      return state().indexPosition;
+    },
+  }),
+  slices,
+  authenticator: createAuthenticator(tokens),
+  tokens,
+  limiter: createAttemptLimiter(),
+  clock,
+  random,
+  publicUrl: () => config.publicUrl ?? "",
+  log,
+  heavyReader: node.heavyRead,
+  mainProcess: {
+    command: ({ request: { signal, ...request }, ...call }) => node.command({ ...call, request }, signal),
+    nodeReports: () => state().reports,
+  },
+});
+const doors = await openDoors({
+  kernel,
+  config,
+  log,
+  clock,
+  random,
+  webRoot,
+  limits,
+  tls: first.tls,
+  isGrpcLazy: true,
+  metricsText: node.metricsText,
+});
+
+const parts: HelperParts = {
+  commits,
+  uploads,
+  helper: {
+    async sync(latest, requests) {
+      if (latest.tls !== null && latest.tls.cert !== state().tls?.cert) doors.setCertificate(latest.tls);
+      update(latest);
+      for (const counted of requests) doors.http.requests.add(counted);
+      return {
+        requests: doors.http.requests.take(),
+        series: doors.http.metrics.take(),
+        sessions: (await kernel.services.lastUse.collect()).used,
+        figures: {
+          processes: 1,
+          resident_memory_bytes: process.memoryUsage.rss(),
+          live_connections: kernel.live.figures().live_connections ?? 0,
+        },
+      };
+    },
+    async close() {
+      await doors.close();
+      await kernel.close();
+      await store.close();
+    },
+  },
+};
+
+process.on("message", (message: PortMessage, port) => {
+  // Right now, because the socket is already accepting connections.
+  if (message.type === "port") doors[message.door].server.listen(port as Server);
+});
+flushCompileCache();
+await node.ready();

@@ -1,0 +1,67 @@
+/** What the main process does for a helper. */
+import type { Kernel } from "#kernel/kernel.ts";
+import type { HeavyReader } from "#kernel/read.ts";
+import { checkBlob } from "#kernel/scrub.ts";
+import type { Doors } from "../open-doors.ts";
+import type { TlsPair } from "../served-certificate.ts";
+import type { HelperParts, MainParts, NodeState, Setup } from "./protocol.ts";
+
+export interface MainOptions {
+  readonly setup: Setup;
+  readonly kernel: Kernel;
+  readonly doors: Doors;
+  readonly heavyRead: HeavyReader;
+  readonly tls: () => TlsPair | null;
+}
+
+/** The node as the main process sees it now. */
+export function stateOf({ kernel, tls }: MainOptions): NodeState {
+  const { store, services } = kernel;
+  return {
+    history: store.history,
+    origin: store.origin,
+    status: store.status(),
+    view: store.cluster?.view() ?? null,
+    reports: kernel.forHelpers.nodeReports(),
+    indexPosition: services.textIndex.knownPosition,
+    tls: tls(),
+  };
+}
+
+/** The objects that one helper can call. */
+export function mainParts(
+  options: MainOptions,
+  { uploads, ready }: Pick<HelperParts, "uploads"> & Pick<MainParts["node"], "ready">,
+): MainParts {
+  const { kernel, doors, heavyRead } = options;
+  const { store } = kernel;
+  const { blobs, textIndex } = kernel.services;
+
+  /** One chunk at a time, so that a fast sender waits for the disk. */
+  async function* chunksOf(source: number): AsyncIterable<Uint8Array> {
+    for (;;) {
+      const chunk = await uploads.nextChunk(source);
+      if (chunk === null) return;
+      yield chunk;
+    }
+  }
+  return {
+    store,
+    cluster: store.cluster,
+    blobs,
+    textIndex,
+    node: {
+      setup: async () => ({ ...options.setup, state: stateOf(options) }),
+      ready,
+      command: (call, signal) =>
+        kernel.forHelpers.command(
+          signal === undefined ? call : { ...call, request: { ...call.request, signal } },
+        ),
+      heavyRead,
+      reach: async (wanted) => (await store.read(async () => null, wanted)).position,
+      append: (id, offset, source) => blobs.appendToUpload(id, offset, chunksOf(source)),
+      checkBlob: (blob) => checkBlob(blobs, blob),
+      metricsText: doors.http.metricsText,
+    },
+  };
+}

@@ -1,0 +1,89 @@
+/** What the main process of a node and its helpers offer each other. */
+import type { RequestSeries } from "#doors/http/metrics.ts";
+import type { RateLimits } from "#doors/http/rate-limits.ts";
+import type { Counted } from "#doors/http/request-counts.ts";
+import type { BlobStat, BlobStore, Upload } from "#engines/blobs/port.ts";
+import type { Changes } from "#engines/store/changes.ts";
+import type { ReadOptions, Store, StoreStatus } from "#engines/store/port.ts";
+import type { Cluster, ClusterView } from "#engines/store/replica/cluster.ts";
+import type { TextIndex } from "#engines/text-index/port.ts";
+import type { CallAnswer } from "#kernel/call.ts";
+import type { ForwardedCall } from "#kernel/forwarded-call.ts";
+import type { NodeReport } from "#kernel/node-reports.ts";
+import type { HeavyReader } from "#kernel/read.ts";
+import type { Config } from "../config.ts";
+import type { TlsPair } from "../served-certificate.ts";
+
+/** How often the main process sends its state and collects what each helper has counted. */
+export const syncEveryMs = 250;
+
+/** What a helper starts with. */
+export interface Setup {
+  readonly config: Config;
+  readonly masterKey: Uint8Array;
+  readonly webRoot: string | null;
+  readonly limits: RateLimits | undefined;
+}
+
+/** What only the main process knows, and helpers need without asking. */
+export interface NodeState extends Pick<Store, "history" | "origin"> {
+  readonly status: StoreStatus;
+  readonly view: ClusterView | null;
+  readonly reports: ReadonlyMap<string, NodeReport>;
+  readonly indexPosition: number;
+  readonly tls: TlsPair | null;
+}
+
+/** What a helper has counted since it was last asked. */
+export interface Usage {
+  readonly requests: Counted;
+  readonly series: RequestSeries;
+  /** When each session was last used. */
+  readonly sessions: ReadonlyMap<string, number>;
+  /** Current values for the metrics page. */
+  readonly figures: Readonly<Record<string, number>>;
+}
+
+export interface MainParts {
+  readonly node: {
+    setup(): Promise<Setup & { readonly state: NodeState }>;
+    /** The helper can answer now. It gets the ports, each in a `PortMessage`. */
+    ready(): Promise<void>;
+    command(call: ForwardedCall, signal: AbortSignal | undefined): Promise<CallAnswer>;
+    readonly heavyRead: HeavyReader;
+    /** Waits like a read with these options, and returns the position. */
+    reach(options: ReadOptions): Promise<number>;
+    /** Adds bytes to an upload. They are fetched with `uploads.nextChunk(source)`. */
+    append(id: string, offset: number, source: number): Promise<Upload>;
+    /** Reports and repairs a file that a helper found damaged. */
+    checkBlob(blob: BlobStat): Promise<unknown>;
+    metricsText(): Promise<string>;
+  };
+  readonly store: Store;
+  readonly cluster: Cluster | null;
+  readonly blobs: BlobStore;
+  readonly textIndex: TextIndex;
+}
+
+export interface HelperParts {
+  readonly helper: {
+    /** `requests` is what the other processes have counted. */
+    sync(state: NodeState, requests: readonly Counted[]): Promise<Usage>;
+    /** Finishes its requests and closes its doors. */
+    close(): Promise<void>;
+  };
+  readonly commits: {
+    committed(position: number): void;
+    changed(changes: Changes): void;
+  };
+  readonly uploads: {
+    /** Null at the end. */
+    nextChunk(source: number): Promise<Uint8Array | null>;
+  };
+}
+
+/** Comes with a listening socket. */
+export interface PortMessage {
+  readonly type: "port";
+  readonly door: "http" | "grpc";
+}

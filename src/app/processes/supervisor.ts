@@ -1,0 +1,175 @@
+/** Starts a node's helper processes, keeps them informed, and replaces those that die or hang. */
+import { type ChildProcess, fork } from "node:child_process";
+import type { Clock } from "#base/clock.ts";
+import type { Counted } from "#doors/http/request-counts.ts";
+import type { Log } from "#kernel/kernel.ts";
+import { version } from "../version.ts";
+import { type Channel, openChannel } from "./channel.ts";
+import { type MainOptions, mainParts, stateOf } from "./main-parts.ts";
+import { type HelperParts, type NodeState, type PortMessage, syncEveryMs, type Usage } from "./protocol.ts";
+
+const program = new URL("./helper.ts", import.meta.url);
+/** A helper that takes longer to start or to respond is replaced. */
+const silenceMsMax = 60_000;
+const restartMsMin = 250;
+const restartMsMax = 60_000;
+/** Less than the node has for stopping, so that it can still close its store. */
+const closeMsMax = 12_000;
+
+export interface Helpers {
+  /** Sums over all helpers, for the metrics page. */
+  figures(): Readonly<Record<string, number>>;
+  /** Lets the helpers finish their requests, and ends them. */
+  close(): Promise<void>;
+}
+
+export interface HelpersOptions extends MainOptions {
+  readonly count: number;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+interface Helper {
+  readonly child: ChildProcess;
+  readonly channel: Channel<HelperParts>;
+  readonly ended: Promise<unknown>;
+  /** What other processes have counted since its last sync. */
+  readonly requests: Counted[];
+  isReady: boolean;
+  /** Counted in rounds, so that a pause of the whole machine doesn't look like a hang. */
+  silentRounds: number;
+  figures: Usage["figures"];
+}
+
+/** Starts `count` helpers. The node doesn't wait for them: each one takes connections once it's ready. */
+export function startHelpers(options: HelpersOptions): Helpers {
+  const { kernel, doors, clock, log } = options;
+  const helpers = new Set<Helper>();
+  const ready = () => [...helpers].filter(({ isReady }) => isReady);
+  let isClosing = false;
+
+  /** Runs one helper after the other. The pauses grow while they end early. */
+  async function keepOne(): Promise<void> {
+    for (let waitMs = restartMsMin; !isClosing; waitMs = Math.min(2 * waitMs, restartMsMax)) {
+      const startedAt = clock.monotonic();
+      // Without free memory, even starting one can fail.
+      const end = await run().catch((err: unknown) => ({ err }));
+      if (isClosing) return;
+      if (clock.monotonic() - startedAt > restartMsMax) waitMs = restartMsMin;
+      log("error", "a helper process has ended and will be replaced", { ...end, waitMs });
+      await new Promise<void>((resolve) => void clock.after(waitMs, resolve));
+    }
+  }
+
+  /** Starts a helper, and resolves with how it ended. */
+  async function run(): Promise<object> {
+    const child = fork(program, [version], {
+      // Standard input is the lifeline.
+      stdio: ["pipe", "inherit", "inherit", "ipc"],
+      serialization: "advanced",
+      execArgv: process.execArgv.filter((each) => /^--(import=|max-)/.test(each)),
+    });
+    const ended = new Promise((resolve) => {
+      child.on("exit", (status, signal) => resolve(signal ?? status));
+      child.on("error", ({ message }) => resolve(message));
+    });
+    child.stdin?.on("error", () => {});
+    const channel = openChannel<HelperParts>(child, (): object => parts);
+    const helper: Helper = {
+      child,
+      channel,
+      ended,
+      requests: [],
+      isReady: false,
+      silentRounds: 0,
+      figures: {},
+    };
+    const parts = mainParts(options, { uploads: channel.remote("uploads"), ready: () => sharePorts(helper) });
+    helpers.add(helper);
+    const how = await ended;
+    helpers.delete(helper);
+    return { pid: child.pid, how };
+  }
+
+  /** All processes accept from the same sockets, so no new connection waits for one that is busy or dead. */
+  async function sharePorts(helper: Helper): Promise<void> {
+    if (isClosing) return;
+    helper.isReady = true;
+    // Messages arrive in order: it has the current state before the ports, and the ports before the second answer.
+    void sync(helper, stateOf(options));
+    for (const door of ["http", "grpc"] as const)
+      helper.child.send({ type: "port", door } satisfies PortMessage, doors[door].server, () => {});
+    await sync(helper, stateOf(options));
+    log("info", "a helper process is ready", { pid: helper.child.pid });
+  }
+
+  async function sync(helper: Helper, state: NodeState): Promise<void> {
+    // A helper that can't answer stays silent, and is replaced.
+    const usage = await helper.channel
+      .remote("helper")
+      .sync(state, helper.requests.splice(0))
+      .catch(() => null);
+    if (usage === null) return;
+    helper.silentRounds = 0;
+    helper.figures = usage.figures;
+    doors.http.metrics.add(usage.series);
+    doors.http.requests.add(usage.requests);
+    for (const other of ready()) if (other !== helper) other.requests.push(usage.requests);
+    for (const [sessionId, at] of usage.sessions) kernel.services.lastUse.note(sessionId, at);
+  }
+
+  let stopRounds = () => {};
+  function round(): void {
+    stopRounds = clock.after(syncEveryMs, round);
+    for (const helper of helpers)
+      if (++helper.silentRounds * syncEveryMs > silenceMsMax) helper.child.kill("SIGKILL");
+    const [state, counted] = [stateOf(options), doors.http.requests.take()];
+    for (const helper of ready()) {
+      helper.requests.push(counted);
+      void sync(helper, state);
+    }
+  }
+
+  const unsubscribe = [
+    kernel.store.onCommit((position) => {
+      for (const { channel } of ready()) channel.oneWay("commits").committed(position);
+    }),
+    kernel.store.onChange((changes) => {
+      for (const { channel } of ready()) channel.oneWay("commits").changed(changes);
+    }),
+  ];
+  for (let started = 0; started < options.count; started++) void keepOne();
+  round();
+
+  async function close({ child, channel, ended, isReady }: Helper): Promise<void> {
+    const kill = () => void child.kill("SIGKILL");
+    const stopWaiting = clock.after(closeMsMax, kill);
+    if (isReady)
+      await channel
+        .remote("helper")
+        .close()
+        .catch((err: unknown) =>
+          log("warn", "a helper process didn't stop cleanly", { pid: child.pid, err }),
+        );
+    stopWaiting();
+    // It ignores other signals, and has nothing to save.
+    kill();
+    await ended;
+  }
+
+  return {
+    figures() {
+      const sums: Record<string, number> = { helper_processes: 0 };
+      for (const { figures } of helpers)
+        for (const [name, value] of Object.entries(figures))
+          sums[`helper_${name}`] = (sums[`helper_${name}`] ?? 0) + value;
+      return sums;
+    },
+    async close() {
+      isClosing = true;
+      await Promise.all([...helpers].map(close));
+      stopRounds();
+      for (const stop of unsubscribe) stop();
+    },
+  };
+}

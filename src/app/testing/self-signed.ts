@@ -1,0 +1,19 @@
+import "reflect-metadata";
+import * as x509 from "@peculiar/x509";
+
+const dayMs = 24 * 3_600_000;
+
+/** A certificate for school.example and its key, in PEM. */
+export async function selfSigned(now: number, days: number) {
+  const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
+  const keys = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
+    name: "CN=school.example",
+    notBefore: new Date(now - dayMs),
+    notAfter: new Date(now + days * dayMs),
+    signingAlgorithm: algorithm,
+    keys,
+  });
+  const pkcs8 = await crypto.subtle.exportKey("pkcs8", keys.privateKey);
+  return { cert: certificate.toString("pem"), key: x509.PemConverter.encode(pkcs8, "PRIVATE KEY") };
+}
