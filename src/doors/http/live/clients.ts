@@ -1,4 +1,4 @@
-/** The clients that are connected to this process. Keeps their number and memory bounded, and sends them away in order. */
+/** This process's live clients. Limits their number and memory, and sends them away before it stops. */
 import { existsSync, readFileSync } from "node:fs";
 import type { Writable } from "node:stream";
 import type { Clock } from "#base/clock.ts";
