@@ -2,12 +2,13 @@
  * Jobs per second, next to BullMQ on Redis with `appendfsync always`: one node each, and jobs that do nothing. Needs
  * `redis-server` on the path.
  */
-import { spawnSync } from "node:child_process";
+
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { cpuMsOf, median, milliseconds, perSecond } from "./cluster/figures.ts";
 import { type MeasuredQueue, openBullMq, openOurs } from "./jobs/queues.ts";
+import { hasRedis } from "./redis.ts";
 
 const courses = 20;
 
@@ -18,8 +19,7 @@ interface Options {
 }
 
 export async function bench(options: Options): Promise<void> {
-  if (spawnSync("redis-server", ["--version"]).status !== 0)
-    return options.print("skipped: redis-server isn't installed");
+  if (!hasRedis()) return options.print("skipped: redis-server isn't installed");
   const folder = fs.mkdtempSync(join(tmpdir(), "lyceum-bench-jobs-"));
   const ours = await openOurs(join(folder, "store"));
   const theirs = await openBullMq(folder);

@@ -1,11 +1,9 @@
 /** The two queues behind one interface. Both sync to disk before they confirm, and keep finished jobs. */
+
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { Queue, Worker } from "bullmq";
 import { z } from "zod";
 import { systemClock as clock } from "#base/clock.ts";
-import { freePorts } from "#base/free-ports.ts";
 import { createIdSource } from "#base/ids.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
@@ -15,6 +13,7 @@ import { enqueueJob } from "#kernel/job-queue.ts";
 import { createWorker } from "#kernel/jobs/worker.ts";
 import type { Services } from "#kernel/services.ts";
 import { kernelMigrations } from "#kernel/tables.ts";
+import { startRedis } from "../redis.ts";
 
 export interface MeasuredQueue {
   /** The processes that do the work. */
@@ -73,28 +72,11 @@ export async function openOurs(folder: string): Promise<MeasuredQueue> {
 }
 
 export async function openBullMq(folder: string): Promise<MeasuredQueue> {
-  const [port = 0] = await freePorts(1);
-  const connection = { host: "127.0.0.1", port };
-  const settings = {
-    bind: connection.host,
-    port,
-    dir: folder,
-    save: "",
-    appendonly: "yes",
-    appendfsync: "always",
-  };
-  const redis = spawn(
-    "redis-server",
-    Object.entries(settings).flatMap(([key, value]) => [`--${key}`, `${value}`]),
-  );
-  const ended = once(redis, "exit");
-  await new Promise<void>((resolve, reject) => {
-    redis.stdout.on("data", (text) => String(text).includes("Ready to accept") && resolve());
-    ended.then(() => reject(new Error("redis-server didn't start")), reject);
-  });
+  const redis = await startRedis({ dir: folder, appendonly: "yes", appendfsync: "always" });
+  const connection = { host: "127.0.0.1", port: redis.port };
   const queue = new Queue(name, { connection });
   return {
-    pids: [process.pid, redis.pid ?? 0],
+    pids: [process.pid, redis.pid],
     add: (input) => queue.add(name, input),
     async drain(count, concurrency) {
       let runs = 0;
@@ -106,8 +88,7 @@ export async function openBullMq(folder: string): Promise<MeasuredQueue> {
     },
     async close() {
       await queue.close();
-      redis.kill();
-      await ended;
+      await redis.stop();
     },
   };
 }

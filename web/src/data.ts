@@ -43,7 +43,10 @@ function isAway(error: unknown): boolean {
 
 const liveQueries = new LiveQueries(queryClient);
 
-/** Resolves when the page shows all changes so far. Call it after `command`. `useCommand` does that for you. */
+/**
+ * Resolves when the page shows all changes so far. `useCommand` calls it. It updates open forms too, so only call it
+ * after something that people did themselves.
+ */
 export function refresh(): Promise<void> {
   return liveQueries.refresh();
 }

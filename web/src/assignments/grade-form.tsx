@@ -8,6 +8,7 @@ import type { CommandInput, SubmissionToGrade, SubmittedWork } from "../contract
 import { IfOpen, useIsOpen } from "../courses/if-open.tsx";
 import { useCommand } from "../data.ts";
 import { replaceDraft } from "../drafts.ts";
+import { useEditing } from "../live/editing.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/choices.tsx";
 import { DraftLine, useKeptState } from "../ui/draft.tsx";
@@ -60,6 +61,8 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
     initial: () => memberPointsOf(memberPoints, work.grade?.rawPoints ?? null),
   });
   const max = found.assignment.pointsMax;
+  // The work must not change while someone reads it to give a grade.
+  useEditing(true);
   const isStale = isDirty && shown.version !== work.version;
   const isRefusedAsStale = save.error instanceof CallError && save.error.code === "stale_version";
   const missing = rubric === null ? [] : openCriteria(rubric, shown.levels);

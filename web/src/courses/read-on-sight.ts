@@ -1,8 +1,7 @@
 /** Marks an announcement as read after it has been on the screen for a moment. */
-
+import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { command } from "../client.ts";
-import { refresh } from "../data.ts";
 import { markNoticesRead } from "../notices/use-read-notices.ts";
 
 const sightMs = 1_500;
@@ -11,6 +10,7 @@ const sightMs = 1_500;
 export function useReadOnSight(
   about: { readonly courseId: string; readonly announcementId: string } | null,
 ): (element: HTMLElement | null) => void {
+  const queries = useQueryClient();
   const element = useRef<HTMLElement | null>(null);
   const courseId = about?.courseId;
   const announcementId = about?.announcementId;
@@ -27,7 +27,13 @@ export function useReadOnSight(
         Promise.all([
           command("courses.markAnnouncementsRead", { courseId, announcementIds: [announcementId] }),
           markNoticesRead([announcementId]),
-        ]).then(refresh, () => {});
+        ]).then(
+          () => {
+            void queries.invalidateQueries({ queryKey: ["courses.countUnreadAnnouncements"] });
+            void queries.invalidateQueries({ queryKey: ["notices.countNotices"] });
+          },
+          () => {},
+        );
       }, sightMs);
     });
     observer.observe(current);
@@ -35,7 +41,7 @@ export function useReadOnSight(
       clearTimeout(timer);
       observer.disconnect();
     };
-  }, [courseId, announcementId]);
+  }, [courseId, announcementId, queries]);
   return (found) => {
     element.current = found;
   };
