@@ -13,7 +13,6 @@ import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { median } from "../bench/cluster/figures.ts";
 import { type LiveSchool, withLiveSchool } from "../bench/live/school.ts";
 import { launchBrowser } from "../web/test/browser.ts";
-import { openSettled } from "../web/test/settled.ts";
 import type { ProofOptions } from "./run.ts";
 
 /** Starting the cluster takes too long for the samples in CI. */
@@ -45,16 +44,16 @@ async function timesUntilShown({ nodes, courseId, password, announce }: LiveScho
       headers: { "lyceum-session": "cookie" },
       data: { email: people.mira.email, password },
     });
-    await announce();
-    await openSettled(page, `/courses/${courseId}/announcements`);
+    // Playwright's own waiting only looks twice a second.
+    const shown = (id: string) =>
+      until("the page shows it", async () => (await page.locator(`a[href$="${id}"]`).count()) > 0);
+    await page.goto(`/courses/${courseId}/announcements`);
+    await shown(await announce());
     const times: number[] = [];
     while (times.length < 10) {
       await sleep(shownMsMax);
       const began = performance.now();
-      await page
-        .locator(`a[href$="${await announce()}"]`)
-        .first()
-        .waitFor();
+      await shown(await announce());
       times.push(performance.now() - began);
     }
     return times;
@@ -154,9 +153,9 @@ function openClient({ topic, courseId }: LiveSchool, token: string, first: strin
   return client;
 }
 
-async function until(what: string, isSo: () => boolean): Promise<void> {
+async function until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
   const giveUpAt = performance.now() + catchUpMsMax;
-  while (!isSo()) {
+  while (!(await isSo())) {
     assert(performance.now() < giveUpAt, `waited too long until ${what}`);
     await sleep(20);
   }
