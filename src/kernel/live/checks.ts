@@ -1,5 +1,5 @@
 /**
- * A check is a read that this node repeats whenever a commit touches what it depends on. Sessions take turns, and
+ * A check is a read that this node repeats whenever a commit touches what it depends on. People take turns, and
  * requests get their turn in between, so a change that affects thousands of pages doesn't stop the node.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
@@ -24,7 +24,7 @@ export abstract class Check {
   restsUntil = 0;
   timer: { readonly at: number; readonly cancel: () => void } | null = null;
 
-  /** The session that it's for. */
+  /** The person that it's for. Not the session, because anyone can open more of those. */
   abstract readonly owner: string;
   /** Reads, and adds the dependencies to `found`. */
   abstract read(found: Dependency[]): Promise<void>;
@@ -40,6 +40,7 @@ export class Checks {
   readonly #index = new DependencyIndex<Check>();
   /** By owner, in the order of their turns. */
   readonly #queues = new Map<string, Set<Check>>();
+  readonly #byOwner = new Map<string, Set<Check>>();
   readonly #busyOwners = new Set<string>();
   /** The commits during each run. Whether they matter is only known when it has ended. */
   readonly #meanwhile = new Map<Check, Touched[]>();
@@ -50,7 +51,13 @@ export class Checks {
     this.#clock = clock;
   }
 
+  /** How many of this person's checks have started and not ended. */
+  countOf(owner: string): number {
+    return this.#byOwner.get(owner)?.size ?? 0;
+  }
+
   start(check: Check): void {
+    this.#byOwner.set(check.owner, (this.#byOwner.get(check.owner) ?? new Set<Check>()).add(check));
     this.#index.set(check, []);
     this.#enqueue(check);
   }
@@ -60,6 +67,8 @@ export class Checks {
     check.timer?.cancel();
     this.#queues.get(check.owner)?.delete(check);
     this.#index.delete(check);
+    this.#byOwner.get(check.owner)?.delete(check);
+    if (this.countOf(check.owner) === 0) this.#byOwner.delete(check.owner);
   }
 
   /** Call this after each commit. */

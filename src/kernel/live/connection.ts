@@ -14,6 +14,13 @@ import { type Hub, type Subscriber, type Subscription, TopicListener, Watch } fr
 /** Time alone can change answers and rights, so everything is checked at least this often. */
 export const recheckMsMax = 5 * 60_000;
 const requestsWaitingMax = 32;
+/** One person's connections, watches and topics together, in all of their sessions. */
+export const personChecksMax = 5_000;
+
+/** The refusal for more than `personChecksMax`. */
+export function followsTooMuch(): Refusal {
+  return new Refusal("rate_limited", "You follow too many things. Close some pages or programs.");
+}
 
 /** The way to a client. */
 export interface Wire {
@@ -24,6 +31,8 @@ export interface Wire {
 
 /** Someone who was allowed to connect. */
 export interface Caller {
+  /** Their `actorKey`. */
+  readonly owner: string;
   readonly token: string;
   readonly claims: SessionClaims;
   readonly origin: Origin;
@@ -48,10 +57,10 @@ export class LiveConnection extends Check implements Subscriber {
   #handled: Promise<void>;
   #waiting = 0;
 
-  constructor(hub: Hub, { token, claims, origin }: Caller, wire: Wire, share: SessionShare) {
+  constructor(hub: Hub, { owner, token, claims, origin }: Caller, wire: Wire, share: SessionShare) {
     super();
     this.hub = hub;
-    this.owner = claims.sessionId;
+    this.owner = owner;
     this.claims = claims;
     this.origin = origin;
     this.#token = token;
@@ -161,6 +170,7 @@ export class LiveConnection extends Check implements Subscriber {
     this.#drop(subscription.id);
     if (this.#subscriptions.size >= subscriptionsMax)
       throw new Refusal("too_large", `A connection can follow up to ${subscriptionsMax} reads and topics.`);
+    if (this.hub.checks.countOf(this.owner) >= personChecksMax) throw followsTooMuch();
     if (this.isEnded) {
       subscription.end();
       return;

@@ -1,10 +1,18 @@
 /** Live updates on this node. All of their state is in memory: a client that reconnects brings what we need. */
 import type { Changes } from "#engines/store/changes.ts";
+import { actorKey } from "../actor.ts";
 import { Refusal } from "../errors.ts";
 import type { Origin } from "../operation.ts";
 import type { Registry } from "../registry.ts";
 import { Checks } from "./checks.ts";
-import { type Caller, LiveConnection, type SessionShare, type Wire } from "./connection.ts";
+import {
+  type Caller,
+  followsTooMuch,
+  LiveConnection,
+  personChecksMax,
+  type SessionShare,
+  type Wire,
+} from "./connection.ts";
 import { Tracer } from "./dependencies.ts";
 import { Rooms } from "./rooms.ts";
 import type { Hub } from "./subscriptions.ts";
@@ -77,8 +85,10 @@ export function createLive(parts: Hub["parts"], registry: Registry): Live {
       if (token === null) throw new Refusal("unauthenticated", "Sign in first.");
       const now = clock.now();
       const claims = await authenticator.verify(token, now);
-      await store.read((database) => authenticator.actorOf(database, claims, now), { atLeast: atLeast ?? 0 });
-      return { token, claims, origin };
+      const { value: actor } = await store.read((database) => authenticator.actorOf(database, claims, now), {
+        atLeast: atLeast ?? 0,
+      });
+      return { owner: actorKey(actor), token, claims, origin };
     },
     connect(caller, wire) {
       unsubscribe ??= store.onChange(changed);
@@ -90,6 +100,7 @@ export function createLive(parts: Hub["parts"], registry: Registry): Live {
         connection.failed(
           new Refusal("rate_limited", `A session can have up to ${sessionConnectionsMax} live connections.`),
         );
+      else if (checks.countOf(caller.owner) > personChecksMax) connection.failed(followsTooMuch());
       return connection;
     },
     figures: () => ({ live_connections: connections().length, live_checks_total: checks.runs }),

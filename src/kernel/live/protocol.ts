@@ -2,11 +2,15 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import type { InputLimits } from "../input-limits.ts";
 import type { Operation } from "../operation.ts";
 import { positionPattern } from "../position.ts";
 
 /** How many reads and topics one connection can follow. */
 export const subscriptionsMax = 200;
+
+/** Doors check these before they parse a request. */
+export const requestLimits: InputLimits = { bytesMax: 64 * 1_024, depthMax: 12, valuesMax: 3_000 };
 
 const Id = z.string().min(1).max(200);
 const Position = z.string().regex(new RegExp(positionPattern));

@@ -32,6 +32,7 @@ export interface Hub {
 /** A connection, as its subscriptions see it. */
 export interface Subscriber {
   readonly hub: Hub;
+  readonly owner: string;
   readonly claims: SessionClaims;
   readonly origin: Origin;
   send(json: string): void;
@@ -54,7 +55,7 @@ export abstract class Subscription extends Check {
     if (!canBeWatched(operation))
       throw new Refusal("failed_precondition", `${read} takes too long to be watched.`);
     this.id = id;
-    this.owner = subscriber.claims.sessionId;
+    this.owner = subscriber.owner;
     this.subscriber = subscriber;
     this.operation = operation;
     this.input = parseInput(operation.input, input as JsonObject) as JsonObject;

@@ -101,7 +101,12 @@ async function openChat(t: TestContext, store?: Store) {
     slices: [chat],
     ...(store && { store }),
     authenticator: () => ({
-      verify: (name, now) => actorAuthenticator.verify(personToken(name), now),
+      // "ada", "ada+" and "ada++" are sessions of one person.
+      verify: (token, now) =>
+        actorAuthenticator.verify(
+          token.replace(/\w+/, (name) => personToken(name)).replaceAll("+", " "),
+          now,
+        ),
       async actorOf(database, claims, now) {
         if (await hasLine(database, "signed out")) throw new Refusal("unauthenticated", "Signed out.");
         return actorAuthenticator.actorOf(database, claims, now);
@@ -288,4 +293,59 @@ test("server-sent events carry the same messages, and a stopping node sends ever
   }
   assert.deepEqual(types, ["beat", "synced", "changed", "end"]);
   await page.gets({ type: "end", code: "unavailable" });
+});
+
+test("after an invalid frame, a client can't keep a connection that no longer counts as theirs", async (t) => {
+  const { socket } = await (await openChat(t)).connect({});
+  socket.pause();
+  const sending = setInterval(() => socket.send("{}", { mask: false }), 10);
+  await once(socket, "close", { signal: AbortSignal.timeout(5_000) }).finally(() => {
+    clearInterval(sending);
+    socket.terminate();
+  });
+});
+
+test("requests that are costly to parse are refused first", async (t) => {
+  const { connect, url } = await openChat(t);
+  const deep = await connect({});
+  const nested = "[".repeat(20_000) + "]".repeat(20_000);
+  deep.socket.send(`{"watch":[{"id":"a","read":"chat.list","digest":"a","input":{"a":${nested}}}]}`);
+  await deep.gets({ type: "end", code: "invalid_input" });
+  const body = JSON.stringify({ watch: Array(20_000).fill({}) });
+  const wide = await connect({});
+  wide.socket.send(body);
+  await wide.gets({ type: "end", code: "too_large" });
+  const post = async (body: string) =>
+    (await sendRaw(url + livePath, { method: "POST", headers: { "content-type": "application/json" }, body }))
+      .status;
+  assert.equal(await post(body), 413);
+  assert.equal(await post('{"watch":[{}]}'), 401);
+});
+
+test("a flood of frames that aren't requests ends the connection", async (t) => {
+  const { connect } = await openChat(t);
+  for (const kind of ["ping", "pong"] as const) {
+    const { socket } = await connect({});
+    for (let count = 0; count < 1_000; count++) socket[kind]();
+    await once(socket, "close", { signal: AbortSignal.timeout(5_000) });
+  }
+});
+
+test("more sessions don't let one person follow more", async (t) => {
+  const { connect, watch } = await openChat(t);
+  const one = await watch("a");
+  const full = {
+    watch: Array.from({ length: 198 }, (_, id) => ({ ...one, id: `${id}` })),
+    listen: [{ topic: room }],
+  };
+  const open = (session: number) => connect(full, { authorization: `Bearer ada${"+".repeat(session)}` });
+  const first = await open(0);
+  await first.gets({ type: "listening" });
+  for (let session = 1; session < 25; session++) await (await open(session)).gets({ type: "listening" });
+  await (await open(25)).gets({ type: "end", code: "rate_limited" });
+  first.send({ watch: [one] });
+  await first.gets({ type: "refused", code: "rate_limited" });
+  first.send({ drop: ["0"], listen: [{ topic: "chat.room/b" }] });
+  await first.gets({ type: "listening" });
+  await (await connect({ sync: 1 }, { authorization: "Bearer bob" })).gets({ type: "synced" });
 });

@@ -10,7 +10,7 @@ import { WebSocketServer } from "ws";
 import type { JsonValue } from "#base/json.ts";
 import { eventText } from "#base/stream-events.ts";
 import type { Caller } from "#kernel/live/connection.ts";
-import { LiveRequest } from "#kernel/live/protocol.ts";
+import { LiveRequest, requestLimits } from "#kernel/live/protocol.ts";
 import { parseInput } from "#kernel/problems.ts";
 import { HttpRefusal } from "../problem.ts";
 import { originOf, type RouteParts } from "../routes.ts";
@@ -18,7 +18,6 @@ import { Clients } from "./clients.ts";
 import { serveSocket } from "./socket.ts";
 
 export const livePath = "/api/v1/live";
-const requestBytesMax = 64 * 1_024;
 
 /** Adds both routes. Call `drain` before the door closes. */
 export function addLive(
@@ -27,13 +26,16 @@ export function addLive(
 ): Pick<Clients, "drain"> {
   const clients = new Clients(kernel, clock);
   const upgrades = routeUpgrades(app);
-  const sockets = new WebSocketServer({
+  const socketOptions = {
     noServer: true,
     clientTracking: false,
     perMessageDeflate: false,
     autoPong: false,
-    maxPayload: requestBytesMax,
-  });
+    maxPayload: requestLimits.bytesMax,
+    // Empty fragments take time, but don't count toward the size.
+    maxFragments: 128,
+  };
+  const sockets = new WebSocketServer(socketOptions);
 
   async function admit(request: FastifyRequest): Promise<Caller> {
     const { token, fromCookie } = cookies.credentialsOf(request);
@@ -61,11 +63,12 @@ export function addLive(
     );
   });
 
+  const limits = { bodyLimit: requestLimits.bytesMax, config: { inputLimits: requestLimits } };
   // The body is the only request. To follow something else, clients connect again, so any node will do.
-  app.post(livePath, { bodyLimit: requestBytesMax }, async (request, reply) => {
+  app.post(livePath, limits, async (request, reply) => {
     cookies.refuseForgery(request, cookies.credentialsOf(request));
-    const asked = parseInput(LiveRequest, (request.body ?? {}) as JsonValue) as JsonValue;
     const caller = await admit(request);
+    const asked = parseInput(LiveRequest, (request.body ?? {}) as JsonValue) as JsonValue;
     const stream = reply.hijack().raw;
     if (stream.destroyed) return;
     stream.writeHead(200, {

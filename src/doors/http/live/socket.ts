@@ -3,27 +3,39 @@ import type { Duplex } from "node:stream";
 import type { WebSocket } from "ws";
 import type { JsonValue } from "#base/json.ts";
 import { Refusal } from "#kernel/errors.ts";
+import { requireModest } from "#kernel/input-limits.ts";
 import type { Caller } from "#kernel/live/connection.ts";
+import { requestLimits } from "#kernel/live/protocol.ts";
 import type { Clients, Transport } from "./clients.ts";
+
+/** How many frames that no other limit counts, such as pings, a client can send between two beats. */
+const extraFramesMax = 100;
 
 /** Connects an open socket. */
 export function serveSocket(clients: Clients, caller: Caller, socket: WebSocket, stream: Duplex): void {
   const transport = new SocketTransport(socket, stream);
   const connection = clients.add(caller, transport);
-  // `ws` closes the socket itself after an invalid frame.
-  socket.on("error", () => connection.closed());
+  // `ws` has told the client what was invalid. It would go on reading until the client closes too.
+  socket.on("error", () => stream.destroy());
   socket.on("pong", () => {
+    transport.countExtraFrame();
     transport.hasAnswered = true;
   });
   socket.on("ping", (data) => {
+    transport.countExtraFrame();
     // Otherwise, a client that pings and never reads would fill our memory with answers.
-    if (stream.writableLength === 0) socket.pong(data);
+    if (stream.writable && stream.writableLength === 0) socket.pong(data);
   });
   socket.on("message", (data) => {
+    if (connection.isEnded) return transport.countExtraFrame();
     try {
-      connection.receive(JSON.parse(String(data)) as JsonValue);
-    } catch {
-      connection.failed(new Refusal("invalid_input", "The request is not valid JSON."));
+      const json = String(data);
+      requireModest(json, requestLimits);
+      connection.receive(JSON.parse(json) as JsonValue);
+    } catch (error) {
+      connection.failed(
+        error instanceof Refusal ? error : new Refusal("invalid_input", "The request is not valid JSON."),
+      );
     }
   });
 }
@@ -33,6 +45,7 @@ let last: { readonly json: string; readonly frame: Buffer } | null = null;
 class SocketTransport implements Transport {
   readonly stream: Duplex;
   readonly #socket: WebSocket;
+  #extraFrames = 0;
   hasAnswered = true;
 
   constructor(socket: WebSocket, stream: Duplex) {
@@ -46,10 +59,15 @@ class SocketTransport implements Transport {
     if (this.#socket.readyState === this.#socket.OPEN) this.stream.write(last.frame);
   }
 
+  countExtraFrame(): void {
+    if (++this.#extraFrames > extraFramesMax) this.stream.destroy();
+  }
+
   /** The ping waits behind all messages, so this also finds clients that have stopped reading. */
   ping(): boolean {
     if (!this.hasAnswered) return false;
     this.hasAnswered = false;
+    this.#extraFrames = 0;
     this.#socket.ping();
     return true;
   }
