@@ -2,7 +2,7 @@ import { z } from "zod";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { Refusal } from "#kernel/errors.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
-import { changedBy, requireCourseRoom } from "#slices/courses/api.ts";
+import { changedBy, requireStorage } from "#slices/courses/api.ts";
 import {
   attachmentOf,
   attachmentRefusals,
@@ -25,13 +25,12 @@ export const addAssignmentAttachment = operation({
   output: Attachment,
   policy: teachesAssignment,
   refusals: { ...attachmentRefusals, too_many_attachments: "failed_precondition" },
-  async prepare({ found: { courseId }, blob, read, services }) {
+  async prepare({ blob, services }) {
     await requireAttachable({ blob, services }, attachmentRule);
-    const { slices } = services;
-    await read((db) => requireCourseRoom(db, { slices, courseId, more: uploadOf({ blob }).bytes }));
   },
-  async handle({ found: { row: assignment }, actor, tx, now, newId, emit, blob, blobs }) {
-    const { id: assignmentId, course_id: courseId } = assignment;
+  async handle({ found: { courseId, row: assignment }, actor, tx, now, newId, emit, blob, blobs, slices }) {
+    await requireStorage({ tx, slices }, courseId, uploadOf({ blob }).bytes);
+    const assignmentId = assignment.id;
     if ((await attachmentsOf(tx, assignmentId)).length >= attachmentsMax)
       throw new Refusal(
         "too_many_attachments",

@@ -147,6 +147,28 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
     await must("admin", "courses.setStorageLimit", { courseId, bytesMax: null });
   });
 
+  test("every kind of file can use exactly the room that the storage page shows", async () => {
+    const { courseId } = built().course;
+    const { assignmentId } = await buildAssignment(built());
+    const kinds = {
+      "courses.addAnnouncementFile": { courseId },
+      "assignments.addAssignmentAttachment": { assignmentId },
+      "materials.courseMaterialUpload": { courseId },
+    };
+    for (const [operation, input] of Object.entries(kinds)) {
+      const { bytes } = await must<CourseStorage>("instructor", "courses.getCourseStorage", { courseId });
+      await must("admin", "courses.setStorageLimit", { courseId, bytesMax: bytes + 10 });
+      const addBytes = async (count: number) =>
+        must("instructor", operation, {
+          ...input,
+          uploadId: await send("instructor", "a.md", "x".repeat(count)),
+        });
+      await assert.rejects(addBytes(11), { code: "course_storage_full" }, operation);
+      await addBytes(10);
+    }
+    await must("admin", "courses.setStorageLimit", { courseId, bytesMax: null });
+  });
+
   test("the zip of the work holds what was to be done", async () => {
     const assignment = await buildAssignment(built());
     await add(assignment, "instructions.md", "not these\n");

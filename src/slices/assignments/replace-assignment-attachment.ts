@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
-import { changedBy, requireCourseRoom, versionField } from "#slices/courses/api.ts";
+import { changedBy, requireStorage, versionField } from "#slices/courses/api.ts";
 import { attachmentIdField, teachesAttachment } from "./attachment-policy.ts";
 import {
   attachmentOf,
@@ -32,14 +32,13 @@ export const replaceAssignmentAttachment = operation({
     stale_version: "conflict",
     attachment_removed: "failed_precondition",
   },
-  async prepare({ found: { courseId }, blob, read, services }) {
+  async prepare({ blob, services }) {
     await requireAttachable({ blob, services }, attachmentRule);
-    const { slices } = services;
-    await read((db) => requireCourseRoom(db, { slices, courseId, more: uploadOf({ blob }).bytes }));
   },
-  async handle({ input, found: { row }, actor, tx, now, emit, blob, blobs }) {
+  async handle({ input, found: { courseId, row }, actor, tx, now, emit, blob, blobs, slices }) {
+    await requireStorage({ tx, slices }, courseId, uploadOf({ blob }).bytes);
     requireAttachmentVersion(row, input.version);
-    const { assignment_id: assignmentId, course_id: courseId } = row;
+    const assignmentId = row.assignment_id;
     const version = row.version + 1;
     await tx.updateTable("assignment_attachments").set({ version }).where("id", "=", row.id).execute();
     emit(assignmentUpdated, { assignmentId, courseId });

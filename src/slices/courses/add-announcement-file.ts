@@ -6,7 +6,7 @@ import { announcementFileOf, announcementFiles } from "./announcement-files.ts";
 import { AnnouncementFile, announcementFileBytesMax } from "./announcement-schema.ts";
 import { teachesCourse } from "./policy.ts";
 import { courseIdField } from "./schema.ts";
-import { bytesOf, requireFits } from "./storage.ts";
+import { requireStorage } from "./storage.ts";
 import { operation } from "./tables.ts";
 
 /** Adds a file for an announcement that you're writing. If you don't post it within a day, the file is deleted. */
@@ -23,7 +23,7 @@ export const addAnnouncementFile = operation({
     course_storage_full: "too_large",
     too_many_files: "failed_precondition",
   },
-  async prepare({ input, blob, services, read }) {
+  async prepare({ blob, services }) {
     await requireAttachable(
       { blob, services },
       {
@@ -31,12 +31,9 @@ export const addAnnouncementFile = operation({
         tooLarge: `A file in an announcement can have at most ${announcementFileBytesMax / 1024 ** 2} MiB. Add larger files to the course materials.`,
       },
     );
-    const bytes = await read((db) => bytesOf(db, services.slices, [input.courseId]));
-    return { used: bytes.get(input.courseId)?.taught ?? 0 };
   },
   async handle(context) {
-    const { input, tx, facts } = context;
-    await requireFits(tx, { courseId: input.courseId, used: facts.used, more: uploadOf(context).bytes });
+    await requireStorage(context, context.input.courseId, uploadOf(context).bytes);
     return announcementFileOf(await announcementFiles.add(context));
   },
 });

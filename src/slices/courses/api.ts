@@ -107,7 +107,7 @@ export {
   staffRoles,
   versionField,
 } from "./schema.ts";
-export { requireCourseRoom, requireRoom } from "./storage.ts";
+export { requireStorage } from "./storage.ts";
 export {
   enrolmentIn,
   joinedAt,

@@ -4,7 +4,6 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { CourseBytes } from "#kernel/course-life.ts";
 import { Refusal } from "#kernel/errors.ts";
 import type { Slice } from "#kernel/slice.ts";
-import { announcementFiles } from "./announcement-files.ts";
 import { type CourseStorage, courseBytesDefault } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -57,23 +56,14 @@ export function storageOf(
   };
 }
 
-interface Wanted {
-  readonly courseId: string;
-  readonly used: number;
-  readonly more: number;
-}
-
-/** The same for other slices, which pass what they have `used`. Adds the files of announcements. */
-export async function requireRoom(database: Database, wanted: Wanted): Promise<void> {
-  const own = (await announcementFiles.bytes(tablesOf<CoursesTables>(database), [wanted.courseId])).get(
-    wanted.courseId,
-  );
-  await requireFits(database, { ...wanted, used: wanted.used + (own ?? 0) });
-}
-
-/** Refuses `more` bytes if the course would exceed its limit with what is already `used`. */
-export async function requireFits(database: Database, { courseId, used, more }: Wanted): Promise<void> {
-  const db = tablesOf<CoursesTables>(database);
+/** Refuses `more` bytes from instructors if the files of all slices together leave no room for them. */
+export async function requireStorage(
+  { tx, slices }: { readonly tx: Database; readonly slices: readonly Slice[] },
+  courseId: string,
+  more: number,
+): Promise<void> {
+  const db = tablesOf<CoursesTables>(tx);
+  const used = (await bytesOf(db, slices, [courseId])).get(courseId)?.taught ?? 0;
   const { storage_bytes_max } = await db
     .selectFrom("courses")
     .select("storage_bytes_max")
@@ -87,19 +77,6 @@ export async function requireFits(database: Database, { courseId, used, more }: 
     `This file has ${megabytes(more)}, but the course has only ${megabytes(left)} of its ${megabytes(bytesMax)} left. Remove some files, or ask an admin for more storage.`,
     { kind: "too_large" },
   );
-}
-
-/** Refuses `more` bytes from instructors if all slices together leave no room. */
-export async function requireCourseRoom(
-  database: Database,
-  {
-    slices,
-    courseId,
-    more,
-  }: { readonly slices: readonly Slice[]; readonly courseId: string; readonly more: number },
-): Promise<void> {
-  const bytes = await bytesOf(tablesOf<CoursesTables>(database), slices, [courseId]);
-  await requireRoom(database, { courseId, used: bytes.get(courseId)?.taught ?? 0, more });
 }
 
 function megabytes(bytes: number): string {

@@ -2,13 +2,13 @@ import { z } from "zod";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { fileRefusals } from "#kernel/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
-import { changedBy } from "#slices/courses/api.ts";
+import { changedBy, requireStorage } from "#slices/courses/api.ts";
 import { requireThere } from "./materials.ts";
 import { pageImageOf, pageImages } from "./page-images.ts";
 import { requirePage } from "./pages.ts";
 import { changesMaterial } from "./policy.ts";
 import { materialIdField, PageImage, pageImageBytesMax, pageImagesMax } from "./schema.ts";
-import { requireStorage, storageRefusals } from "./storage.ts";
+import { storageRefusals } from "./storage.ts";
 import { operation } from "./tables.ts";
 
 /** Adds an image to a page, which its Markdown can show with `![description](image:ID)`. */
@@ -34,11 +34,11 @@ export const addPageImage = operation({
       tooLarge: `An image in a page can have at most ${pageImageBytesMax} bytes.`,
     }),
   async handle(context) {
-    const { actor, tx, now, newId } = context;
+    const { actor, now, newId } = context;
     const { row } = context.found;
     requireThere(row);
     requirePage(row);
-    await requireStorage(tx, row.course_id, uploadOf(context).bytes);
+    await requireStorage(context, row.course_id, uploadOf(context).bytes);
     const columns = { id: newId(), material_id: row.id, created_by: changedBy(actor), created_at: now };
     const image = await pageImages.add(context, columns, {
       per: ["material_id"],

@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/errors.ts";
 import { fileRefusals, pagesOf, requireFile } from "#kernel/file-kinds.ts";
 import { type UploadedBlob, uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import type { Services } from "#kernel/services.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, requireStorage, teachesCourse } from "#slices/courses/api.ts";
 import { wantDocument } from "./documents.ts";
 import { holderOf } from "./materials.ts";
 import { addingRefusals, addMaterial, emptyRevision } from "./new-material.ts";
@@ -15,7 +15,7 @@ import {
   publishedField,
   titleField,
 } from "./schema.ts";
-import { requireStorage, storageRefusals } from "./storage.ts";
+import { storageRefusals } from "./storage.ts";
 import { operation } from "./tables.ts";
 import { shownToStaff } from "./viewing.ts";
 
@@ -47,7 +47,7 @@ export const courseMaterialUpload = operation({
       ...emptyRevision,
       ...{ file_name: fileName, media_type: mediaType, bytes, sha256, pages: facts.pages },
     };
-    await requireStorage(tx, input.courseId, file.bytes);
+    await requireStorage(context, input.courseId, file.bytes);
     const row = await addMaterial(context, { ...input, kind: "file", content });
     await blobs.hold(file, holderOf(row.id));
     await wantDocument(context, row, { courseId: row.course_id });

@@ -3,14 +3,14 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/errors.ts";
 import { FileReference, uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
 import { lineField } from "#kernel/line-field.ts";
-import { changedBy, idField } from "#slices/courses/api.ts";
+import { changedBy, idField, requireStorage } from "#slices/courses/api.ts";
 import { captionOf } from "./captions.ts";
 import { materialUpdated } from "./events.ts";
 import { holderOf, requireThere } from "./materials.ts";
 import { changesMaterial, opensMaterial } from "./policy.ts";
 import { blobsOf } from "./revise-material.ts";
 import { Caption, captionBytesMax, captionsMax, materialIdField } from "./schema.ts";
-import { requireStorage, storageRefusals } from "./storage.ts";
+import { storageRefusals } from "./storage.ts";
 import { operation } from "./tables.ts";
 import { readWebVtt } from "./webvtt.ts";
 
@@ -51,7 +51,7 @@ export const addCaptions = operation({
     const message = `This isn't a valid WebVTT file. Line ${verdict.line}: ${verdict.message}`;
     throw new Refusal("not_webvtt", message, { problems: [{ field: "uploadId", message }] });
   },
-  async handle({ input, found: { row }, actor, tx, now, newId, blob, blobs, emit }) {
+  async handle({ input, found: { row }, actor, tx, now, newId, blob, blobs, emit, slices }) {
     const file = uploadOf({ blob });
     requireThere(row);
     if (!/^(audio|video)\//.test(row.media_type))
@@ -63,7 +63,7 @@ export const addCaptions = operation({
       .execute();
     if (known.length >= captionsMax)
       throw new Refusal("too_many_captions", `A file can have captions in at most ${captionsMax} languages.`);
-    await requireStorage(tx, row.course_id, file.bytes);
+    await requireStorage({ tx, slices }, row.course_id, file.bytes);
     const caption = {
       id: newId(),
       material_id: row.id,

@@ -2,13 +2,13 @@ import { z } from "zod";
 import { Refusal } from "#kernel/errors.ts";
 import { fileRefusals } from "#kernel/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
-import { versionField } from "#slices/courses/api.ts";
+import { requireStorage, versionField } from "#slices/courses/api.ts";
 import { checkedFile } from "./course-material-upload.ts";
 import { requireThere } from "./materials.ts";
 import { changesMaterial, materialRows } from "./policy.ts";
 import { reviseMaterial } from "./revise-material.ts";
 import { Material, materialIdField, revisionNoteField } from "./schema.ts";
-import { requireStorage, storageRefusals } from "./storage.ts";
+import { storageRefusals } from "./storage.ts";
 import { operation } from "./tables.ts";
 import { shownToStaff } from "./viewing.ts";
 
@@ -42,7 +42,7 @@ export const replaceMaterialFile = operation({
     if (row.kind !== "file")
       throw new Refusal("not_a_file", `This material is a ${row.kind}. Add the file as a new material.`);
     await materialRows.requireVersion(tx, row, input.version);
-    await requireStorage(tx, row.course_id, file.bytes);
+    await requireStorage(context, row.course_id, file.bytes);
     const content = {
       url: "",
       file_name: file.fileName,

@@ -1,18 +1,11 @@
 /** How much storage courses use: files, earlier revisions, images and captions. */
 import type { Kysely } from "kysely";
-import { requireRoom } from "#slices/courses/api.ts";
 import type { MaterialsTables } from "./tables.ts";
 
 type Db = Kysely<MaterialsTables>;
 
 /** What operations that add a file to a course declare. */
 export const storageRefusals = { course_storage_full: "too_large" } as const;
-
-/** Refuses a file that exceeds the course's storage. */
-export async function requireStorage(tx: Db, courseId: string, more: number): Promise<void> {
-  const used = (await bytesByCourse(tx, [courseId])).get(courseId) ?? 0;
-  await requireRoom(tx, { courseId, used, more });
-}
 
 /** Bytes used by each course, without removed materials. Courses without any may be missing. */
 export async function bytesByCourse(
