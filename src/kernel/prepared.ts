@@ -52,6 +52,23 @@ export function prepared<Tables>() {
   };
 }
 
+/** Like `prepared`, for a statement that writes a whole row. `build` gets a row of parameters. */
+export function preparedForRow<Tables, Row extends object>() {
+  return <Result>(
+    build: (db: Kysely<Tables>, row: Row) => Compilable<Result>,
+  ): ((database: Database, row: Required<Row>) => Promise<Result[]>) => {
+    let run: ((database: Database, values: Shape) => Promise<Result[]>) | undefined;
+    return (database, row) => {
+      if (run === undefined) {
+        // All rows have the same columns as the first one.
+        const slots = Object.fromEntries(Object.keys(row).map((column) => [column, new Slot(column)]));
+        run = prepared<Tables>()((db) => build(db, slots as Row));
+      }
+      return run(database, row);
+    };
+  };
+}
+
 /** Creates the placeholder for a parameter, with the type of its value. */
 export type Parameter<Parameters extends Shape> = <Name extends keyof Parameters & string>(
   name: Name,

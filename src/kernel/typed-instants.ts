@@ -18,6 +18,7 @@ export async function readInstants(
   timeZone: () => Promise<string>,
   path = "",
 ): Promise<JsonValue> {
+  if (!hasInstants(schema)) return input;
   const bare = unwrapped(schema);
   const day = dayMeaning(bare);
   if (day !== null) return typeof input === "string" ? instantOf(input, { day, timeZone, path }) : input;
@@ -33,6 +34,23 @@ export async function readInstants(
     if (Object.hasOwn(input, name) && input[name] !== undefined)
       read[name] = await readInstants(field as z.ZodType, input[name], timeZone, inner(name));
   return read;
+}
+
+const withInstants = new WeakMap<z.ZodType, boolean>();
+
+/** Most inputs have no times, so they don't need to be searched. */
+function hasInstants(schema: z.ZodType): boolean {
+  const known = withInstants.get(schema);
+  if (known !== undefined) return known;
+  const bare = unwrapped(schema);
+  // For a schema that contains itself.
+  withInstants.set(schema, true);
+  const has =
+    dayMeaning(bare) !== null ||
+    (bare.type === "array" && hasInstants((bare as z.ZodArray<z.ZodType>).element)) ||
+    (bare.type === "object" && Object.values((bare as z.ZodObject).shape).some(hasInstants));
+  withInstants.set(schema, has);
+  return has;
 }
 
 /** The time zone of the course in the input, or of the school. */

@@ -130,7 +130,13 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   });
   await addSisterNodes(app, sisters);
   await addRateLimits(app, settings.limits ?? defaultRateLimits, cookies, requests);
-  await app.register(compress, { globalDecompression: false, encodings: ["br", "gzip"], threshold: 1_024 });
+  await app.register(compress, {
+    globalDecompression: false,
+    encodings: ["br", "gzip"],
+    threshold: 1_024,
+    // Up to this size, streams and a trip to another thread cost more than compressing.
+    syncThreshold: 32_768,
+  });
   const webApp = await addWebApp(app, options.webRoot, () => pageHeaders(headers.page, sisters.origins()));
   addWellKnown(app, {
     kernel,

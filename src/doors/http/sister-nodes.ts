@@ -4,6 +4,7 @@
  */
 import cors from "@fastify/cors";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { LRUCache } from "lru-cache";
 import type { Store } from "#engines/store/port.ts";
 
 export interface SisterNodes {
@@ -14,9 +15,11 @@ export interface SisterNodes {
 }
 
 export function sisterNodes(store: Store): SisterNodes {
+  // Needed for every request of a program, and parsing an address is slow.
+  const originOf = new LRUCache<string, string>({ max: 100, memoMethod: (url) => new URL(url).origin });
   const origins = () =>
     (store.cluster?.view().nodes ?? []).flatMap(({ about }) =>
-      about.httpUrl === null ? [] : [new URL(about.httpUrl).origin],
+      about.httpUrl === null ? [] : [originOf.memo(about.httpUrl)],
     );
   return { origins, has: (origin) => origins().includes(origin) };
 }

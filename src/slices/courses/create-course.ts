@@ -2,6 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/errors.ts";
+import { preparedForRow } from "#kernel/prepared.ts";
 import { timeZoneField } from "#kernel/time-zone-field.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
 import { courseOf, freshLife } from "./courses.ts";
@@ -13,6 +14,14 @@ import { mayCreateCourses } from "./policy.ts";
 import { Course, codeField, summaryField, termField, titleField } from "./schema.ts";
 import { type CoursesTables, operation } from "./tables.ts";
 import { changedBy } from "./versions.ts";
+
+const insertCourse = preparedForRow<CoursesTables, CoursesTables["courses"]>()((db, row) =>
+  db
+    .insertInto("courses")
+    .values(row)
+    .onConflict((conflict) => conflict.columns(["code_key", "term_key"]).doNothing())
+    .returning("id"),
+);
 
 /** Creates a course. Instructors teach the courses they create. Admins who aren't instructors only manage them. */
 export const createCourse = operation({
@@ -65,12 +74,7 @@ export const createCourse = operation({
       updated_by: by,
       updated_at: now,
     };
-    const inserted = await tx
-      .insertInto("courses")
-      .values(row)
-      .onConflict((conflict) => conflict.columns(["code_key", "term_key"]).doNothing())
-      .returning("id")
-      .executeTakeFirst();
+    const [inserted] = await insertCourse(tx, row);
     if (inserted === undefined) throw await codeTaken(tx, row.code, row.term);
     emit(courseCreated, { courseId: row.id });
     if (actor.kind !== "person" || !actor.roles.includes("instructor")) return courseOf(row, actor, null);

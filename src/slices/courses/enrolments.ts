@@ -1,6 +1,7 @@
 /** Writes enrollments: one row per person and course that can be started, changed, ended and restarted. */
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/errors.ts";
+import { type Parameter, prepared, preparedForRow } from "#kernel/prepared.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { enrolmentEnded, enrolmentRoleChanged, enrolmentStarted } from "./events.ts";
 import { leaveGroupsOfCourse, type Writing } from "./group-members.ts";
@@ -8,6 +9,22 @@ import { type CourseRole, type Enrolment, type EnrolmentOrigin, enrolmentsMax } 
 import type { CoursesTables, EnrolmentsTable } from "./tables.ts";
 
 type Db = Kysely<CoursesTables>;
+
+const enrolmentIn = prepared<CoursesTables>()((db, p: Parameter<{ courseId: string; personId: string }>) =>
+  db
+    .selectFrom("enrolments")
+    .selectAll()
+    .where("person_id", "=", p("personId"))
+    .where("course_id", "=", p("courseId")),
+);
+
+const saveEnrolment = preparedForRow<CoursesTables, EnrolmentsTable>()(
+  (db, { id, course_id, person_id, ...fresh }) =>
+    db
+      .insertInto("enrolments")
+      .values({ id, course_id, person_id, ...fresh })
+      .onConflict((conflict) => conflict.columns(["person_id", "course_id"]).doUpdateSet(fresh)),
+);
 
 export interface EnrolWish {
   readonly courseId: string;
@@ -41,11 +58,7 @@ export async function enrol(
   await requireRoom(tx, courseId);
   const fresh = { role, origin, origin_id: originId ?? null, since: now, ended_at: null, ended_by: null };
   const row = { id: known?.id ?? newId(), course_id: courseId, person_id: personId, ...fresh };
-  await tx
-    .insertInto("enrolments")
-    .values(row)
-    .onConflict((conflict) => conflict.columns(["person_id", "course_id"]).doUpdateSet(fresh))
-    .execute();
+  await saveEnrolment(tx, row);
   emit(enrolmentStarted, { enrolmentId: row.id, courseId, personId, role, origin });
   return row;
 }
@@ -67,12 +80,7 @@ export async function findEnrolment(
   courseId: string,
   personId: string,
 ): Promise<EnrolmentsTable | null> {
-  const row = await db
-    .selectFrom("enrolments")
-    .selectAll()
-    .where("person_id", "=", personId)
-    .where("course_id", "=", courseId)
-    .executeTakeFirst();
+  const [row] = await enrolmentIn(db, { courseId, personId });
   return row ?? null;
 }
 
