@@ -2,19 +2,21 @@
 import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
+import { chunks } from "./chunks.ts";
 import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 
 export default defineConfig({
   root,
-  plugins: [react(), reloadIfIncomplete()],
+  plugins: [react(), chunks(), reloadIfIncomplete()],
   build: {
     outDir: "dist",
     emptyOutDir: true,
     target: "es2023",
     // Our content security policy only allows separate files, so nothing is inlined.
     assetsInlineLimit: 0,
+    cssCodeSplit: false,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 900,
     rolldownOptions: {

@@ -5,13 +5,19 @@ import { RouterProvider } from "@tanstack/react-router";
 import { StrictMode } from "react";
 import { I18nProvider } from "react-aria-components/I18nProvider";
 import { createRoot } from "react-dom/client";
-import { queryClient } from "./data.ts";
+import { cacheReader, queryClient } from "./data.ts";
 import { labels } from "./features.ts";
+import { frame } from "./frame/layouts.tsx";
 import { router } from "./frame/routes.tsx";
+import { handOver, loadFrame } from "./head-start/run.ts";
 import { openPagesWhereTheyAre } from "./late-pages.ts";
 import app from "./messages/en/app.json";
+import { pause } from "./patience.ts";
 import { applyScheme } from "./ui/scheme.ts";
 import { addMessages, locale, markPage } from "./ui/text.ts";
+
+/** Drawing a page once is faster than drawing it for each answer. After this time, people see placeholders. */
+const blankMsMax = 200;
 
 applyScheme();
 markPage();
@@ -20,6 +26,13 @@ for (const catalog of labels) addMessages(catalog);
 openPagesWhereTheyAre();
 const root = document.getElementById("root");
 if (root === null) throw new Error("index.html has no element with the id root");
+const isInFrame = router.matchRoutes(router.latestLocation).some(({ routeId }) => routeId === frame.id);
+const loaded = Promise.allSettled([
+  handOver(cacheReader),
+  ...(isInFrame ? loadFrame(cacheReader) : []),
+  router.load(),
+]);
+await Promise.race([loaded, pause(blankMsMax)]);
 createRoot(root).render(
   <StrictMode>
     <I18nProvider locale={locale}>

@@ -56,3 +56,8 @@ export type Query = ItemOf<"queries.getQueries">;
 export type SearchResult = ItemOf<"search.search">;
 export type SearchPlace = SearchResult["places"][number];
 export type QueryThread = OutputOf<"queries.getQuery">;
+
+/** Reads that return a list page by page. */
+export type PagedName = {
+  [Name in ReadName]: ReadOutput<Name> extends { nextCursor: string | null } ? Name : never;
+}[ReadName];

@@ -1,6 +1,7 @@
 /** Hooks for reads and commands. Reads are cached, and load again when their answer changes. */
 
 import {
+  infiniteQueryOptions,
   QueryClient,
   type QueryKey,
   type UseQueryOptions,
@@ -14,10 +15,13 @@ import type {
   CommandInput,
   CommandName,
   CommandOutput,
+  PagedName,
   ReadInput,
   ReadName,
   ReadOutput,
 } from "./contract.ts";
+import type { Reader } from "./head-start/head-start.ts";
+import { takeAnswer } from "./head-start/run.ts";
 import { LiveQueries } from "./live/live-queries.ts";
 import { askIfSignedOut } from "./session.ts";
 
@@ -63,7 +67,7 @@ async function load<Name extends ReadName>(
   { queryKey, signal }: { readonly queryKey: QueryKey; readonly signal: AbortSignal },
 ): Promise<ReadOutput<Name>> {
   try {
-    const { output, digest } = await readAnswer(name, input, signal);
+    const { output, digest } = await (takeAnswer(name, input) ?? readAnswer(name, input, signal));
     if (digest !== null && !signal.aborted) liveQueries.answered(queryKey, { read: name, input, digest });
     return output;
   } catch (error) {
@@ -100,17 +104,17 @@ export function useRead<Name extends ReadName>(
   return useQuery(readQuery(name, input, options));
 }
 
-type PagedName = {
-  [Name in ReadName]: ReadOutput<Name> extends { nextCursor: string | null } ? Name : never;
-}[ReadName];
-
 /** A list that loads page by page. */
 export function usePages<Name extends PagedName>(
   name: Name,
   input: Omit<ReadInput<Name>, "cursor" | "limit">,
   options: { readonly enabled?: boolean } = {},
 ) {
-  return useInfiniteQuery({
+  return useInfiniteQuery({ ...pagesQuery(name, input), enabled: options.enabled ?? true });
+}
+
+function pagesQuery<Name extends PagedName>(name: Name, input: Omit<ReadInput<Name>, "cursor" | "limit">) {
+  return infiniteQueryOptions({
     queryKey: [name, input, "pages"],
     queryFn: ({ pageParam, queryKey, signal }): Promise<ReadOutput<Name>> =>
       load(name, { ...input, ...(pageParam === null ? {} : { cursor: pageParam }) } as ReadInput<Name>, {
@@ -120,9 +124,14 @@ export function usePages<Name extends PagedName>(
     meta: { live: true },
     initialPageParam: null as string | null,
     getNextPageParam: (page) => (page as { nextCursor: string | null }).nextCursor,
-    enabled: options.enabled ?? true,
   });
 }
+
+/** Loads reads into the cache before a component asks for them. */
+export const cacheReader: Reader = {
+  read: (name, input) => queryClient.fetchQuery(readQuery(name, input)),
+  pages: (name, input) => queryClient.fetchInfiniteQuery(pagesQuery(name, input)),
+};
 
 export interface CommandRunner<Name extends CommandName> {
   /** Throws if the call fails, and also sets `error`. */

@@ -1,14 +1,37 @@
 /** Parts of the app that load when they're first needed. */
-import { type ComponentType, lazy } from "react";
+import { type ComponentType, createElement, type ReactNode, useEffect, useState } from "react";
 import { findNode, openHereAnew } from "./nodes.ts";
 
 const openedAnewKey = "lyceum-opened-anew";
 /** If a part is missing again this soon, it doesn't exist. */
 const againMs = 20_000;
 
-/** The component that `load` returns. Use it inside a `Suspense`. */
-export function lazyPart<Props extends object>(load: () => Promise<ComponentType<Props>>) {
-  return lazy(async () => ({ default: await load().catch(openAnew) }));
+/** The component that `load` returns. It doesn't use `Suspense`, which shows a placeholder for at least 300 ms. */
+export function lazyPart<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  placeholder: ReactNode = null,
+) {
+  type Result = { readonly part: ComponentType<Props> } | { readonly error: unknown };
+  let loading: Promise<Result> | null = null;
+  let known: Result | null = null;
+  return function LazyPart(props: Props): ReactNode {
+    const [result, setResult] = useState(known);
+    useEffect(() => {
+      loading ??= load()
+        .catch(openAnew)
+        .then(
+          (part) => ({ part }),
+          (error: unknown) => ({ error }),
+        );
+      void loading.then((loaded) => {
+        known = loaded;
+        setResult(loaded);
+      });
+    }, []);
+    if (result === null) return placeholder;
+    if ("error" in result) throw result.error;
+    return createElement(result.part, props);
+  };
 }
 
 /**

@@ -3,6 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { zoneName } from "../assignments/local-time.ts";
 import { useRead } from "../data.ts";
 import { useText } from "../ui/text.ts";
+import { comingWeek } from "./coming-week.ts";
 import { type Day, dayAt, daysLater, daysShown } from "./days.ts";
 import type { Item } from "./event-dialog.tsx";
 import { ItemLink } from "./item-row.tsx";
@@ -19,8 +20,7 @@ export function ComingUp() {
   // Starts the week today instead of on Monday or Sunday.
   const firstWeekday = new Date(`${today}T12:00Z`).getUTCDay() || 7;
   const days = daysShown({ view: "week", day: today, timeZone, firstWeekday });
-  const [first, last] = [days[0], days.at(-1)];
-  const calendar = useRead("calendar.getCalendar", { from: first?.from ?? 0, to: last?.to ?? 1 });
+  const calendar = useRead("calendar.getCalendar", comingWeek());
   const courses = calendar.data?.courses ?? [];
   const now = Date.now();
   const items = (calendar.data?.items ?? []).filter(

@@ -1,6 +1,6 @@
 /** The home page: what needs attention, then the person's courses. */
 import { Link } from "@tanstack/react-router";
-import { Suspense, useState } from "react";
+import { useState } from "react";
 import { ComingUp } from "../calendar/coming-up.tsx";
 import { CreateCourseDialog } from "../courses/create-course.tsx";
 import { JoinCourseDialog } from "../courses/join-course.tsx";
@@ -17,6 +17,7 @@ import { mayCreateCourses, useMe } from "./me.ts";
 // Loaded separately, because few people are observers.
 const ObservedStudents = lazyPart(
   async () => (await import("../observers/observed-students.tsx")).ObservedStudents,
+  <Skeleton />,
 );
 const UsePairingCode = lazyPart(
   async () => (await import("../observers/redeem-pairing-code.tsx")).UsePairingCode,
@@ -40,11 +41,7 @@ export function Home() {
       />
       <Loaded of={today}>{(data) => hasCourses && <TodayLists today={data} />}</Loaded>
       {hasCourses && <ComingUp />}
-      {observes && (
-        <Suspense fallback={<Skeleton />}>
-          <ObservedStudents students={observed} />
-        </Suspense>
-      )}
+      {observes && <ObservedStudents students={observed} />}
       {!(observes && isInNone) && (
         <section className="section" aria-labelledby="courses">
           <div className="row row-apart">
@@ -118,11 +115,7 @@ function NoCourses() {
             {text("courses.join")}
           </Button>
         )}
-        {kind === "Student" && (
-          <Suspense>
-            <UsePairingCode />
-          </Suspense>
-        )}
+        {kind === "Student" && <UsePairingCode />}
       </div>
       <CreateCourseDialog isOpen={dialog === "create"} onClose={() => setDialog(null)} term="" />
       <JoinCourseDialog isOpen={dialog === "join"} onClose={() => setDialog(null)} />

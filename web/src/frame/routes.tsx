@@ -57,6 +57,7 @@ export const router = createRouter({
   // The reader and the grader restore their own position.
   scrollRestoration: ({ location }) => !/\/(materials|grade)(\/|$)/.test(location.pathname),
   defaultPendingComponent: Pending,
+  defaultPendingMinMs: 0,
   defaultErrorComponent: Stumbled,
 });
 

@@ -1,6 +1,6 @@
 /** Lets people sign in again on top of the page when their session ends, so they lose nothing they typed. */
 
-import { Suspense, useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { Dialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { read } from "../client.ts";
@@ -50,9 +50,7 @@ export function SignInAgain() {
     <ModalOverlay className="gate-veil" isOpen={isDue} isDismissable={false} isKeyboardDismissDisabled>
       <Modal>
         <Dialog aria-label={text("signIn.again")}>
-          <Suspense>
-            <SignIn lead={lead.join(" ")} onSignedIn={() => void goOn()} />
-          </Suspense>
+          <SignIn lead={lead.join(" ")} onSignedIn={() => void goOn()} />
         </Dialog>
       </Modal>
     </ModalOverlay>

@@ -1,5 +1,5 @@
 /** The sign-in form. In a demo school, people can choose an account to fill it in. */
-import { Suspense, useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { command, nextAddress, read } from "../client.ts";
 import type { School } from "../contract.ts";
 import { lazyPart } from "../lazy-part.ts";
@@ -89,9 +89,7 @@ export function SignIn({ lead, onSignedIn }: SignInProps) {
   if (due !== null)
     return (
       <Gate school={school?.name ?? ""}>
-        <Suspense>
-          <SecondStep {...due} onSignedIn={enter} onAgain={() => setDue(null)} />
-        </Suspense>
+        <SecondStep {...due} onSignedIn={enter} onAgain={() => setDue(null)} />
       </Gate>
     );
   return (

@@ -1,24 +1,13 @@
 /** Loads pdf.js only when people open a PDF. */
-import { Suspense } from "react";
 import { lazyPart } from "../lazy-part.ts";
 import { Skeleton } from "../ui/pieces.tsx";
-import type { PdfViewProps } from "./pdf-view.tsx";
 import "./reader.css";
 
-const PdfView = lazyPart(async () => (await import("./pdf-view.tsx")).PdfView);
-
-export function PdfReader(props: PdfViewProps) {
-  return (
-    <Suspense
-      fallback={
-        <div className="pdf-desk">
-          <div className="pdf-opening">
-            <Skeleton lines={6} />
-          </div>
-        </div>
-      }
-    >
-      <PdfView {...props} />
-    </Suspense>
-  );
-}
+export const PdfReader = lazyPart(
+  async () => (await import("./pdf-view.tsx")).PdfView,
+  <div className="pdf-desk">
+    <div className="pdf-opening">
+      <Skeleton lines={6} />
+    </div>
+  </div>,
+);

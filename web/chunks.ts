@@ -1,0 +1,49 @@
+/**
+ * Decides which code goes into which file. A browser spends milliseconds on every file, even on one from its cache, so
+ * code that loads together stays together.
+ */
+import { fileURLToPath } from "node:url";
+import { normalizePath, type Plugin, type Rolldown } from "vite";
+
+const source = (path: string) => normalizePath(fileURLToPath(new URL(path, import.meta.url)));
+const entries = {
+  headStart: source("./src/head-start/run.ts"),
+  signIn: source("./src/identity/sign-in-entry.tsx"),
+  app: source("./src/app.tsx"),
+};
+/** Small modules that this many pages use load together. */
+const shared = { minShareCount: 4, maxModuleSize: 20_000 };
+
+/** Groups the code, and makes the head start the first script of the app's HTML. */
+export function chunks(): Plugin {
+  const loads = { headStart: new Set<string>(), signIn: new Set<string>(), app: new Set<string>() };
+  // A module goes into the first group that takes it.
+  const groups: Rolldown.CodeSplittingGroup[] = [
+    { name: "client", test: (id) => loads.headStart.has(id) && loads.signIn.has(id) },
+    { name: "head-start", test: (id) => loads.headStart.has(id) },
+    { name: "base", test: (id) => loads.signIn.has(id) && id !== entries.signIn },
+    { name: "app", test: (id) => loads.app.has(id) && id !== entries.app },
+    { name: "shared", ...shared },
+  ];
+  return {
+    name: "lyceum-chunks",
+    outputOptions: (options) => ({ ...options, codeSplitting: { groups } }),
+    buildEnd() {
+      for (const entry of ["headStart", "signIn", "app"] as const) {
+        const ids = loads[entry].add(entries[entry]);
+        for (const id of ids)
+          for (const imported of this.getModuleInfo(id)?.importedIds ?? []) ids.add(imported);
+      }
+    },
+    transformIndexHtml(html, { bundle = {}, chunk }) {
+      const first = Object.values(bundle).find(({ name }) => name === "head-start");
+      if (chunk?.name !== "index" || first?.type !== "chunk") return html;
+      const tags = [
+        // `async` runs it without waiting for the other scripts.
+        `<script type="module" async crossorigin src="/${first.fileName}"></script>`,
+        ...first.imports.map((file) => `<link rel="modulepreload" crossorigin href="/${file}">`),
+      ];
+      return html.replace('<script type="module"', (app) => [...tags, app].join("\n    "));
+    },
+  };
+}

@@ -1,0 +1,17 @@
+/** What these pages load while the app is still loading. */
+import { headStart } from "../head-start/head-start.ts";
+
+export const headStarts = [
+  headStart("/courses/$courseId/assignments/$assignmentId", ({ courseId, assignmentId }, { read }) => [
+    read("courses.getCourse", { courseId }).then(async ({ myRole }) => {
+      if (myRole === "student")
+        await Promise.all([
+          read("assignments.getMySubmission", { assignmentId }),
+          read("grades.getStudentGrades", { courseId }),
+        ]);
+    }),
+    read("assignments.getAssignment", { assignmentId }),
+    read("assignments.getRubric", { assignmentId }),
+    import("./get-assignment.tsx"),
+  ]),
+];

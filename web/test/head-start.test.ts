@@ -1,0 +1,70 @@
+/** Finds requests that wait for each other. It holds answers back and counts rounds, so speed doesn't matter. */
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import type { Page } from "playwright-core";
+import { launchBrowser } from "./browser.ts";
+import { openDemo, pagesOf } from "./demo.ts";
+import { openSettled } from "./settled.ts";
+
+const browser = await launchBrowser();
+const demo = await openDemo(browser);
+const pages = await pagesOf(demo);
+after(async () => {
+  await browser.close();
+  await demo.close();
+});
+
+/** For each page, the reads that must wait for the person's role in the course. All others start at once. */
+const secondRounds = {
+  "home-student": [],
+  "contents-student": ["list-recent-reading"],
+  "assignment-to-do": ["get-my-submission", "get-student-grades"],
+  "grades-instructor": ["get-gradebook", "list-gradebook-rows", "list-group-sets"],
+};
+/** No content waits for these. */
+const afterContent = ["get-leader", "list-groups"];
+
+/** Runs in the page. Notes reads at the moment they're made, because the browser reports requests later. */
+const noteReads = `{
+  window.reads = [];
+  const send = fetch;
+  window.fetch = (address, options) => {
+    if (options?.method === undefined) reads.push(address);
+    return send(address, options);
+  };
+}`;
+
+for (const [name, secondRound] of Object.entries(secondRounds))
+  test(`${name} asks for its data and code before the app runs`, async () => {
+    const { who, path } = pages.find((each) => each.name === name) ?? assert.fail(name);
+    await using context = await demo.profileOf(who);
+    const page = await context.newPage();
+    await page.addInitScript(noteReads);
+    const reads = async () =>
+      (await page.evaluate<string[]>("reads")).map((address) => /([\w-]+)(\?|$)/.exec(address)?.[1] ?? "");
+    const scripts = () => page.locator("link[rel=modulepreload]").count();
+    const startApp = await hold(page, /\/assets\/(index|base)-.*\.js/);
+    const answer = await hold(page, /\/api\//);
+    // Notifications that get marked as read would load their count again.
+    await page.route("**/mark-notices-read", (route) => route.fulfill({ json: { marked: 0 } }));
+    const settled = openSettled(page, path);
+
+    await page.waitForFunction("window.reads?.length > 0", null, { polling: 50 });
+    const [first, scriptsAtFirst] = [(await reads()).length, await scripts()];
+    answer();
+    const early = first + secondRound.length;
+    await page.waitForFunction(`reads.length >= ${early}`, null, { polling: 50 });
+    startApp();
+    await settled;
+
+    const later = (await reads()).slice(first).filter((read) => !afterContent.includes(read));
+    assert.deepEqual(later, secondRound, "Add the new read to the page's entry in head-starts.ts.");
+    assert.equal(await scripts(), scriptsAtFirst, "Import the new code in head-starts.ts.");
+  });
+
+/** Holds these requests until the returned function is called. */
+async function hold(page: Page, addresses: RegExp): Promise<() => void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  await page.route(addresses, (route) => promise.then(() => route.continue()));
+  return resolve;
+}
