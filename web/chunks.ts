@@ -38,12 +38,14 @@ export function chunks(): Plugin {
     transformIndexHtml(html, { bundle = {}, chunk }) {
       const first = Object.values(bundle).find(({ name }) => name === "head-start");
       if (chunk?.name !== "index" || first?.type !== "chunk") return html;
-      const tags = [
-        // `async` runs it without waiting for the other scripts.
-        `<script type="module" async crossorigin src="/${first.fileName}"></script>`,
-        ...first.imports.map((file) => `<link rel="modulepreload" crossorigin href="/${file}">`),
-      ];
-      return html.replace('<script type="module"', (app) => [...tags, app].join("\n    "));
+      const preload = (file: string) => `<link rel="modulepreload" crossorigin href="/${file}">`;
+      // `async` runs it without waiting for the other scripts.
+      const script = `<script type="module" async crossorigin src="/${first.fileName}"></script>`;
+      return [first.fileName, ...first.imports]
+        .reduce((rest, file) => rest.replace(preload(file), ""), html)
+        .replace('<script type="module"', (app) =>
+          [script, ...first.imports.map(preload), app].join("\n    "),
+        );
     },
   };
 }

@@ -45,15 +45,15 @@ for (const [name, secondRound] of Object.entries(secondRounds))
     const scripts = () => page.locator("link[rel=modulepreload]").count();
     const startApp = await hold(page, /\/assets\/(index|base)-.*\.js/);
     const answer = await hold(page, /\/api\//);
-    // Notifications that get marked as read would load their count again.
-    await page.route("**/mark-notices-read", (route) => route.fulfill({ json: { marked: 0 } }));
+    // Otherwise the page would do this, and load again what that changes.
+    const subjectIds = path.match(/[0-9a-f-]{36}/g);
+    if (who !== null && subjectIds !== null) await demo.call(who, "notices.markNoticesRead", { subjectIds });
     const settled = openSettled(page, path);
 
-    await page.waitForFunction("window.reads?.length > 0", null, { polling: 50 });
+    await untilReads(page, 1);
     const [first, scriptsAtFirst] = [(await reads()).length, await scripts()];
     answer();
-    const early = first + secondRound.length;
-    await page.waitForFunction(`reads.length >= ${early}`, null, { polling: 50 });
+    await untilReads(page, first + secondRound.length);
     startApp();
     await settled;
 
@@ -67,4 +67,10 @@ async function hold(page: Page, addresses: RegExp): Promise<() => void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   await page.route(addresses, (route) => promise.then(() => route.continue()));
   return resolve;
+}
+
+async function untilReads(page: Page, count: number): Promise<void> {
+  await page.waitForFunction((least) => Reflect.get(window, "reads")?.length >= least, count, {
+    polling: 50,
+  });
 }
