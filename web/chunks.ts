@@ -31,8 +31,10 @@ export function chunks(): Plugin {
     buildEnd() {
       for (const entry of ["headStart", "signIn", "app"] as const) {
         const ids = loads[entry].add(entries[entry]);
+        // The bundler adds what libraries import, and knows which of that is unused.
         for (const id of ids)
-          for (const imported of this.getModuleInfo(id)?.importedIds ?? []) ids.add(imported);
+          if (!id.includes("/node_modules/"))
+            for (const imported of this.getModuleInfo(id)?.importedIds ?? []) ids.add(imported);
       }
     },
     transformIndexHtml(html, { bundle = {}, chunk }) {
