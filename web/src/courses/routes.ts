@@ -1,6 +1,8 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { column, course, frame, root } from "../frame/layouts.tsx";
+import { JoinCoursePage } from "./join-course.tsx";
+import { CoursesPage } from "./list-courses.tsx";
 
 export const coursesRoutes = [
   createRoute({
@@ -11,7 +13,7 @@ export const coursesRoutes = [
   createRoute({
     getParentRoute: () => column,
     path: "courses",
-    component: lazyRouteComponent(() => import("./list-courses.tsx"), "CoursesPage"),
+    component: CoursesPage,
   }),
   createRoute({
     getParentRoute: () => column,
@@ -45,7 +47,7 @@ export const coursesRoutes = [
     path: "join",
     validateSearch: (search: Readonly<Record<string, unknown>>): { code?: string } =>
       search.code === undefined ? {} : { code: String(search.code).slice(0, 40) },
-    component: lazyRouteComponent(() => import("./join-course.tsx"), "JoinCoursePage"),
+    component: JoinCoursePage,
   }),
   createRoute({
     getParentRoute: () => course,
