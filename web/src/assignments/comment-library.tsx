@@ -26,7 +26,7 @@ export function CommentLibrary({ feedback, onAdd }: CommentLibraryProps) {
         <ul className="list">
           {comments.map(({ commentId, text: comment }) => (
             <li key={commentId} className="row row-apart">
-              <button type="button" className="link-button grow" onClick={() => onAdd(comment)}>
+              <button type="button" className="saved-comment grow" onClick={() => onAdd(comment)}>
                 {comment}
               </button>
               <IconButton
