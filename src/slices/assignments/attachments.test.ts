@@ -153,7 +153,7 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
     const kinds = {
       "courses.addAnnouncementFile": { courseId },
       "assignments.addAssignmentAttachment": { assignmentId },
-      "materials.courseMaterialUpload": { courseId },
+      "materials.courseMaterialUpload": { courseId, title: "Notes" },
     };
     for (const [operation, input] of Object.entries(kinds)) {
       const { bytes } = await must<CourseStorage>("instructor", "courses.getCourseStorage", { courseId });
