@@ -25,8 +25,8 @@ export async function bench(options: {
   sample?: boolean;
   print: (line: string) => void;
 }): Promise<void> {
-  const wish = process.env.LYCEUM_BENCH_BYTES;
-  const bytes = wish === undefined ? (options.sample ? 256 : 2048) * mebibyte : Number(wish);
+  const given = process.env.LYCEUM_BENCH_BYTES;
+  const bytes = given === undefined ? (options.sample ? 256 : 2048) * mebibyte : Number(given);
   const rounds = Math.min(options.rounds, options.sample ? 2 : 5);
   const folder = await mkdtemp(join(tmpdir(), "lyceum-bench-blobs-"));
   const server = fork(join(import.meta.dirname, "blobs/server.ts"));

@@ -34,7 +34,7 @@ interface Figures {
 
 type Measure = () => Promise<Figures>;
 
-interface Wish {
+interface Options {
   readonly rounds: number;
   readonly durationMs: number;
   readonly clients: readonly number[];
@@ -47,7 +47,7 @@ export async function bench(options: {
   readonly print: (line: string) => void;
 }): Promise<void> {
   const { print, sample = false } = options;
-  const wish: Wish = {
+  const request: Options = {
     rounds: sample ? 1 : options.rounds,
     durationMs: sample ? sampleMs : roundMs,
     clients: sample ? [8, 64] : [1, 8, 64, 256, 512],
@@ -66,12 +66,12 @@ export async function bench(options: {
     if (etcd === null)
       print("etcd is not installed (Debian: etcd-server), so there is nothing to compare with");
     try {
-      await compareCluster(cluster, etcd, wish);
+      await compareCluster(cluster, etcd, request);
     } finally {
       await etcd?.close();
       await cluster.close();
     }
-    await compareAlone(join(folder, "alone"), wish);
+    await compareAlone(join(folder, "alone"), request);
   } finally {
     fs.rmSync(folder, { recursive: true, force: true });
   }
@@ -82,8 +82,12 @@ interface Contender {
   readonly measure: Measure;
 }
 
-async function compareCluster(cluster: RealCluster, etcd: EtcdCluster | null, wish: Wish): Promise<void> {
-  const { durationMs } = wish;
+async function compareCluster(
+  cluster: RealCluster,
+  etcd: EtcdCluster | null,
+  request: Options,
+): Promise<void> {
+  const { durationMs } = request;
   const leader = present(await cluster.leader(), "the cluster has a leader");
   const pids = cluster.nodes.map(({ pid }) => present(pid, "a node has a process"));
   const token = present(cluster.school.adminTokens[0], "an admin's token");
@@ -97,8 +101,8 @@ async function compareCluster(cluster: RealCluster, etcd: EtcdCluster | null, wi
     const addresses = [leading.address];
     return load(servers, { kind, addresses, token: null, clients, durationMs, valueBytes });
   };
-  for (const kind of ["http", "grpc"] as const) await loadOnce(warmUp(leader, kind, token, wish));
-  for (const clients of wish.clients) {
+  for (const kind of ["http", "grpc"] as const) await loadOnce(warmUp(leader, kind, token, request));
+  for (const clients of request.clients) {
     const ours: Contender[] = [
       {
         what: "store below the doors",
@@ -113,13 +117,13 @@ async function compareCluster(cluster: RealCluster, etcd: EtcdCluster | null, wi
       if (clients === 64)
         peers.push({ what: "etcd's HTTP", measure: await theirs(etcd, "etcd-http", clients) });
     }
-    await compare(clients, { ours, peers }, wish);
+    await compare(clients, { ours, peers }, request);
   }
-  await breakDown({ leader, pids, token, through: (kind) => through(kind, 1) }, wish);
+  await breakDown({ leader, pids, token, through: (kind) => through(kind, 1) }, request);
 }
 
 /** Programs need a while to reach full speed. */
-function warmUp(leader: RealNode, kind: "http" | "grpc", token: string, { durationMs }: Wish): Load {
+function warmUp(leader: RealNode, kind: "http" | "grpc", token: string, { durationMs }: Options): Load {
   const address = `127.0.0.1:${leader.ports[kind]}`;
   return {
     kind,
@@ -135,7 +139,7 @@ function warmUp(leader: RealNode, kind: "http" | "grpc", token: string, { durati
 async function compare(
   clients: number,
   { ours, peers }: { readonly ours: readonly Contender[]; readonly peers: readonly Contender[] },
-  { rounds, print }: Wish,
+  { rounds, print }: Options,
 ): Promise<void> {
   const all = [...ours, ...peers];
   const figures = new Map<Contender, Figures[]>(all.map((each) => [each, []]));
@@ -168,26 +172,26 @@ function textOf(list: readonly Figures[]): string {
   );
 }
 
-function load(servers: readonly number[], wish: Load): Measure {
+function load(servers: readonly number[], request: Load): Measure {
   return async () => {
     const before = cpuMsOf(servers);
-    const figures = await loadOnce(wish);
+    const figures = await loadOnce(request);
     return { ...figures, serverCpuMs: (cpuMsOf(servers) - before) / figures.count };
   };
 }
 
-async function loadOnce(wish: Load): Promise<LoadFigures> {
+async function loadOnce(request: Load): Promise<LoadFigures> {
   const program = join(import.meta.dirname, "cluster/load.ts");
-  const { stdout } = await promisify(execFile)(process.execPath, [program, JSON.stringify(wish)]);
+  const { stdout } = await promisify(execFile)(process.execPath, [program, JSON.stringify(request)]);
   return JSON.parse(stdout) as LoadFigures;
 }
 
 function layer(
   leader: RealNode,
   servers: readonly number[],
-  wish: Omit<Layer, "valueBytes" | "folder">,
+  request: Omit<Layer, "valueBytes" | "folder">,
 ): Measure {
-  const { layer: name, clients, durationMs, token } = wish;
+  const { layer: name, clients, durationMs, token } = request;
   return async () => {
     const before = cpuMsOf(servers);
     const asked = { layer: name, clients, durationMs, token, valueBytes, folder: leader.folder };
@@ -205,7 +209,7 @@ async function breakDown(
     readonly token: string;
     readonly through: (kind: "http" | "grpc") => Measure;
   },
-  { rounds, durationMs, print }: Wish,
+  { rounds, durationMs, print }: Options,
 ): Promise<void> {
   const { leader, pids, token, through } = parts;
   const measured: Record<string, number[]> = {};

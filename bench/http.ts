@@ -97,11 +97,11 @@ function stop(child: ChildProcess): Promise<void> {
 }
 
 /** Sends requests from another process, as fast as they are answered. */
-export async function load(wish: Load, durationMs: number): Promise<Figures> {
+export async function load(request: Load, durationMs: number): Promise<Figures> {
   const program = join(import.meta.dirname, "http", "load.ts");
   const { stdout } = await promisify(execFile)(process.execPath, [
     program,
-    JSON.stringify({ ...wish, durationMs }),
+    JSON.stringify({ ...request, durationMs }),
   ]);
   return JSON.parse(stdout) as Figures;
 }

@@ -29,7 +29,7 @@ const rounds = Number(values.rounds ?? (sample ? 2 : 7));
 const names = readdirSync(import.meta.dirname)
   .filter((file) => file.endsWith(".ts") && file !== "run.ts" && !file.endsWith(".test.ts"))
   .map((file) => file.slice(0, -3))
-  .filter((name) => positionals.length === 0 || positionals.some((wish) => name.startsWith(wish)));
+  .filter((name) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)));
 
 console.log(
   `${cpus().length} cores, Node ${process.version}, load ${loadavg()

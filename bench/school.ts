@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
-import { createRegistry } from "#kernel/registry.ts";
+import { createRegistry } from "#kernel/run/registry.ts";
 import { asksOf, type Call } from "./school/asks.ts";
 import { type MadeSchool, seedSchool, sizeOf } from "./school/seed.ts";
 import type { Statement } from "./school/statements.ts";
@@ -93,12 +93,12 @@ async function indexBuilt(call: Call, school: MadeSchool, print: (line: string) 
   for (;;) {
     const state = await call<{
       position: number;
-      feedPosition: number;
+      eventPosition: number;
       entries: number;
       queuedFiles: number;
       bytes: number;
     }>(school.admin, "search.getIndexState", {});
-    if (state.position >= state.feedPosition && state.queuedFiles === 0) {
+    if (state.position >= state.eventPosition && state.queuedFiles === 0) {
       print(
         `search index: ${state.entries} entries, ${megabytes(state.bytes)}, ready ${((performance.now() - began) / 1_000).toFixed(1)} s later`,
       );

@@ -8,9 +8,9 @@ import os from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type Migration, type Store, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
-import { compileMigration } from "#engines/store/sqlite/migration.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
-import { type Parameter, prepared } from "#kernel/prepared.ts";
+import { compileMigration } from "#engines/store/sqlite/schema/migration.ts";
+import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 
 interface Tables {
   submissions: { id: string; student: string; state: string; text: string; updated_at: number };

@@ -33,13 +33,13 @@ async function append(
     const read = await probe(worker, { kind: "read", key }, patienceMs);
     if (read === "refused" || read.output?.kind !== "value") return "refused";
     const before = read.output.value;
-    const wish = {
+    const input = {
       kind: "compare-and-set",
       key,
       expected: before,
       value: `${before ?? ""}${element},`,
     } as const;
-    const told = await probe(worker, wish, worker.chance.oneIn(8) ? 0 : patienceMs);
+    const told = await probe(worker, input, worker.chance.oneIn(8) ? 0 : patienceMs);
     if (told === "refused") return "refused";
     // Starting again would be a new request, so it could be done twice.
     if (told.output === null) return "unknown";

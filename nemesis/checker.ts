@@ -79,10 +79,10 @@ function countOnce(
 ): string[] {
   const violations: string[] = [];
   const byPlace = Map.groupBy(intended, ({ place }) => place);
-  for (const [place, wishes] of byPlace) {
+  for (const [place, requests] of byPlace) {
     const counts = new Map<string, number>();
     for (const element of contentOf(place)) counts.set(element, (counts.get(element) ?? 0) + 1);
-    for (const { element, outcome } of wishes) {
+    for (const { element, outcome } of requests) {
       const count = counts.get(element) ?? 0;
       counts.delete(element);
       if (count === 0 && outcome === "acknowledged")

@@ -2,9 +2,9 @@
 import fs from "node:fs";
 import { join } from "node:path";
 import { type NodeParts, openNode } from "#app/compose.ts";
-import { folderFileName, readConfig } from "#app/config.ts";
+import { goLive, untilStopped } from "#app/lifecycle/run-node.ts";
 import { createLog } from "#app/log.ts";
-import { goLive, untilStopped } from "#app/run-node.ts";
+import { folderFileName, readConfig } from "#app/settings/config.ts";
 import { present } from "#base/assert.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { setUpToken } from "#slices/identity/api.ts";

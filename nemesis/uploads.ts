@@ -92,14 +92,14 @@ export async function uploadWhileLeaderDies(
 /** Repeats the command, as the command line suggests after an interrupted upload. It continues where it stopped. */
 async function send(
   cluster: RealCluster,
-  wish: {
+  request: {
     readonly taker: RealNode;
     readonly file: string;
     readonly courseId: string;
     readonly folder: string;
   },
 ): Promise<void> {
-  const { taker, file, courseId, folder } = wish;
+  const { taker, file, courseId, folder } = request;
   const words = ["materials", "course-material-upload", "--course-id", courseId];
   const env = {
     ...environment(),

@@ -8,7 +8,7 @@ import { normalizePath, type Plugin, type Rolldown } from "vite";
 const source = (path: string) => normalizePath(fileURLToPath(new URL(path, import.meta.url)));
 const entries = {
   headStart: source("./src/head-start/run.ts"),
-  signIn: source("./src/identity/sign-in-entry.tsx"),
+  signIn: source("./src/identity/sessions/sign-in-entry.tsx"),
   app: source("./src/app.tsx"),
 };
 /** Small modules that this many pages use load together. */

@@ -1,7 +1,7 @@
 /** The server that the benchmark measures: the routes for files over a real kernel, in its own process. */
-import { fileUrl } from "#doors/http/files.ts";
-import { openTestFilesDoor } from "#doors/http/test-files-door.ts";
-import { notesSlice, openRead, partsOfLinks } from "#doors/http/test-slice.ts";
+import { fileUrl } from "#api/http/files/files.ts";
+import { openTestFilesDoor } from "#api/http/files/test-files-door.ts";
+import { notesSlice, openRead, partsOfLinks } from "#api/http/test-slice.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 
 const test = await openTestKernel({ slices: [notesSlice] });

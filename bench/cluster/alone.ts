@@ -10,15 +10,15 @@ const store = await openSqliteStore({ folder: present(process.argv[2], "a folder
 await store.migrate([migration]);
 let done = 0;
 
-process.on("message", (wish: { clients: number; durationMs: number; valueBytes: number }) => {
-  void answer(wish);
+process.on("message", (options: { clients: number; durationMs: number; valueBytes: number }) => {
+  void answer(options);
 });
 process.on("disconnect", () => void store.close().then(() => process.exit(0)));
 process.send?.("ready");
 
-async function answer(wish: { clients: number; durationMs: number; valueBytes: number }): Promise<void> {
+async function answer(options: { clients: number; durationMs: number; valueBytes: number }): Promise<void> {
   const before = process.cpuUsage();
-  const figures = await work(store, wish);
+  const figures = await work(store, options);
   const { user, system } = process.cpuUsage(before);
   done += figures.count;
   assert((await countSubmitted(store)) === done, "every answered command counts once");

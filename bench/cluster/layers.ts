@@ -36,9 +36,9 @@ const keys = 1_000;
 /** About what a command of this size adds to the log. */
 const frameBytes = 1_024;
 
-export async function runLayer(kernel: Kernel, wish: Layer): Promise<LayerFigures> {
-  const { clients, durationMs } = wish;
-  const step = stepOf(kernel, wish);
+export async function runLayer(kernel: Kernel, options: Layer): Promise<LayerFigures> {
+  const { clients, durationMs } = options;
+  const step = stepOf(kernel, options);
   const latencies: number[] = [];
   let next = 0;
   const start = performance.now();
@@ -60,12 +60,12 @@ export async function runLayer(kernel: Kernel, wish: Layer): Promise<LayerFigure
   };
 }
 
-function stepOf(kernel: Kernel, wish: Layer): (sequence: number) => Promise<unknown> {
-  const { valueBytes, token, folder } = wish;
+function stepOf(kernel: Kernel, options: Layer): (sequence: number) => Promise<unknown> {
+  const { valueBytes, token, folder } = options;
   const { store } = kernel;
   const keyOf = (sequence: number) => `bench-${sequence % keys}`;
   const textAt = (sequence: number) => `${sequence}:`.padEnd(valueBytes, "v");
-  switch (wish.layer) {
+  switch (options.layer) {
     case "sync": {
       const fd = fs.openSync(join(folder, "sync-probe"), "w");
       const bytes = Buffer.alloc(frameBytes, 1);

@@ -29,21 +29,21 @@ export interface LoadFigures {
 const clientsPerChannel = 64;
 const keys = 1_000;
 
-async function run(wish: Load): Promise<LoadFigures> {
-  const filler = "v".repeat(wish.valueBytes);
+async function run(options: Load): Promise<LoadFigures> {
+  const filler = "v".repeat(options.valueBytes);
   const nonce = `${process.pid}-${Date.now()}`;
   const latencies: number[] = [];
   let sequence = 0;
-  const writers = Array.from({ length: wish.clients }, (_, client) => writeTo(wish, client));
+  const writers = Array.from({ length: options.clients }, (_, client) => writeTo(options, client));
   const cpuBefore = process.cpuUsage();
   const start = performance.now();
   await Promise.all(
     writers.map(async (write) => {
       for (;;) {
         const called = performance.now();
-        if (called - start >= wish.durationMs) return;
+        if (called - start >= options.durationMs) return;
         const own = sequence++;
-        const value = `${own}:${filler}`.slice(0, wish.valueBytes);
+        const value = `${own}:${filler}`.slice(0, options.valueBytes);
         await write(`bench-${own % keys}`, value, `${nonce}-${own}`);
         latencies.push(performance.now() - called);
       }
@@ -68,7 +68,7 @@ function writeTo({ kind, addresses, token }: Load, client: number): Write {
 }
 
 if (import.meta.main) {
-  const wish = JSON.parse(present(process.argv[2], "what to do, as JSON")) as Load;
-  process.stdout.write(`${JSON.stringify(await run(wish))}\n`);
+  const options = JSON.parse(present(process.argv[2], "what to do, as JSON")) as Load;
+  process.stdout.write(`${JSON.stringify(await run(options))}\n`);
   process.exit(0);
 }

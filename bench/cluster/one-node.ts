@@ -19,14 +19,14 @@ const valueBytes = 256;
 
 export async function compareAlone(
   folder: string,
-  wish: {
+  options: {
     readonly rounds: number;
     readonly durationMs: number;
     readonly clients: readonly number[];
     readonly print: (line: string) => void;
   },
 ): Promise<void> {
-  const { rounds, durationMs, print } = wish;
+  const { rounds, durationMs, print } = options;
   const treeBefore = join(folder, "tree");
   if (!layOutTreeBeforeRaft(treeBefore)) {
     print("one node: the history is not here, so there is nothing to compare with");
@@ -35,7 +35,7 @@ export async function compareAlone(
   const now = await start(join(import.meta.dirname, "alone.ts"), join(folder, "now"));
   const before = await start(join(treeBefore, "bench/cluster/alone.ts"), join(folder, "before"));
   try {
-    for (const clients of wish.clients) {
+    for (const clients of options.clients) {
       const asked = { clients, durationMs, valueBytes };
       const pairs: { readonly now: AloneFigures; readonly before: AloneFigures }[] = [];
       await ask(now, asked);

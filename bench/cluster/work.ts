@@ -3,7 +3,7 @@
  * a counter, add a row). And a loop of clients that each wait for an answer before they continue.
  */
 import { type Migration, type Store, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
-import { type Parameter, prepared } from "#kernel/prepared.ts";
+import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import { quantile } from "./figures.ts";
 
 interface Tables {
@@ -91,9 +91,9 @@ export interface WorkFigures {
 /** Lets `clients` loops submit commands for this long. */
 export async function work(
   store: Store,
-  wish: { readonly clients: number; readonly durationMs: number; readonly valueBytes: number },
+  options: { readonly clients: number; readonly durationMs: number; readonly valueBytes: number },
 ): Promise<WorkFigures> {
-  const { clients, durationMs, valueBytes } = wish;
+  const { clients, durationMs, valueBytes } = options;
   const nonce = `${process.pid}-${Math.round(performance.timeOrigin + performance.now())}`;
   const latencies: number[] = [];
   let next = 0;

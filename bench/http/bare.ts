@@ -1,6 +1,6 @@
 /** The peer: Fastify with only what the same request needs, which is parsing and validating the JSON, or a constant. */
 import Fastify from "fastify";
-import { createCourse } from "#slices/courses/create-course.ts";
+import { createCourse } from "#slices/courses/course/create-course.ts";
 
 const app = Fastify();
 app.post("/command", async (request) => createCourse.input.parse(request.body));

@@ -3,7 +3,7 @@
  * parent exits.
  */
 import { openNode } from "#app/compose.ts";
-import { readConfig } from "#app/config.ts";
+import { readConfig } from "#app/settings/config.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 
 const [data = ""] = process.argv.slice(2);

@@ -7,11 +7,11 @@ import { systemClock as clock } from "#base/clock.ts";
 import { createIdSource } from "#base/ids.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
-import { jobFor } from "#kernel/job.ts";
-import { countOpenJobs } from "#kernel/job-admin.ts";
-import { enqueueJob } from "#kernel/job-queue.ts";
+import { jobFor } from "#kernel/declare/job.ts";
+import type { Services } from "#kernel/declare/services.ts";
+import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
+import { enqueueJob } from "#kernel/jobs/job-queue.ts";
 import { createWorker } from "#kernel/jobs/worker.ts";
-import type { Services } from "#kernel/services.ts";
 import { kernelMigrations } from "#kernel/tables.ts";
 import { startRedis } from "../redis.ts";
 

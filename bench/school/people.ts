@@ -1,7 +1,7 @@
 /** What differs between the copies: names, addresses, codes and grades. */
 
-import { foldKey } from "#slices/courses/keys.ts";
-import { foldEmail, nameKey, searchKey } from "#slices/identity/names.ts";
+import { foldKey } from "#slices/courses/course/keys.ts";
+import { foldEmail, nameKey, searchKey } from "#slices/identity/people/names.ts";
 
 type Row = Readonly<Record<string, string | number | null>>;
 type Changes = Record<string, string | number | null>;

@@ -12,7 +12,7 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { openNode } from "#app/compose.ts";
-import { readConfig } from "#app/config.ts";
+import { readConfig } from "#app/settings/config.ts";
 import { idFor, idsFrom, Loading, multiply, type Plan, readPlan, withFresh } from "./multiply.ts";
 import { addressOf, type PersonFacts } from "./people.ts";
 import { dayMs, makeTemplate, password, ShiftedClock, type Template } from "./template.ts";

@@ -3,7 +3,7 @@
  * last asked.
  */
 import { openNode } from "#app/compose.ts";
-import { readConfig } from "#app/config.ts";
+import { readConfig } from "#app/settings/config.ts";
 import { watchStatements } from "./statements.ts";
 
 const [data = "", databaseUrl = ""] = process.argv.slice(2);

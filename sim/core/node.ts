@@ -448,7 +448,7 @@ export class SimNode {
   // The group.
 
   changeMembership(change: MembershipChange): boolean {
-    return this.#wish(
+    return this.#transfer(
       "changes the membership",
       ({ raft, status }) => {
         raft.changeMembership(change);
@@ -461,18 +461,18 @@ export class SimNode {
   }
 
   transferLeadership(to: NodeId): boolean {
-    return this.#wish(
+    return this.#transfer(
       "hands over leadership",
       ({ raft }) => raft.transferLeadership(to),
       () => to,
     );
   }
 
-  #wish(what: string, wish: (process: Process) => void, words: () => string): boolean {
+  #transfer(what: string, transfer: (process: Process) => void, words: () => string): boolean {
     let isTaken = false;
     this.#act((process) => {
       try {
-        wish(process);
+        transfer(process);
         isTaken = true;
         this.#world.trace.note(this.id, what, process.status.term, words);
       } catch (error) {

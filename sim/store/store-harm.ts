@@ -185,8 +185,8 @@ export class StoreHarms {
   }
 
   #transfer(leader: StoreNode | null): void {
-    const wish = leader?.store?.cluster?.transferLeadership(null);
-    if (wish !== undefined) this.#hope(wish, "transfers");
+    const request = leader?.store?.cluster?.transferLeadership(null);
+    if (request !== undefined) this.#hope(request, "transfers");
   }
 
   #add(leader: StoreNode | null): void {
@@ -204,8 +204,8 @@ export class StoreHarms {
   }
 
   /** Counts a request if it succeeds. It may also be refused or lost. */
-  #hope(wish: Promise<void>, what: string): void {
-    wish.then(
+  #hope(request: Promise<void>, what: string): void {
+    request.then(
       () => this.#world.coverage.add(what),
       () => this.#world.coverage.add(`${what}: not taken`),
     );

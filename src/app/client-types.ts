@@ -3,11 +3,11 @@
  * from, always with `import type`, so that no server code reaches the browser.
  */
 import type { z } from "zod";
-import type { FileReference } from "#kernel/held-blobs.ts";
-import type { Operation, TypedOperation } from "#kernel/operation.ts";
+import type { Operation, TypedOperation } from "#kernel/declare/operation.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { slices } from "./slices.ts";
 
-export type { ProblemDocument } from "#doors/http/problem.ts";
+export type { ProblemDocument } from "#api/http/problem.ts";
 export type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 
 type Any = TypedOperation<string, Operation["kind"], z.ZodObject, z.ZodType>;

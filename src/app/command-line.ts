@@ -9,7 +9,7 @@ import {
   folderFileName,
   type SettingsFile,
   settings,
-} from "./config.ts";
+} from "./settings/config.ts";
 
 /** What a command accepts in addition to the settings. */
 export interface Takes {

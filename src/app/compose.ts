@@ -6,23 +6,24 @@
 import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
+import type { RateLimits } from "#api/http/rate-limits.ts";
+import type { HttpAddress } from "#api/http/server.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
-import type { RateLimits } from "#doors/http/rate-limits.ts";
-import type { HttpAddress } from "#doors/http/server.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { callBack, callBackProof } from "#engines/peer/call-back.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
-import { usedBlobsOf } from "#kernel/collector.ts";
-import { countOpenJobs } from "#kernel/job-admin.ts";
-import { type Kernel, type Log, openKernel } from "#kernel/kernel.ts";
-import { createKeyring } from "#kernel/keyring.ts";
-import { createAttemptLimiter } from "#kernel/limiter.ts";
-import type { Slice } from "#kernel/slice.ts";
-import { createTokenSealer } from "#kernel/tokens.ts";
+import { createKeyring } from "#kernel/access/keyring.ts";
+import { createAttemptLimiter } from "#kernel/access/limiter.ts";
+import { createTokenSealer } from "#kernel/access/tokens.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { usedBlobsOf } from "#kernel/files/collector.ts";
+import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
+import { type Kernel, openKernel } from "#kernel/kernel.ts";
 import { admit, sealedAuthorityIn } from "#slices/cluster/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { backUp } from "./backup/back-up.ts";
@@ -34,17 +35,17 @@ import { departureFrom, leaveCluster, untilRemoved } from "./cluster/leave.ts";
 import { openMembership } from "./cluster/membership.ts";
 import { handOver, logLeadership, openGroup } from "./cluster/open-group.ts";
 import { keepCertificateFresh } from "./cluster/renewal.ts";
-import type { Config } from "./config.ts";
 import { openControlSocket } from "./control-socket.ts";
-import { createHeavyReaders } from "./heavy-reader.ts";
+import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
 import { openDoors } from "./open-doors.ts";
 import { openMailer } from "./open-mailer.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
-import { type Places, placesOf } from "./places.ts";
 import { type Helpers, startHelpers } from "./processes/supervisor.ts";
-import { needsOfRoles } from "./roles.ts";
 import { daysLeft, openServedCertificate, type ServedCertificate } from "./served-certificate.ts";
+import type { Config } from "./settings/config.ts";
+import { type DataPaths, dataPathsOf } from "./settings/data-paths.ts";
+import { needsOfRoles } from "./settings/roles.ts";
 import { slices } from "./slices.ts";
 import { version } from "./version.ts";
 
@@ -86,10 +87,10 @@ export async function openNode(parts: NodeParts): Promise<Node> {
   const { config, log } = parts;
   const clock = parts.clock ?? systemClock;
   const random = parts.random ?? systemRandom;
-  const places = placesOf(config);
+  const paths = dataPathsOf(config);
   const needs = needsOfRoles(config.roles);
   const left = Promise.withResolvers<void>();
-  const noteDeparture = departureFrom(places.cluster, clock);
+  const noteDeparture = departureFrom(paths.cluster, clock);
   const depart = () => noteDeparture().then(left.resolve);
   // Everything that is opened is closed again in reverse order, when a later step fails or the node stops.
   const opened: (() => Promise<void> | void)[] = [];
@@ -106,24 +107,24 @@ export async function openNode(parts: NodeParts): Promise<Node> {
   };
 
   try {
-    const isKeyThere = existsSync(places.masterKey);
+    const isKeyThere = existsSync(paths.masterKey);
     const masterKey = await masterKeyAt({
-      file: places.masterKey,
+      file: paths.masterKey,
       random,
-      isSchoolNew: isNew(config, places),
+      isSchoolNew: isNew(config, paths),
     });
     const seen: { cluster: Cluster | null } = { cluster: null };
     const membership = await openMembership({
-      ...{ config, places, masterKey, clock, random, log },
+      ...{ config, paths, masterKey, clock, random, log },
       cluster: () => seen.cluster,
     });
     if (membership !== null) opened.push(() => membership.transport.close());
-    const store = await openStore({ config, folder: places.store, membership, clock, random, log });
+    const store = await openStore({ config, folder: paths.store, membership, clock, random, log });
     opened.push(() => store.close());
     const { cluster } = store;
     seen.cluster = cluster;
     const localBlobs = await openLocalBlobStore({
-      folder: places.blobs,
+      folder: paths.blobs,
       usedBlobs: (names) => usedBlobsOf(store, names),
       clock,
       random,
@@ -151,7 +152,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     const heavyReaders = createHeavyReaders({
       source:
         config.databaseUrl === null
-          ? { engine: "sqlite", folder: places.store }
+          ? { engine: "sqlite", folder: paths.store }
           : { engine: "postgres", url: config.databaseUrl },
       clock,
       log,
@@ -159,7 +160,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     opened.push(() => heavyReaders.close());
     const mailer = openMailer(config);
     opened.push(() => mailer.close());
-    const textIndex = openTextIndex({ folder: places.textIndex, clock });
+    const textIndex = openTextIndex({ folder: paths.textIndex, clock });
     opened.push(() => textIndex.close());
     const kernel = await openKernel({
       store,
@@ -177,12 +178,12 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       log,
       heavyReader: heavyReaders.read,
       group,
-      diskSpace: () => diskSpaceOf(places.data),
+      diskSpace: () => diskSpaceOf(paths.data),
       certificateExpiresAt: () => certificate?.expiresAt() ?? null,
       logArchive: config.logArchive === null ? null : { keepMs: logArchiveKeepMs(config) },
     });
     opened.push(() => kernel.close());
-    await requireSchoolKey(store, masterKey, { file: places.masterKey, isMadeNow: !isKeyThere });
+    await requireSchoolKey(store, masterKey, { file: paths.masterKey, isMadeNow: !isKeyThere });
     const announcer =
       cluster === null ? null : createAnnouncer({ cluster, peers: group?.peers ?? null, clock, log });
     if (announcer !== null) opened.push(() => announcer.close());
@@ -195,7 +196,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       opened.push(
         keepCertificateFresh({
           nodeId: membership.stored.identity.nodeId,
-          folder: places.cluster,
+          folder: paths.cluster,
           credentials: membership.stored.credentials,
           admission: membership.admission,
           sealedAuthority: () => sealedAuthorityIn(store),
@@ -206,10 +207,10 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       );
     }
     if (config.databaseUrl === null && cluster !== null) {
-      const backUpNow = () => backUp({ store, blobs, scratchFolder: places.data, version, now: clock.now() });
+      const backUpNow = () => backUp({ store, blobs, scratchFolder: paths.data, version, now: clock.now() });
       const checkup = createCheckup({ kernel, cluster, peers: group?.peers ?? null, clock });
       const control = await openControlSocket({
-        dataFolder: places.data,
+        dataFolder: paths.data,
         backUp: backUpNow,
         answerers: {
           checkup: async () => (await checkup()).map((finding) => ({ ...finding })),
@@ -301,9 +302,9 @@ export async function openNode(parts: NodeParts): Promise<Node> {
 }
 
 /** Whether the school has no secrets yet. A node that joined got the school's key from the cluster. */
-function isNew(config: Config, places: Places): boolean {
+function isNew(config: Config, paths: DataPaths): boolean {
   if (config.databaseUrl !== null) return true;
-  return !existsSync(join(places.store, "CURRENT")) && !existsSync(places.clusterNote);
+  return !existsSync(join(paths.store, "CURRENT")) && !existsSync(paths.clusterNote);
 }
 
 async function diskSpaceOf(folder: string): Promise<{ readonly freeBytes: number; readonly bytes: number }> {

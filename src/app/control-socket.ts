@@ -9,7 +9,7 @@ import { Readable } from "node:stream";
 import { json } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import type { JsonValue } from "#base/json.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { Log } from "#kernel/declare/log.ts";
 
 /** The longest socket path that all systems accept. */
 const socketPathBytesMax = 100;

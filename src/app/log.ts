@@ -1,7 +1,7 @@
 /** The log of a node: one JSON line per event, on standard output. */
 import { pino } from "pino";
-import type { Log } from "#kernel/kernel.ts";
-import type { LogLevel } from "./config.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { LogLevel } from "./settings/config.ts";
 
 /** Writes lines immediately, so that the last one before a crash isn't lost. There are few of them. */
 export function createLog(level: LogLevel): Log {

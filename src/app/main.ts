@@ -4,24 +4,24 @@
  */
 
 import { flushCompileCache } from "node:module";
+import { confirm } from "#api/cli/composed-command.ts";
+import { CliFailure } from "#api/cli/failure.ts";
+import { runCli } from "#api/cli/program.ts";
 import type { JsonValue } from "#base/json.ts";
-import { confirm } from "#doors/cli/composed-command.ts";
-import { CliFailure } from "#doors/cli/failure.ts";
-import { runCli } from "#doors/cli/program.ts";
-import { JoinTokenInvalid } from "#engines/peer/join-token.ts";
 import { JoinRefused } from "#engines/peer/port.ts";
+import { JoinTokenInvalid } from "#engines/peer/trust/join-token.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
 import { isStorageFault } from "#engines/store/sqlite/storage-fault.ts";
-import { createRegistry } from "#kernel/registry.ts";
+import { createRegistry } from "#kernel/run/registry.ts";
 import { ArchiveDamaged } from "./backup/archive.ts";
 import { RestoreRefused } from "./backup/restore.ts";
 import { clusterCommands } from "./cluster/commands.ts";
 import { helpOf } from "./command-help.ts";
 import { readCommandLine, type Takes } from "./command-line.ts";
-import { type Config, ConfigError, describeConfig, type Provenance, readConfig } from "./config.ts";
 import { NodeRefused } from "./control-socket.ts";
-import { exits } from "./run-node.ts";
+import { exits } from "./lifecycle/run-node.ts";
 import { sessionOperations } from "./session-operations.ts";
+import { type Config, ConfigError, describeConfig, type Provenance, readConfig } from "./settings/config.ts";
 import { slices } from "./slices.ts";
 import { version } from "./version.ts";
 import { WebBuildFailed, WebNotBuilt } from "./web-build.ts";
@@ -49,12 +49,12 @@ const nodeCommands: readonly NodeCommand[] = [
   {
     name: "serve",
     summary: "Runs the school in the data folder.",
-    run: async (config) => (await import("./serve.ts")).serve(config),
+    run: async (config) => (await import("./lifecycle/serve.ts")).serve(config),
   },
   {
     name: "start",
     summary: "Runs a demo school that only works on this machine.",
-    run: async (config) => (await import("./start.ts")).start(config),
+    run: async (config) => (await import("./lifecycle/start.ts")).start(config),
   },
   {
     name: "config",

@@ -10,8 +10,8 @@ import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { examine } from "./commands/doctor.ts";
 import { openNode } from "./compose.ts";
-import { type Config, ConfigError, readConfig } from "./config.ts";
-import { placesOf } from "./places.ts";
+import { type Config, ConfigError, readConfig } from "./settings/config.ts";
+import { dataPathsOf } from "./settings/data-paths.ts";
 
 async function folderFor(t: TestContext): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-key-"));
@@ -49,7 +49,7 @@ for (const engine of ["sqlite", "postgres"] as const) {
       environment: {},
       file: null,
     });
-    const { masterKey } = placesOf(config);
+    const { masterKey } = dataPathsOf(config);
     await begin(config);
     assert.deepEqual(
       (await keyFindings(config)).map(({ level }) => level),

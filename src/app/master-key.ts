@@ -8,8 +8,8 @@ import { dirname } from "node:path";
 import type { Random } from "#base/random.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { Store } from "#engines/store/port.ts";
-import { checkMasterKey, MasterKeyWrong, masterKeyBytes } from "#kernel/keyring.ts";
-import { ConfigError } from "./config.ts";
+import { checkMasterKey, MasterKeyWrong, masterKeyBytes } from "#kernel/access/keyring.ts";
+import { ConfigError } from "./settings/config.ts";
 
 /** Reads the key in `file`, or creates one if the school is new. */
 export async function masterKeyAt(options: {

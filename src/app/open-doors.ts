@@ -1,10 +1,10 @@
 /** Opens the HTTP and gRPC doors from the settings, the same way in every process of a node. */
-import { createGrpcDoor, type GrpcDoor } from "#doors/grpc/door.ts";
-import type { RateLimits } from "#doors/http/rate-limits.ts";
-import { createHttpDoor, type HttpDoor, type HttpDoorOptions, type TlsPair } from "#doors/http/server.ts";
-import type { Config } from "./config.ts";
-import { isLoopback } from "./exposure.ts";
+import { createGrpcDoor, type GrpcDoor } from "#api/grpc/door.ts";
+import type { RateLimits } from "#api/http/rate-limits.ts";
+import { createHttpDoor, type HttpDoor, type HttpDoorOptions, type TlsPair } from "#api/http/server.ts";
 import { sessionOperations } from "./session-operations.ts";
+import type { Config } from "./settings/config.ts";
+import { isLoopback } from "./settings/exposure.ts";
 import { version } from "./version.ts";
 
 export interface DoorsOptions extends Omit<HttpDoorOptions, "settings" | "version" | "sessions"> {

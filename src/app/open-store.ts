@@ -4,9 +4,9 @@ import type { Random } from "#base/random.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { GroupTiming } from "#engines/store/replica/group.ts";
 import { type MemberOptions, openSqliteStore } from "#engines/store/sqlite/open.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import type { Membership } from "./cluster/membership.ts";
-import type { Config } from "./config.ts";
+import type { Config } from "./settings/config.ts";
 import { version } from "./version.ts";
 
 export interface StoreParts {

@@ -5,9 +5,9 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { Clock } from "#base/clock.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import { certificateMsMin } from "#slices/cluster/api.ts";
-import { ConfigError } from "./config.ts";
+import { ConfigError } from "./settings/config.ts";
 
 export interface TlsPair {
   readonly cert: string;

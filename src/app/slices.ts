@@ -1,5 +1,5 @@
 /** Every slice, in the order in which their schemas are created. */
-import type { Slice } from "#kernel/slice.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { kernelMigrations } from "#kernel/tables.ts";
 import { accessSlice } from "#slices/access/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";

@@ -6,10 +6,10 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { buildContract, generatedFiles } from "#doors/grpc/contract.ts";
-import { readFieldNumbers } from "#doors/grpc/field-numbers.ts";
-import { createRegistry } from "#kernel/registry.ts";
-import { settingsPage } from "./settings-page.ts";
+import { buildContract, generatedFiles } from "#api/grpc/contract.ts";
+import { readFieldNumbers } from "#api/grpc/field-numbers.ts";
+import { createRegistry } from "#kernel/run/registry.ts";
+import { settingsPage } from "./settings/settings-page.ts";
 import { slices } from "./slices.ts";
 
 const root = join(import.meta.dirname, "../..");

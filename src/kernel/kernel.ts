@@ -1,5 +1,5 @@
 /**
- * The kernel, which every feature builds on. It updates the schema, answers calls, and runs followers, jobs and
+ * The kernel, which every feature builds on. It updates the schema, answers calls, and runs subscribers, jobs and
  * schedules.
  */
 
@@ -11,9 +11,24 @@ import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
-import type { Actor } from "./actor.ts";
-import { type Authenticator, notingUse } from "./authenticator.ts";
-import { clusterWork, nodeWork } from "./background.ts";
+import { type Authenticator, notingUse } from "./access/authenticator.ts";
+import { createLastUse } from "./access/last-use.ts";
+import { closedMessage, watchRestoredCopy } from "./access/restored-copy.ts";
+import { madeUpKey } from "./audit/idempotency-records.ts";
+import type { ForwardedCall } from "./cluster/forwarded-call.ts";
+import type { Group } from "./cluster/group.ts";
+import type { Background } from "./cluster/leader-work.ts";
+import { followLeadership, type Leadership } from "./cluster/leadership.ts";
+import { createNodeReports, type DiskSpace, type NodeReport } from "./cluster/node-reports.ts";
+import { arriveMsMax, createReadiness } from "./cluster/readiness.ts";
+import { createRouter } from "./cluster/router.ts";
+import type { Actor } from "./declare/actor.ts";
+import type { Log } from "./declare/log.ts";
+import type { AttemptLimiter, FileInspector, Services, TokenSealer } from "./declare/services.ts";
+import type { Slice } from "./declare/slice.ts";
+import { hasOnlyCopies } from "./files/only-copies.ts";
+import { createLive, type Live } from "./live/live.ts";
+import { clusterWork, nodeWork } from "./run/background.ts";
 import {
   admission,
   type CallAnswer,
@@ -27,35 +42,14 @@ import {
   redeem,
   ticketedRead,
   whoIs,
-} from "./call.ts";
-import type { ForwardedCall } from "./forwarded-call.ts";
-import type { Group } from "./group.ts";
-import { createLastUse } from "./last-use.ts";
-import type { Background } from "./leader-work.ts";
-import { followLeadership, type Leadership } from "./leadership.ts";
-import { createLive, type Live } from "./live/live.ts";
-import { createNodeReports, type DiskSpace, type NodeReport } from "./node-reports.ts";
-import { hasOnlyCopies } from "./only-copies.ts";
-import type { HeavyReader } from "./read.ts";
-import type { GivenFile, TicketedRead } from "./read-tickets.ts";
-import { madeUpKey } from "./receipts.ts";
-import { createRegistry, type RegisteredOperation, type Registry } from "./registry.ts";
-import { closedMessage, watchRestoredCopy } from "./restored-copy.ts";
-import { createRouter } from "./router.ts";
-import type { AttemptLimiter, FileInspector, Services, TokenSealer } from "./services.ts";
-import type { Slice } from "./slice.ts";
-import { arriveMsMax, createStanding } from "./standing.ts";
+} from "./run/call.ts";
+import type { HeavyReader } from "./run/read.ts";
+import type { GivenFile, TicketedRead } from "./run/read-tickets.ts";
+import { createRegistry, type RegisteredOperation, type Registry } from "./run/registry.ts";
+import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
 import { kernelMigrations } from "./tables.ts";
-import { readInstants, timeZoneOf } from "./typed-instants.ts";
-
-/** Writes a line to the log: what happened, with details. Never personal data or secrets. */
-export type Log = (
-  level: "info" | "warn" | "error",
-  message: string,
-  facts?: Readonly<Record<string, unknown>>,
-) => void;
 
 export interface KernelParts {
   readonly store: Store;
@@ -125,7 +119,7 @@ export interface Kernel {
   readonly forHelpers: MainProcess;
   /** Why requests should go to another node right now, or null. */
   unready(): string | null;
-  /** Starts the background work: followers, jobs and schedules. Some of it runs only on the leader. */
+  /** Starts the background work: subscribers, jobs and schedules. Some of it runs only on the leader. */
   start(): void;
   /** Does all pending background work. For tests, which don't call `start`. */
   settle(): Promise<void>;
@@ -177,11 +171,11 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
           clock,
         });
   const nodeReports = parts.mainProcess?.nodeReports ?? reports?.all ?? (() => new Map());
-  const standing =
+  const readiness =
     leadership === null || cluster === null
       ? null
-      : createStanding({ store, cluster, leadership, reports: nodeReports, clock });
-  await standing?.arrived(arriveMsMax);
+      : createReadiness({ store, cluster, leadership, reports: nodeReports, clock });
+  await readiness?.arrived(arriveMsMax);
   const background: readonly Background[] = isMain
     ? [
         await clusterWork({ parts, services, leadership, restoredCopy }),
@@ -221,7 +215,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
         origin: { door: "internal", address: null, agent: null },
       }),
     forHelpers: { command: (asked) => command(kernel, callParts, asked), nodeReports },
-    unready: () => standing?.unready() ?? (restoredCopy.closedSince() === null ? null : closedMessage),
+    unready: () => readiness?.unready() ?? (restoredCopy.closedSince() === null ? null : closedMessage),
     start() {
       for (const each of background) each.start();
     },
@@ -232,7 +226,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
       await live.close();
       for (const each of background) await each.close();
       restoredCopy.close();
-      standing?.close();
+      readiness?.close();
       leadership?.close();
     },
   };
@@ -242,9 +236,9 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     authenticator: notingUse(parts.authenticator, lastUse),
     sight,
     membership:
-      leadership === null || standing === null
+      leadership === null || readiness === null
         ? null
-        : { leadership, standing, router: group === null ? null : routerOf(group, leadership) },
+        : { leadership, readiness, router: group === null ? null : routerOf(group, leadership) },
   };
 
   function routerOf({ peers }: Group, leads: Leadership) {

@@ -1,24 +1,24 @@
 /** The kernel's own tables: their migrations, in order, and the columns with personal data. */
 import type { Migration } from "#engines/store/port.ts";
-import { auditMigrations } from "./audit.ts";
-import { blobMigrations } from "./blob-holds.ts";
-import { feedMigrations, jobQueuesMigration } from "./feed-tables.ts";
-import { keyringMigrations } from "./keyring.ts";
-import { receiptMigrations } from "./receipts.ts";
-import { openingMigrations } from "./restored-copy.ts";
-import type { TableFacts } from "./slice.ts";
+import { keyringMigrations } from "./access/keyring.ts";
+import { openingMigrations } from "./access/restored-copy.ts";
+import { auditMigrations } from "./audit/audit.ts";
+import { idempotencyMigrations } from "./audit/idempotency-records.ts";
+import type { TableFacts } from "./declare/slice.ts";
+import { eventLogMigrations, jobQueuesMigration } from "./events/event-log-tables.ts";
+import { blobMigrations } from "./files/blob-holds.ts";
 
 export const kernelMigrations: readonly Migration[] = [
-  ...receiptMigrations,
+  ...idempotencyMigrations,
   ...auditMigrations,
-  ...feedMigrations,
+  ...eventLogMigrations,
   ...blobMigrations,
   ...keyringMigrations,
   ...openingMigrations,
   jobQueuesMigration,
 ];
 
-/** The tables that the kernel creates. Receipts can contain names. They are kept for days and erased by actor. */
+/** The tables that the kernel creates. Idempotency records can contain names. They are kept for days and erased by actor. */
 export const kernelTables: Readonly<Record<string, TableFacts>> = {
   receipts: { personal: ["outcome"] },
   audit_entries: { personal: ["address", "agent"] },

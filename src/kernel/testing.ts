@@ -18,18 +18,18 @@ import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testi
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
-import type { Actor } from "./actor.ts";
-import type { Authenticator } from "./authenticator.ts";
-import type { CallAnswer, CallRequest } from "./call.ts";
-import { type Failure, Refusal, toFailure } from "./errors.ts";
-import type { FeedEvent } from "./event.ts";
-import { readEvents } from "./feed.ts";
+import type { Authenticator } from "./access/authenticator.ts";
+import { createKeyring } from "./access/keyring.ts";
+import { createAttemptLimiter } from "./access/limiter.ts";
+import { createTokenSealer } from "./access/tokens.ts";
+import type { Actor } from "./declare/actor.ts";
+import { type Failure, Refusal, toFailure } from "./declare/errors.ts";
+import type { LoggedEvent } from "./declare/event.ts";
+import type { TokenSealer } from "./declare/services.ts";
+import type { Slice } from "./declare/slice.ts";
+import { readEvents } from "./events/event-log.ts";
 import { type Kernel, type KernelParts, openKernel } from "./kernel.ts";
-import { createKeyring } from "./keyring.ts";
-import { createAttemptLimiter } from "./limiter.ts";
-import type { TokenSealer } from "./services.ts";
-import type { Slice } from "./slice.ts";
-import { createTokenSealer } from "./tokens.ts";
+import type { CallAnswer, CallRequest } from "./run/call.ts";
 
 /** The result of a call, as a value to compare. */
 export type Result =
@@ -54,7 +54,7 @@ export interface TestKernel {
   /** Adds a file as `owner`'s finished upload. Returns the upload's id. */
   upload(owner: string, fileName: string, bytes: Uint8Array): Promise<string>;
   /** The events after `position`, with `type` and `data`. */
-  events(position?: number): Promise<FeedEvent[]>;
+  events(position?: number): Promise<LoggedEvent[]>;
   close(): Promise<void>;
 }
 

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { openNode } from "../../src/app/compose.ts";
-import { readConfig } from "../../src/app/config.ts";
 import { type PersonKey, people } from "../../src/app/demo/school.ts";
+import { readConfig } from "../../src/app/settings/config.ts";
 import { copyDemoSchool, demoPassword } from "../../src/app/testing/demo-school.ts";
 import { builtWeb } from "../../src/app/web-build.ts";
 

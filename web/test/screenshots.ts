@@ -21,7 +21,7 @@ const browser = await launchBrowser();
 const demo = await openDemo(browser);
 try {
   for (const { name, who, path } of await pagesOf(demo)) {
-    if (names.length > 0 && !names.some((wish) => name.startsWith(wish))) continue;
+    if (names.length > 0 && !names.some((prefix) => name.startsWith(prefix))) continue;
     for (const look of looks) {
       const context = await demo.profileOf(who, look);
       const page = await context.newPage();

@@ -8,8 +8,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
-import { countRows } from "#engines/store/sqlite/snapshot-counts.ts";
-import type { BlobTables } from "#kernel/blob-holds.ts";
+import { countRows } from "#engines/store/sqlite/snapshots/snapshot-counts.ts";
+import type { BlobTables } from "#kernel/files/blob-holds.ts";
 import { type ArchiveEntry, writeArchive } from "./archive.ts";
 import { backupFormat, blobName, databaseName, type Manifest, manifestName } from "./manifest.ts";
 

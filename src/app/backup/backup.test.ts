@@ -10,8 +10,8 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { after, before, test } from "node:test";
+import { notesSlice } from "#api/grpc/test-slice.ts";
 import { seededRandom } from "#base/random.ts";
-import { notesSlice } from "#doors/grpc/test-slice.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
@@ -63,7 +63,7 @@ async function writeBackup(name: string): Promise<string> {
   return file;
 }
 
-function placesIn(name: string) {
+function blobPathsIn(name: string) {
   const data = join(folder, name);
   return { data, store: join(data, "store"), blobs: join(data, "blobs") };
 }
@@ -80,8 +80,8 @@ test("what was acknowledged before the backup began is in it, row by row and fil
   going = false;
   await load;
 
-  const places = placesIn("restored");
-  const { manifest } = await restoreBackup(file, places);
+  const paths = blobPathsIn("restored");
+  const { manifest } = await restoreBackup(file, paths);
   assert.ok((manifest.rows.notes ?? 0) >= 20);
 
   // Both databases have the same rows.
@@ -90,11 +90,11 @@ test("what was acknowledged before the backup began is in it, row by row and fil
     const bytes = await buffer(Readable.from(content));
     if (name === databaseName) await writeFile(extracted, bytes);
   });
-  assert.deepEqual(await contentAt(join(places.store, "gen-1", "state.db")), await contentAt(extracted));
+  assert.deepEqual(await contentAt(join(paths.store, "gen-1", "state.db")), await contentAt(extracted));
 
-  const store = await openSqliteStore({ folder: places.store });
+  const store = await openSqliteStore({ folder: paths.store });
   const blobs = await openLocalBlobStore({
-    folder: places.blobs,
+    folder: paths.blobs,
     clock: opened.clock,
     random: seededRandom(3),
   });
@@ -134,9 +134,9 @@ test("a backup that was cut off or damaged is refused, and the folder stays empt
     [randomBytes(4096), /isn't a Lyceum backup/],
   ] as const) {
     await writeFile(file, bytes);
-    const places = placesIn("refused");
-    await assert.rejects(restoreBackup(file, places), reason);
-    assert.deepEqual(await readdir(places.data), []);
+    const paths = blobPathsIn("refused");
+    await assert.rejects(restoreBackup(file, paths), reason);
+    assert.deepEqual(await readdir(paths.data), []);
     await assert.rejects(checkBackup(file), reason);
   }
   await writeFile(file, whole);
@@ -145,18 +145,18 @@ test("a backup that was cut off or damaged is refused, and the folder stays empt
 
 test("a folder that holds something is not restored into, but the key may be there first", async () => {
   const file = await writeBackup("again.tar");
-  const places = placesIn("occupied");
-  await mkdir(places.data);
-  await writeFile(join(places.data, "master.key"), "key");
-  await writeFile(join(places.data, "notes.txt"), "mine");
+  const paths = blobPathsIn("occupied");
+  await mkdir(paths.data);
+  await writeFile(join(paths.data, "master.key"), "key");
+  await writeFile(join(paths.data, "notes.txt"), "mine");
   await assert.rejects(
-    restoreBackup(file, places),
+    restoreBackup(file, paths),
     (error: Error) => error instanceof RestoreRefused && /notes\.txt/.test(error.message),
   );
-  assert.equal(await readFile(join(places.data, "notes.txt"), "utf8"), "mine");
-  await rm(join(places.data, "notes.txt"));
-  await restoreBackup(file, places);
-  assert.equal(await readFile(join(places.data, "master.key"), "utf8"), "key");
+  assert.equal(await readFile(join(paths.data, "notes.txt"), "utf8"), "mine");
+  await rm(join(paths.data, "notes.txt"));
+  await restoreBackup(file, paths);
+  assert.equal(await readFile(join(paths.data, "master.key"), "utf8"), "key");
 });
 
 test("a running node gives its backup over a socket that only its own user can open", async () => {

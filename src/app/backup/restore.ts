@@ -5,14 +5,14 @@ import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { placesIn } from "#engines/blobs/local/places.ts";
-import { installSnapshot } from "#engines/store/sqlite/restore.ts";
+import { blobPathsIn } from "#engines/blobs/local/paths.ts";
+import { installSnapshot } from "#engines/store/sqlite/restore/restore.ts";
 import {
   type RestoredToMoment,
   restoreToMoment,
   type Until,
-} from "#engines/store/sqlite/restore-to-moment.ts";
-import { countRows } from "#engines/store/sqlite/snapshot-counts.ts";
+} from "#engines/store/sqlite/restore/restore-to-moment.ts";
+import { countRows } from "#engines/store/sqlite/snapshots/snapshot-counts.ts";
 import { type ArchiveEntry, readArchive } from "./archive.ts";
 import { backupFormat, blobName, databaseName, Manifest, manifestName } from "./manifest.ts";
 
@@ -89,7 +89,7 @@ export async function restoreBackup(
 /** Where a file of the backup goes: the database by its name, and blobs where the blob store expects them. */
 function placeOf(draft: string, name: string): string {
   if (name === databaseName) return join(draft, name);
-  return placesIn(join(draft, "blobs")).blob(name.slice(blobName("").length));
+  return blobPathsIn(join(draft, "blobs")).blob(name.slice(blobName("").length));
 }
 
 /** Passes every file except the manifest to `take` and hashes it. Then compares the hashes with the manifest. */

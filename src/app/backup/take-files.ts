@@ -3,7 +3,7 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { LocalBlobs } from "#engines/blobs/local/open.ts";
-import { placesIn } from "#engines/blobs/local/places.ts";
+import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 
 export interface TakenFiles {
   readonly taken: number;
@@ -37,7 +37,7 @@ async function findFile(
   sha256: string,
 ): Promise<{ readonly path: string; readonly bytes: number } | null> {
   for (const root of [folder, join(folder, "blobs")]) {
-    const path = placesIn(root).blob(sha256);
+    const path = blobPathsIn(root).blob(sha256);
     const facts = await stat(path).catch(() => null);
     if (facts?.isFile() === true) return { path, bytes: facts.size };
   }

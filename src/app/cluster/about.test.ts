@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { hostname } from "node:os";
 import test from "node:test";
-import { readConfig } from "../config.ts";
+import { readConfig } from "../settings/config.ts";
 import { aboutOf, isOwnMachine, peerAddressOf } from "./about.ts";
 
 const config = (flags: Record<string, string>) => readConfig({ flags, environment: {}, file: null }).config;

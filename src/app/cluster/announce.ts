@@ -7,7 +7,7 @@ import { z } from "zod";
 import type { Clock } from "#base/clock.ts";
 import type { Peers } from "#engines/peer/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import type { MemberAbout } from "#raft/configuration.ts";
 
 const questionKind = "announce";

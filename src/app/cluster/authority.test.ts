@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import test from "node:test";
 import { seededRandom } from "#base/random.ts";
-import { createAuthority, createNodeKeyAndRequest, identityOf } from "#engines/peer/certificates.ts";
+import { createAuthority, createNodeKeyAndRequest, identityOf } from "#engines/peer/trust/certificates.ts";
 import { clusterAdmission, openAuthority, sealAuthority } from "./authority.ts";
 
 const now = Date.UTC(2026, 10, 1);
@@ -31,8 +31,8 @@ test("a newcomer gets a certificate of the authority in its name, and the master
   const sealedAuthority = sealAuthority(authority, keys, seededRandom(1));
   const admission = clusterAdmission(keys, authority.certificate);
   const { certificateRequest } = await createNodeKeyAndRequest();
-  const wish = { sealedAuthority, certificateRequest, nodeId: "00000000000b", now };
-  const certificate = new X509Certificate(await admission.issue(wish));
+  const input = { sealedAuthority, certificateRequest, nodeId: "00000000000b", now };
+  const certificate = new X509Certificate(await admission.issue(input));
   assert.deepEqual(identityOf(certificate), { clusterId: keys.clusterId, nodeId: "00000000000b" });
   assert.ok(certificate.verify(new X509Certificate(admission.authority).publicKey));
   assert.match((await admission.keyHashOf(certificateRequest)) ?? "", /^[0-9a-f]{64}$/);

@@ -9,9 +9,9 @@ import {
   fingerprintOf,
   issueNodeCertificate,
   keyHashOf,
-} from "#engines/peer/certificates.ts";
-import type { ClusterAdmission } from "#kernel/services.ts";
-import { gcmOpen, gcmSeal, ivBytes } from "#kernel/tokens-jwe.ts";
+} from "#engines/peer/trust/certificates.ts";
+import { gcmOpen, gcmSeal, ivBytes } from "#kernel/access/tokens-jwe.ts";
+import type { ClusterAdmission } from "#kernel/declare/services.ts";
 
 const keyBytes = 32;
 const format = "lya1";

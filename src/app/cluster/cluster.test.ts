@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { openNode } from "../compose.ts";
 import { askRunningNode } from "../control-socket.ts";
-import { placesOf } from "../places.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { openTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 import { joinCluster } from "./join.ts";
 
@@ -40,15 +40,15 @@ test("two machines join with tokens, and all three serve the same school", limit
 
 test("what tells who a node is lies in its folder for its owner only", limit, async () => {
   for (const { config } of cluster.members) {
-    const places = placesOf(config);
-    const files = (await readdir(places.cluster)).map((name) => join(places.cluster, name));
-    for (const file of [...files, places.masterKey])
+    const paths = dataPathsOf(config);
+    const files = (await readdir(paths.cluster)).map((name) => join(paths.cluster, name));
+    for (const file of [...files, paths.masterKey])
       assert.equal((await stat(file)).mode & 0o777, 0o600, file);
-    assert.equal((await stat(places.cluster)).mode & 0o777, 0o700);
+    assert.equal((await stat(paths.cluster)).mode & 0o777, 0o700);
     assert.ok(!files.some((file) => file.endsWith("joining.json")));
   }
   const keys = await Promise.all(
-    cluster.members.map(({ config }) => readFile(placesOf(config).masterKey, "utf8")),
+    cluster.members.map(({ config }) => readFile(dataPathsOf(config).masterKey, "utf8")),
   );
   assert.equal(new Set(keys).size, 1);
 });
@@ -77,12 +77,12 @@ test("the doctor writes through every node and reads at every node", limit, asyn
 test("a token lets one machine in, and a join that died halfway goes on", limit, async () => {
   const token = await cluster.joinToken();
   const config = await cluster.configOf("d");
-  const { masterKey } = placesOf(config);
+  const { masterKey } = dataPathsOf(config);
   // Saving the key fails here, because another one is already there.
   await mkdir(config.data, { recursive: true });
   await writeFile(masterKey, `${Buffer.alloc(32).toString("base64url")}\n`);
   await assert.rejects(joinCluster(config, token), /is the master key of another school/);
-  assert.ok(!existsSync(placesOf(config).clusterNote));
+  assert.ok(!existsSync(dataPathsOf(config).clusterNote));
   await rm(masterKey);
   const identity = await joinCluster(config, token);
   assert.deepEqual(await joinCluster(config, token), identity);
@@ -158,18 +158,18 @@ test(
     assert.ok(own !== undefined);
     const alone = await cluster.configOf("mixed");
     await (await openNode({ config: alone, log: () => {}, webRoot: null })).close();
-    await cp(placesOf(own.config).cluster, placesOf(alone).cluster, { recursive: true });
+    await cp(dataPathsOf(own.config).cluster, dataPathsOf(alone).cluster, { recursive: true });
     const refused = (message: RegExp) =>
       assert.rejects(openNode({ config: alone, log: () => {}, webRoot: null }), {
         name: "DataFolderRefused",
         message,
       });
     await refused(/belongs to another cluster/);
-    const note = placesOf(alone).clusterNote;
+    const note = dataPathsOf(alone).clusterNote;
     const identity = JSON.parse(await readFile(note, "utf8")) as object;
     await writeFile(note, JSON.stringify({ ...identity, nodeId: "000000000000" }));
     await refused(/can't join the cluster again: .*lyceum:/);
-    await rm(join(placesOf(alone).cluster, "node.key"));
+    await rm(join(dataPathsOf(alone).cluster, "node.key"));
     await refused(/one of them is missing/);
   },
 );

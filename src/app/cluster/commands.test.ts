@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { Readable, Writable } from "node:stream";
 import { after, before, test } from "node:test";
-import { runCli } from "#doors/cli/program.ts";
-import { createRegistry } from "#kernel/registry.ts";
+import { runCli } from "#api/cli/program.ts";
+import { createRegistry } from "#kernel/run/registry.ts";
 import { slices } from "../slices.ts";
 import { openTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 import { clusterCommands } from "./commands.ts";

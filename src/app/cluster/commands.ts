@@ -2,9 +2,10 @@
  * The commands for admins to manage a cluster: check it, add and remove machines, and change the leader. They all use
  * the operations of the `cluster` slice, on any node.
  */
+
+import type { ComposedCommand, Hands } from "#api/cli/composed-command.ts";
+import { failureOf, usage } from "#api/cli/failure.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import type { ComposedCommand, Hands } from "#doors/cli/composed-command.ts";
-import { failureOf, usage } from "#doors/cli/failure.ts";
 import { type ClusterState, findNode, healthOf, type NodeState, statusText } from "./status.ts";
 
 /** How long a token works. */

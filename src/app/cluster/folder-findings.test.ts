@@ -8,8 +8,8 @@ import {
   createAuthority,
   createNodeKeyAndRequest,
   issueNodeCertificate,
-} from "#engines/peer/certificates.ts";
-import { saveIdentity } from "#engines/peer/credentials-folder.ts";
+} from "#engines/peer/trust/certificates.ts";
+import { saveIdentity } from "#engines/peer/trust/credentials-folder.ts";
 import { clusterFindings } from "./folder-findings.ts";
 
 const now = Date.UTC(2026, 10, 1);

@@ -3,8 +3,8 @@ import { X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { credentialsProblem, isRenewalDue } from "#engines/peer/certificates.ts";
-import { loadIdentity } from "#engines/peer/credentials-folder.ts";
+import { credentialsProblem, isRenewalDue } from "#engines/peer/trust/certificates.ts";
+import { loadIdentity } from "#engines/peer/trust/credentials-folder.ts";
 import type { Finding } from "../finding.ts";
 import { hasLeft } from "./leave.ts";
 

@@ -4,8 +4,8 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { saveSecret } from "#engines/peer/credentials-folder.ts";
-import { folderFileName, settings } from "../config.ts";
+import { saveSecret } from "#engines/peer/trust/credentials-folder.ts";
+import { folderFileName, settings } from "../settings/config.ts";
 
 /** Settings that aren't saved there: the folder itself, and passwords. */
 const neverKept: readonly string[] = [

@@ -6,16 +6,16 @@ import {
   createAuthority,
   createNodeKeyAndRequest,
   issueNodeCertificate,
-} from "#engines/peer/certificates.ts";
-import { saveIdentity } from "#engines/peer/credentials-folder.ts";
+} from "#engines/peer/trust/certificates.ts";
+import { saveIdentity } from "#engines/peer/trust/credentials-folder.ts";
 import { keepAuthority } from "#slices/cluster/api.ts";
 import { openNode } from "../compose.ts";
-import { type Config, ConfigError } from "../config.ts";
+import { exits } from "../lifecycle/run-node.ts";
+import { requireReadable } from "../lifecycle/service-user.ts";
 import { createLog } from "../log.ts";
 import { masterKeyAt } from "../master-key.ts";
-import { placesOf } from "../places.ts";
-import { exits } from "../run-node.ts";
-import { requireReadable } from "../service-user.ts";
+import { type Config, ConfigError } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { isOwnMachine, peerAddressOf } from "./about.ts";
 import { sealAuthority } from "./authority.ts";
 import { keepSettings } from "./folder-settings.ts";
@@ -27,7 +27,7 @@ export async function init(
   say: (text: string) => void,
 ): Promise<number> {
   requireReadable(config);
-  const { data } = placesOf(config);
+  const { data } = dataPathsOf(config);
   const peerAddress = peerAddressOf(config);
   const { clusterId, nodeId } = await initCluster(config);
   const kept = await keepSettings(data, given);
@@ -48,7 +48,7 @@ export async function init(
 export async function initCluster(
   config: Config,
 ): Promise<{ readonly clusterId: string; readonly nodeId: string }> {
-  const { data, cluster: folder, clusterNote, masterKey: keyFile } = placesOf(config);
+  const { data, cluster: folder, clusterNote, masterKey: keyFile } = dataPathsOf(config);
   if (config.databaseUrl !== null)
     throw new ConfigError(
       "This school uses PostgreSQL, which has its own tools for replication. To create a Lyceum cluster, leave out LYCEUM_DATABASE_URL.",

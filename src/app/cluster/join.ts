@@ -4,17 +4,21 @@ import { mkdir, readFile, rm } from "node:fs/promises";
 import { join as pathOf } from "node:path";
 import { systemClock } from "#base/clock.ts";
 import { awaitCallBack, callBackProof } from "#engines/peer/call-back.ts";
-import type { NodeCredentials, NodeIdentity } from "#engines/peer/certificates.ts";
-import { createNodeKeyAndRequest, createRequestForKey, fingerprintOf } from "#engines/peer/certificates.ts";
-import { loadIdentity, saveIdentity, saveSecret } from "#engines/peer/credentials-folder.ts";
-import { askToJoin } from "#engines/peer/join.ts";
-import { parseJoinToken } from "#engines/peer/join-token.ts";
-import { masterKeyBytes } from "#kernel/keyring.ts";
-import { type Config, ConfigError } from "../config.ts";
+import type { NodeCredentials, NodeIdentity } from "#engines/peer/trust/certificates.ts";
+import {
+  createNodeKeyAndRequest,
+  createRequestForKey,
+  fingerprintOf,
+} from "#engines/peer/trust/certificates.ts";
+import { loadIdentity, saveIdentity, saveSecret } from "#engines/peer/trust/credentials-folder.ts";
+import { askToJoin } from "#engines/peer/trust/join.ts";
+import { parseJoinToken } from "#engines/peer/trust/join-token.ts";
+import { masterKeyBytes } from "#kernel/access/keyring.ts";
+import { exits } from "../lifecycle/run-node.ts";
+import { requireReadable } from "../lifecycle/service-user.ts";
 import { keepMasterKey } from "../master-key.ts";
-import { placesOf } from "../places.ts";
-import { exits } from "../run-node.ts";
-import { requireReadable } from "../service-user.ts";
+import { type Config, ConfigError } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { schemaKnown } from "../slices.ts";
 import { aboutOf, isOwnMachine } from "./about.ts";
 import { keepSettings } from "./folder-settings.ts";
@@ -36,7 +40,7 @@ export async function join(
   say: (text: string) => void,
 ): Promise<number> {
   requireReadable(config);
-  const { data, clusterNote, store } = placesOf(config);
+  const { data, clusterNote, store } = dataPathsOf(config);
   const wasMember = existsSync(clusterNote) && existsSync(store);
   const { clusterId, nodeId } = await joinCluster(config, token);
   const kept = await keepSettings(data, given);
@@ -52,7 +56,7 @@ export async function join(
 
 /** Joins the token's cluster. Continues a join that was interrupted. */
 export async function joinCluster(config: Config, tokenText: string): Promise<NodeIdentity> {
-  const { data, store, cluster: folder, masterKey: keyFile } = placesOf(config);
+  const { data, store, cluster: folder, masterKey: keyFile } = dataPathsOf(config);
   if (config.databaseUrl !== null)
     throw new ConfigError(
       "With PostgreSQL, nodes don't join a cluster. Start this node with the same LYCEUM_DATABASE_URL as the others.",

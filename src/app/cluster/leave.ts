@@ -2,14 +2,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock } from "#base/clock.ts";
-import { saveSecret } from "#engines/peer/credentials-folder.ts";
+import { saveSecret } from "#engines/peer/trust/credentials-folder.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import { type Config, ConfigError } from "../config.ts";
 import { askRunningNode } from "../control-socket.ts";
-import { placesOf } from "../places.ts";
-import { exits } from "../run-node.ts";
+import { exits } from "../lifecycle/run-node.ts";
+import { type Config, ConfigError } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 
 const leftName = "left.json";
 const lookEveryMs = 200;
@@ -25,7 +25,7 @@ export async function leave(
   confirm: (question: string) => Promise<void>,
   say: (text: string) => void,
 ): Promise<number> {
-  const { data, clusterNote, cluster } = placesOf(config);
+  const { data, clusterNote, cluster } = dataPathsOf(config);
   if (!existsSync(clusterNote)) throw new ConfigError(`The node in ${data} isn't in a cluster.`);
   refuseLeft(cluster, data);
   await confirm("Remove this node from its cluster? It can't rejoin with its old data.");

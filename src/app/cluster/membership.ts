@@ -1,14 +1,14 @@
 /** This node as a member of a cluster: its identity, its peer port, and what it needs to add other nodes. */
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
-import { loadIdentity, type StoredIdentity } from "#engines/peer/credentials-folder.ts";
 import type { PeerTransport } from "#engines/peer/transport.ts";
+import { loadIdentity, type StoredIdentity } from "#engines/peer/trust/credentials-folder.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
-import type { Log } from "#kernel/kernel.ts";
-import type { ClusterAdmission } from "#kernel/services.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { ClusterAdmission } from "#kernel/declare/services.ts";
 import type { MemberAbout } from "#raft/configuration.ts";
-import type { Config } from "../config.ts";
+import type { Config } from "../settings/config.ts";
 import { aboutOf, expectedListening, type Listening } from "./about.ts";
 import { clusterAdmission } from "./authority.ts";
 import { refuseLeft } from "./leave.ts";
@@ -26,7 +26,7 @@ export interface Membership {
 export interface MembershipParts {
   readonly config: Config;
   /** The data folder, and the cluster folder in it. */
-  readonly places: { readonly data: string; readonly cluster: string };
+  readonly paths: { readonly data: string; readonly cluster: string };
   readonly masterKey: Uint8Array;
   /** Null until the store is open. */
   readonly cluster: () => Cluster | null;
@@ -37,10 +37,10 @@ export interface MembershipParts {
 
 /** Opens the peer port. Returns null if the folder doesn't belong to a cluster. */
 export async function openMembership(parts: MembershipParts): Promise<Membership | null> {
-  const { config, places, masterKey, cluster, clock, random, log } = parts;
+  const { config, paths, masterKey, cluster, clock, random, log } = parts;
   if (config.databaseUrl !== null) return null;
-  refuseLeft(places.cluster, places.data);
-  const stored = await identityIn(places.cluster);
+  refuseLeft(paths.cluster, paths.data);
+  const stored = await identityIn(paths.cluster);
   if (stored === null) return null;
   const { clusterId, nodeId } = stored.identity;
   const { createPeerTransport } = await import("#engines/peer/transport.ts");

@@ -6,8 +6,8 @@ import type { Clock } from "#base/clock.ts";
 import type { LocalBlobs } from "#engines/blobs/local/open.ts";
 import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
 import type { Cluster, ClusterNode } from "#engines/store/replica/cluster.ts";
-import type { Group } from "#kernel/group.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { Group } from "#kernel/cluster/group.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import type { Membership } from "./membership.ts";
 
 export function openGroup(

@@ -3,10 +3,10 @@
  * the store, and the master key is in the folder.
  */
 import type { Clock } from "#base/clock.ts";
-import { createRequestForKey, isRenewalDue, type NodeCredentials } from "#engines/peer/certificates.ts";
-import { saveCertificate } from "#engines/peer/credentials-folder.ts";
-import type { Log } from "#kernel/kernel.ts";
-import type { ClusterAdmission } from "#kernel/services.ts";
+import { createRequestForKey, isRenewalDue, type NodeCredentials } from "#engines/peer/trust/certificates.ts";
+import { saveCertificate } from "#engines/peer/trust/credentials-folder.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { ClusterAdmission } from "#kernel/declare/services.ts";
 
 const lookEveryMs = 12 * 3_600_000;
 const retryMs = 600_000;

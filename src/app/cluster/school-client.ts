@@ -1,9 +1,9 @@
 /** An HTTP client for the school's operations, for parts of the program that work on a running cluster. */
 import { randomUUID } from "node:crypto";
+import { type ClientParts, callOperation } from "#api/cli/client.ts";
+import { createServers } from "#api/cli/servers.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { type ClientParts, callOperation } from "#doors/cli/client.ts";
-import { createServers } from "#doors/cli/servers.ts";
-import { createRegistry } from "#kernel/registry.ts";
+import { createRegistry } from "#kernel/run/registry.ts";
 import { slices } from "../slices.ts";
 import { version } from "../version.ts";
 

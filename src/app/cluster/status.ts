@@ -1,6 +1,6 @@
 /** The state of a cluster for people: a table of its nodes, and any problems. */
 import type { z } from "zod";
-import { bytesText, render } from "#doors/cli/render.ts";
+import { bytesText, render } from "#api/cli/render.ts";
 import type { ClusterNode, ClusterState as StateSchema } from "#slices/cluster/schema.ts";
 
 /** The result of `cluster.getCluster`. */

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Upload } from "tus-js-client";
 import { seededRandom } from "#base/random.ts";
-import { placesOf } from "../places.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { openRoundRobin, type RoundRobin } from "../testing/round-robin.ts";
 import { type ClusterMember, openTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 
@@ -92,7 +92,7 @@ test("whoever comes back through another node takes over from a line that hangs"
   hanging.on("error", () => {});
   hanging.write(bytes.subarray(0, 2_000_000));
   // The first part goes through two nodes. This file shows that it has arrived.
-  const part = join(placesOf(first.config).blobs, "uploads", `${path.split("/").at(-1)}.part`);
+  const part = join(dataPathsOf(first.config).blobs, "uploads", `${path.split("/").at(-1)}.part`);
   while (((await stat(part).catch(() => null))?.size ?? 0) < 1_000_000)
     await new Promise((resolve) => setTimeout(resolve, 10));
   const atThird = new URL(path, third.addresses.http.url);
@@ -123,10 +123,10 @@ test(
       async beforeRequest(url) {
         const id = url.split("/").at(-1) ?? "";
         if (holder !== undefined || id === "uploads") return;
-        const places = cluster.members.map(({ config }) =>
-          join(placesOf(config).blobs, "uploads", `${id}.json`),
+        const paths = cluster.members.map(({ config }) =>
+          join(dataPathsOf(config).blobs, "uploads", `${id}.json`),
         );
-        const index = places.findIndex((path) => existsSync(path));
+        const index = paths.findIndex((path) => existsSync(path));
         holder = cluster.members[index];
         if (holder !== undefined) await cluster.stop(holder);
       },

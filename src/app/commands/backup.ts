@@ -10,11 +10,11 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { backUp } from "../backup/back-up.ts";
 import { checkBackup } from "../backup/restore.ts";
-import { type Config, ConfigError } from "../config.ts";
 import { backupOfRunningNode } from "../control-socket.ts";
+import { exits } from "../lifecycle/run-node.ts";
 import { logArchiveKeepMs } from "../open-store.ts";
-import { type Places, placesOf } from "../places.ts";
-import { exits } from "../run-node.ts";
+import { type Config, ConfigError } from "../settings/config.ts";
+import { type DataPaths, dataPathsOf } from "../settings/data-paths.ts";
 import { version } from "../version.ts";
 import { progressLine, sizeText } from "./progress.ts";
 
@@ -24,17 +24,17 @@ export async function backup(config: Config, file: string, say: (text: string) =
     throw new ConfigError(
       "This school uses PostgreSQL. Back up the database with its own tools (pg_dump), and copy the folder of files.",
     );
-  const places = placesOf(config);
+  const paths = dataPathsOf(config);
   const target = resolve(file);
   if (existsSync(target)) throw new ConfigError(`${target} already exists. Choose another name.`);
-  if (!existsSync(places.store))
-    throw new ConfigError(`There is no school in ${places.data}. Choose its folder with --data.`);
+  if (!existsSync(paths.store))
+    throw new ConfigError(`There is no school in ${paths.data}. Choose its folder with --data.`);
   await mkdir(dirname(target), { recursive: true });
   const draft = `${target}.part`;
   const progress = progressLine(say);
   try {
-    const running = await backupOfRunningNode(places.data);
-    const source = running ?? ownBackup(config, places);
+    const running = await backupOfRunningNode(paths.data);
+    const source = running ?? ownBackup(config, paths);
     await pipeline(
       Readable.from(
         counted(source, (bytes) => progress.show(`Writing ${sizeText(bytes)}`)),
@@ -49,7 +49,7 @@ export async function backup(config: Config, file: string, say: (text: string) =
     say(
       `Created ${target}: ${rows} rows, ${manifest.files.length - 1} files, ${sizeText((await stat(target)).size)}. Everything was checked.\n`,
     );
-    say(`The backup doesn't include the master key. Keep a copy of ${places.masterKey} somewhere else.\n`);
+    say(`The backup doesn't include the master key. Keep a copy of ${paths.masterKey} somewhere else.\n`);
     return exits.ok;
   } catch (error) {
     progress.end();
@@ -59,21 +59,21 @@ export async function backup(config: Config, file: string, say: (text: string) =
 }
 
 /** Backs up a stopped node by opening its store. */
-async function* ownBackup(config: Config, places: Places): AsyncGenerator<Uint8Array> {
+async function* ownBackup(config: Config, paths: DataPaths): AsyncGenerator<Uint8Array> {
   const store = await openSqliteStore({
-    folder: places.store,
+    folder: paths.store,
     // The open store may delete parts of its log, which must be in the archive first.
     logArchive: config.logArchive,
     logArchiveKeepMs: logArchiveKeepMs(config),
   });
   try {
     const blobs = await openLocalBlobStore({
-      folder: places.blobs,
+      folder: paths.blobs,
       clock: systemClock,
       random: systemRandom,
     });
     try {
-      yield* backUp({ store, blobs, scratchFolder: places.data, version, now: systemClock.now() });
+      yield* backUp({ store, blobs, scratchFolder: paths.data, version, now: systemClock.now() });
     } finally {
       await blobs.close();
     }

@@ -4,20 +4,20 @@ import { createReadStream, existsSync } from "node:fs";
 import { access, constants, readdir, readFile, stat, statfs } from "node:fs/promises";
 import { createServer } from "node:net";
 import { basename, join } from "node:path";
-import { placesIn } from "#engines/blobs/local/places.ts";
+import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
 import { archiveFinding, verifyDataFolder } from "#engines/store/sqlite/verify.ts";
-import { checkMasterKey, MasterKeyWrong } from "#kernel/keyring.ts";
-import { findOpening } from "#kernel/restored-copy.ts";
+import { checkMasterKey, MasterKeyWrong } from "#kernel/access/keyring.ts";
+import { findOpening } from "#kernel/access/restored-copy.ts";
 import { clusterFindings } from "../cluster/folder-findings.ts";
-import { type Config, describeConfig, type Provenance } from "../config.ts";
 import { askRunningNode, isNodeRunning } from "../control-socket.ts";
 import type { Finding } from "../finding.ts";
+import { openStoreToRead } from "../heavy-reads/read-store.ts";
+import { exits } from "../lifecycle/run-node.ts";
+import { unreadableFiles } from "../lifecycle/service-user.ts";
 import { foreignKey, readMasterKey } from "../master-key.ts";
-import { placesOf } from "../places.ts";
-import { openStoreToRead } from "../read-store.ts";
-import { exits } from "../run-node.ts";
-import { unreadableFiles } from "../service-user.ts";
+import { type Config, describeConfig, type Provenance } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { sizeText } from "./progress.ts";
 
 /** The minimum free disk space. Without any, the database rejects changes. */
@@ -42,19 +42,19 @@ export async function doctor(
 }
 
 export async function examine(config: Config): Promise<Finding[]> {
-  const places = placesOf(config);
-  const runs = await isNodeRunning(places.data);
+  const paths = dataPathsOf(config);
+  const runs = await isNodeRunning(paths.data);
   return [
     nodeFinding(),
     clockFinding(),
-    ...(await folderFindings(places.data)),
+    ...(await folderFindings(paths.data)),
     ...(config.databaseUrl === null
-      ? existsSync(places.store)
-        ? verifyDataFolder(places.store)
+      ? existsSync(paths.store)
+        ? verifyDataFolder(paths.store)
         : [
             {
               level: "error" as const,
-              message: `There is no school in ${places.data}. Choose its folder with --data, or create a new school there with lyceum serve.`,
+              message: `There is no school in ${paths.data}. Choose its folder with --data, or create a new school there with lyceum serve.`,
             },
           ]
       : [
@@ -63,21 +63,21 @@ export async function examine(config: Config): Promise<Finding[]> {
             message: "This school uses PostgreSQL. Check the database with its own tools.",
           },
         ]),
-    ...(config.logArchive !== null && config.databaseUrl === null && existsSync(places.store)
-      ? [archiveFinding(places.store, config.logArchive)]
+    ...(config.logArchive !== null && config.databaseUrl === null && existsSync(paths.store)
+      ? [archiveFinding(paths.store, config.logArchive)]
       : []),
-    ...(config.databaseUrl === null && existsSync(places.store) ? await closedFindings(places.store) : []),
-    ...(await blobFindings(places.blobs)),
-    await keyFinding(config, places.masterKey, config.databaseUrl !== null || existsSync(places.store)),
+    ...(config.databaseUrl === null && existsSync(paths.store) ? await closedFindings(paths.store) : []),
+    ...(await blobFindings(paths.blobs)),
+    await keyFinding(config, paths.masterKey, config.databaseUrl !== null || existsSync(paths.store)),
     ...unreadableFiles(config).map((message) => ({ level: "error" as const, message })),
     ...(await certificateFindings(config)),
-    ...(await clusterFindings(places.cluster, Date.now())),
+    ...(await clusterFindings(paths.cluster, Date.now())),
     await portFinding("HTTP", config.host, config.httpPort, runs),
     await portFinding("gRPC", config.host, config.grpcPort, runs),
-    ...(existsSync(places.clusterNote)
+    ...(existsSync(paths.clusterNote)
       ? [await portFinding("peers", config.peerHost, config.peerPort, runs)]
       : []),
-    ...(runs ? await checkupFindings(places.data) : []),
+    ...(runs ? await checkupFindings(paths.data) : []),
   ];
 }
 
@@ -183,7 +183,7 @@ async function folderFindings(folder: string): Promise<Finding[]> {
 
 /** Reads some files again and compares them with their hashes. */
 async function blobFindings(folder: string): Promise<Finding[]> {
-  const root = placesIn(folder).blobs;
+  const root = blobPathsIn(folder).blobs;
   if (!existsSync(root)) return [];
   const entries = await readdir(root, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
@@ -234,7 +234,7 @@ async function keyProblem(config: Config, path: string, isSchool: boolean): Prom
     if (!isSchool) return null;
     const store = await openStoreToRead(
       config.databaseUrl === null
-        ? { engine: "sqlite", folder: placesOf(config).store }
+        ? { engine: "sqlite", folder: dataPathsOf(config).store }
         : { engine: "postgres", url: config.databaseUrl, statementMsMax: databaseMsMax },
     );
     try {

@@ -9,8 +9,8 @@ import { after, before, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
-import { type Config, readConfig } from "../config.ts";
-import { placesOf } from "../places.ts";
+import { type Config, readConfig } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { backup } from "./backup.ts";
 import { examine } from "./doctor.ts";
 import { restore, untilOf } from "./restore.ts";
@@ -111,14 +111,14 @@ after(() => rm(folder, { recursive: true, force: true }));
 
 async function restored(
   name: string,
-  wish: { readonly to?: string; readonly filesFrom?: string },
+  options: { readonly to?: string; readonly filesFrom?: string },
 ): Promise<{ readonly said: string; readonly value: string | null; readonly config: Config }> {
   const config = configOf(name);
-  const places = placesOf(config);
-  await mkdir(places.data, { recursive: true });
-  await copyFile(placesOf(configOf("data")).masterKey, places.masterKey);
+  const paths = dataPathsOf(config);
+  await mkdir(paths.data, { recursive: true });
+  await copyFile(dataPathsOf(configOf("data")).masterKey, paths.masterKey);
   let said = "";
-  await restore(config, { file: backupFile, ...wish }, (text) => {
+  await restore(config, { file: backupFile, ...options }, (text) => {
     said += text;
   });
   // The restored school is a separate one, so its changes don't belong in the old log.
@@ -137,7 +137,7 @@ test("with the archive the school comes back as it was at the end, files too", a
   assert.equal(value, "last");
   assert.match(said, /Added \d+ changes? from the archive, up to 20/);
   assert.match(said, /Copied 1 file that was uploaded after the backup/);
-  assert.ok(existsSync(placesOf(config).blobs));
+  assert.ok(existsSync(dataPathsOf(config).blobs));
 });
 
 test("a position in between is a moment too", async () => {

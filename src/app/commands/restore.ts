@@ -6,16 +6,16 @@ import { systemClock } from "#base/clock.ts";
 import { systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
-import type { RestoredToMoment, Until } from "#engines/store/sqlite/restore-to-moment.ts";
+import type { RestoredToMoment, Until } from "#engines/store/sqlite/restore/restore-to-moment.ts";
 import { usedBlobs } from "../backup/back-up.ts";
 import { type LaterMoment, restoreBackup } from "../backup/restore.ts";
 import { takeFilesFrom } from "../backup/take-files.ts";
-import { type Config, ConfigError } from "../config.ts";
-import { type Places, placesOf } from "../places.ts";
-import { exits } from "../run-node.ts";
+import { exits } from "../lifecycle/run-node.ts";
+import { type Config, ConfigError } from "../settings/config.ts";
+import { type DataPaths, dataPathsOf } from "../settings/data-paths.ts";
 import { progressLine, sizeText } from "./progress.ts";
 
-export interface RestoreWish {
+export interface RestoreOptions {
   readonly file: string;
   /** A time, a position or `latest`. Default: the time of the backup. */
   readonly to?: string | undefined;
@@ -25,31 +25,31 @@ export interface RestoreWish {
 
 export async function restore(
   config: Config,
-  wish: RestoreWish,
+  options: RestoreOptions,
   say: (text: string) => void,
 ): Promise<number> {
   if (config.databaseUrl !== null)
     throw new ConfigError("You can only restore a backup into a data folder. Leave out LYCEUM_DATABASE_URL.");
-  if (!existsSync(wish.file)) throw new ConfigError(`${wish.file} doesn't exist.`);
-  const places = placesOf(config);
-  const moment = laterMoment(config, wish);
+  if (!existsSync(options.file)) throw new ConfigError(`${options.file} doesn't exist.`);
+  const paths = dataPathsOf(config);
+  const moment = laterMoment(config, options);
   const progress = progressLine(say);
   const restored = await restoreBackup(
-    wish.file,
-    places,
+    options.file,
+    paths,
     (bytes) => progress.show(`Restoring ${sizeText(bytes)}`),
     moment,
   ).finally(() => progress.end());
   const made = new Date(restored.manifest.createdAt).toISOString();
   say(
-    `Restored ${restored.rows} rows and ${restored.files} files into ${places.data}, as of ${made}. Everything was checked.\n`,
+    `Restored ${restored.rows} rows and ${restored.files} files into ${paths.data}, as of ${made}. Everything was checked.\n`,
   );
   const { added } = restored;
   if (added !== null) for (const line of describeAdded(added)) say(`${line}\n`);
-  if (added !== null) await completeFiles(places, wish.filesFrom ?? null, say);
-  if (!existsSync(places.masterKey))
+  if (added !== null) await completeFiles(paths, options.filesFrom ?? null, say);
+  if (!existsSync(paths.masterKey))
     say(
-      `Now copy the school's master key to ${places.masterKey}. Backups don't include it, and the school can't start without it.\n`,
+      `Now copy the school's master key to ${paths.masterKey}. Backups don't include it, and the school can't start without it.\n`,
     );
   return exits.ok;
 }
@@ -69,7 +69,7 @@ function describeAdded({ ms, replayed, restoredAt, unreachableUntil }: RestoredT
   ];
 }
 
-function laterMoment(config: Config, { to, filesFrom }: RestoreWish): LaterMoment | null {
+function laterMoment(config: Config, { to, filesFrom }: RestoreOptions): LaterMoment | null {
   if (to === undefined) {
     if (filesFrom !== undefined) throw new ConfigError("Use --files-from only together with --to.");
     return null;
@@ -93,12 +93,12 @@ export function untilOf(text: string): Until {
 
 /** Files that are newer than the backup aren't in it. Copies them from another folder, or lists the missing ones. */
 async function completeFiles(
-  places: Places,
+  paths: DataPaths,
   from: string | null,
   say: (text: string) => void,
 ): Promise<void> {
-  const store = openSqliteReader({ folder: places.store });
-  const blobs = await openLocalBlobStore({ folder: places.blobs, clock: systemClock, random: systemRandom });
+  const store = openSqliteReader({ folder: paths.store });
+  const blobs = await openLocalBlobStore({ folder: paths.blobs, clock: systemClock, random: systemRandom });
   try {
     const wanted = (await usedBlobs(store)).filter(({ holders }) => holders > 0);
     const { taken, missing } = await takeFilesFrom(blobs, wanted, from);

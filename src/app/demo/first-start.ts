@@ -7,13 +7,13 @@ import { existsSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Kernel } from "#kernel/kernel.ts";
-import type { Config } from "../config.ts";
-import { placesOf } from "../places.ts";
+import type { Config } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { seedDemoSchool } from "./seed.ts";
 
 /** Returns the password for a new demo school, or null if there already is a school. */
 export async function beginDemo(config: Config): Promise<string | null> {
-  const { data, store, blobs, demoUnfinished } = placesOf(config);
+  const { data, store, blobs, demoUnfinished } = dataPathsOf(config);
   if (config.databaseUrl !== null) return null;
   if (existsSync(demoUnfinished))
     for (const folder of [store, blobs]) await rm(folder, { recursive: true, force: true });
@@ -33,7 +33,7 @@ export async function makeDemo(
   password: string,
   say: (line: string) => void,
 ): Promise<void> {
-  const { demoPassword, demoUnfinished } = placesOf(config);
+  const { demoPassword, demoUnfinished } = dataPathsOf(config);
   say("Creating the demo school…");
   await seedDemoSchool(kernel, { password, now: Date.now(), progress: (line) => say(`  ${line}`) });
   await writeFile(demoPassword, `${password}\n`, { mode: 0o600 });

@@ -2,7 +2,7 @@
  * The people and courses of the demo school, only as data. `seed.ts` creates them with the same operations that people
  * use.
  */
-import type { SchoolRole } from "#kernel/actor.ts";
+import type { SchoolRole } from "#kernel/declare/actor.ts";
 
 export const schoolName = "Lindenfeld School";
 

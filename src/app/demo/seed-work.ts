@@ -29,11 +29,11 @@ export async function seedAssignment(
   });
   let criteria: readonly Criterion[] = [];
   if (rubric.length > 0) {
-    const wish = rubric.map(({ levels, ...criterion }) => ({
+    const request = rubric.map(({ levels, ...criterion }) => ({
       ...criterion,
       levels: levels.map((level) => ({ ...level })),
     }));
-    const input = { assignmentId, version: 0, criteria: wish };
+    const input = { assignmentId, version: 0, criteria: request };
     criteria = (await call<{ criteria: Criterion[] }>(instructor, "assignments.setRubric", input)).criteria;
   }
   const released: string[] = [];

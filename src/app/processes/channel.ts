@@ -2,7 +2,7 @@
 import type { EventEmitter } from "node:events";
 import { BlobError } from "#engines/blobs/port.ts";
 import { NotLeader, Unavailable } from "#engines/errors.ts";
-import { type Failure, refusalOf, toFailure } from "#kernel/errors.ts";
+import { type Failure, refusalOf, toFailure } from "#kernel/declare/errors.ts";
 
 /** A child process, or `process` in the child. Needs `serialization: "advanced"`. */
 interface Endpoint extends Pick<EventEmitter, "on"> {

@@ -5,7 +5,7 @@
 import { nodeFiles } from "#engines/blobs/local/file-port.ts";
 import { readBlob } from "#engines/blobs/local/read-blob.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import type { Channel } from "./channel.ts";
 import type { HelperParts, MainParts } from "./protocol.ts";
 

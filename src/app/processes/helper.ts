@@ -6,16 +6,16 @@ import { Worker } from "node:worker_threads";
 import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { createKeyring } from "#kernel/access/keyring.ts";
+import { createAttemptLimiter } from "#kernel/access/limiter.ts";
+import { createTokenSealer } from "#kernel/access/tokens.ts";
 import { openKernel } from "#kernel/kernel.ts";
-import { createKeyring } from "#kernel/keyring.ts";
-import { createAttemptLimiter } from "#kernel/limiter.ts";
-import { createTokenSealer } from "#kernel/tokens.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
+import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { createLog } from "../log.ts";
 import { openDoors } from "../open-doors.ts";
 import { openMailer } from "../open-mailer.ts";
-import { placesOf } from "../places.ts";
-import { openStoreToRead } from "../read-store.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { slices } from "../slices.ts";
 import { version } from "../version.ts";
 import { openChannel } from "./channel.ts";
@@ -31,7 +31,7 @@ if (process.argv[2] !== version)
 // A terminal signals all processes. The main process decides what happens.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
 // Without this, a busy helper could outlive the main process and block its ports.
-new Worker(new URL("../lifeline.ts", import.meta.url));
+new Worker(new URL("../heavy-reads/lifeline.ts", import.meta.url));
 process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
 
 const main = openChannel<MainParts>(process, (): HelperParts => parts);
@@ -40,7 +40,7 @@ const { config, masterKey, webRoot, limits, state: first } = await node.setup();
 const log = createLog(config.logLevel);
 const reader = await openStoreToRead(
   config.databaseUrl === null
-    ? { engine: "sqlite", folder: placesOf(config).store }
+    ? { engine: "sqlite", folder: dataPathsOf(config).store }
     : { engine: "postgres", url: config.databaseUrl, readersMax },
 );
 const { store, commits, state, update } = helperStore({ main, reader, state: first, clock });

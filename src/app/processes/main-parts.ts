@@ -1,7 +1,8 @@
 /** What the main process does for a helper. */
+
+import { checkBlob } from "#kernel/files/scrub.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import type { HeavyReader } from "#kernel/read.ts";
-import { checkBlob } from "#kernel/scrub.ts";
+import type { HeavyReader } from "#kernel/run/read.ts";
 import type { Doors } from "../open-doors.ts";
 import type { TlsPair } from "../served-certificate.ts";
 import type { HelperParts, MainParts, NodeState, Setup } from "./protocol.ts";

@@ -1,18 +1,18 @@
 /** What the main process of a node and its helpers offer each other. */
-import type { RequestSeries } from "#doors/http/metrics.ts";
-import type { RateLimits } from "#doors/http/rate-limits.ts";
-import type { Counted } from "#doors/http/request-counts.ts";
+import type { RequestSeries } from "#api/http/metrics.ts";
+import type { RateLimits } from "#api/http/rate-limits.ts";
+import type { Counted } from "#api/http/request-counts.ts";
 import type { BlobStat, BlobStore, Upload } from "#engines/blobs/port.ts";
 import type { Changes } from "#engines/store/changes.ts";
 import type { ReadOptions, Store, StoreStatus } from "#engines/store/port.ts";
 import type { Cluster, ClusterView } from "#engines/store/replica/cluster.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
-import type { CallAnswer } from "#kernel/call.ts";
-import type { ForwardedCall } from "#kernel/forwarded-call.ts";
-import type { NodeReport } from "#kernel/node-reports.ts";
-import type { HeavyReader } from "#kernel/read.ts";
-import type { Config } from "../config.ts";
+import type { ForwardedCall } from "#kernel/cluster/forwarded-call.ts";
+import type { NodeReport } from "#kernel/cluster/node-reports.ts";
+import type { CallAnswer } from "#kernel/run/call.ts";
+import type { HeavyReader } from "#kernel/run/read.ts";
 import type { TlsPair } from "../served-certificate.ts";
+import type { Config } from "../settings/config.ts";
 
 /** How often the main process sends its state and collects what each helper has counted. */
 export const syncEveryMs = 250;

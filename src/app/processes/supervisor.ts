@@ -1,8 +1,8 @@
 /** Starts a node's helper processes, keeps them informed, and replaces those that die or hang. */
 import { type ChildProcess, fork } from "node:child_process";
+import type { Counted } from "#api/http/request-counts.ts";
 import type { Clock } from "#base/clock.ts";
-import type { Counted } from "#doors/http/request-counts.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import { version } from "../version.ts";
 import { type Channel, openChannel } from "./channel.ts";
 import { type MainOptions, mainParts, stateOf } from "./main-parts.ts";

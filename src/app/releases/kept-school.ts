@@ -10,9 +10,9 @@ import yauzl from "yauzl";
 import yazl from "yazl";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import type { Slice } from "#kernel/slice.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { openNode } from "../compose.ts";
-import { readConfig, settings } from "../config.ts";
+import { readConfig, settings } from "../settings/config.ts";
 import { slices } from "../slices.ts";
 
 export const keptFolder = join(import.meta.dirname, "testdata");
@@ -31,7 +31,7 @@ export function storedNames(): string[] {
   return [
     ...Object.values(settings).map(({ name }) => `setting ${name}`),
     ...slices.flatMap(({ jobs = [] }: Slice) => jobs.map(({ name }) => `job ${name}`)),
-    ...slices.flatMap(({ followers = [] }: Slice) => followers.map(({ name }) => `subscriber ${name}`)),
+    ...slices.flatMap(({ subscribers = [] }: Slice) => subscribers.map(({ name }) => `subscriber ${name}`)),
   ];
 }
 

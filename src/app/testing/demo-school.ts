@@ -7,8 +7,8 @@ import { cp, mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openNode } from "../compose.ts";
-import { readConfig } from "../config.ts";
 import { seedDemoSchool } from "../demo/seed.ts";
+import { readConfig } from "../settings/config.ts";
 
 /** The password of every account. */
 export const demoPassword = "seven quiet otters";

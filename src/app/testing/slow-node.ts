@@ -1,5 +1,5 @@
 /** A program that starts an endless long read, until its parent is killed. */
-import { createHeavyReaders } from "../heavy-reader.ts";
+import { createHeavyReaders } from "../heavy-reads/heavy-reader.ts";
 
 const readers = createHeavyReaders({
   source: { engine: "sqlite", folder: String(process.argv[2]) },

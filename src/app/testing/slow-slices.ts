@@ -3,10 +3,10 @@
 import { writeSync } from "node:fs";
 import { sql } from "kysely";
 import { z } from "zod";
-import { operationFor } from "#kernel/operation.ts";
-import { holdsNobody } from "#kernel/person-life.ts";
-import { anyone } from "#kernel/policy.ts";
-import type { Slice } from "#kernel/slice.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import { holdsNobody } from "#kernel/declare/person-life.ts";
+import { anyone } from "#kernel/declare/policy.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { slices as ownSlices } from "../slices.ts";
 
 const operation = operationFor<object>();

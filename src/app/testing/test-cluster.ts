@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { freePorts } from "#base/free-ports.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { initCluster } from "../cluster/init.ts";
 import { joinCluster } from "../cluster/join.ts";
 import { type SchoolClient, schoolClient } from "../cluster/school-client.ts";
 import { type Addresses, type Node, openNode } from "../compose.ts";
-import { type Config, readConfig } from "../config.ts";
+import { type Config, readConfig } from "../settings/config.ts";
 import { adminEmail, password } from "./test-node.ts";
 
 export interface ClusterMember {

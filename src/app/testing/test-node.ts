@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setUpToken } from "#slices/identity/api.ts";
 import { type Addresses, type Node, openNode } from "../compose.ts";
-import { readConfig } from "../config.ts";
+import { readConfig } from "../settings/config.ts";
 
 export const adminEmail = "rowan@school.test";
 /** The password of every account. */

@@ -42,7 +42,7 @@ export interface BlobStore {
    * `BlobError` `too_large` if `bytesExpected` is over the limit for a file or the owner's share of the disk, `too_many`
    * if all others are receiving bytes right now, and `Unavailable` if the disk has no space for it.
    */
-  beginUpload(wish: {
+  beginUpload(options: {
     readonly owner: string;
     readonly fileName: string;
     readonly bytesExpected: number | null;

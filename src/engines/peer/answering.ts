@@ -15,8 +15,8 @@ import {
   type Question,
 } from "./generated/raft.ts";
 import { acceptStream, refuseStream } from "./grpc-call.ts";
-import { refusal } from "./handshake.ts";
 import type { PeerAnswerer } from "./port.ts";
+import { refusal } from "./trust/handshake.ts";
 
 type Outcome = NonNullable<MessageInitShape<typeof AskResponseSchema>["outcome"]>;
 

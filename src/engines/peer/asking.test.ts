@@ -8,7 +8,6 @@ import { NotLeader, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import { clientOn } from "./client.ts";
 import { memberOf } from "./codec.ts";
 import { dial } from "./dial.ts";
-import { callerOf } from "./handshake.ts";
 import {
   clusterId,
   hastyTiming,
@@ -20,6 +19,7 @@ import {
   type TestNode,
   wireTo,
 } from "./testing.ts";
+import { callerOf } from "./trust/handshake.ts";
 
 const limits = { timeoutMs: 20_000 };
 

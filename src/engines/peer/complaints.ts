@@ -1,6 +1,6 @@
 /** A refused caller tries again and again. We log that once a minute, not every time. */
 import type { Clock } from "#base/clock.ts";
-import type { PeerLog } from "./handshake.ts";
+import type { PeerLog } from "./trust/handshake.ts";
 
 const quietMs = 60_000;
 const sentencesMax = 1_000;

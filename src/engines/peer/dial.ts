@@ -5,8 +5,8 @@ import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "n
 import type { Clock } from "#base/clock.ts";
 import { rememberSocket } from "#base/hang-up.ts";
 import type { NodeId } from "#raft/configuration.ts";
-import { identityOf, type NodeCredentials } from "./certificates.ts";
-import { distrustSentence } from "./handshake.ts";
+import { identityOf, type NodeCredentials } from "./trust/certificates.ts";
+import { distrustSentence } from "./trust/handshake.ts";
 
 /** How much one stream may send before it is read. */
 export const streamWindowBytes = 4 * 1024 * 1024;

@@ -8,7 +8,7 @@ import { decodeFrame, encodeHello, type StreamMessage } from "./codec.ts";
 import { createFrameStream, type FrameStream } from "./framing.ts";
 import type { Hello } from "./generated/raft.ts";
 import { acceptStream, refuseStream } from "./grpc-call.ts";
-import { type CallerIdentity, refusal } from "./handshake.ts";
+import { type CallerIdentity, refusal } from "./trust/handshake.ts";
 
 export interface Inbound {
   readonly instanceId: string;

@@ -4,14 +4,14 @@ import type { Clock } from "#base/clock.ts";
 import { hangUp } from "#base/hang-up.ts";
 import type { Random } from "#base/random.ts";
 import type { NodeId } from "#raft/configuration.ts";
-import type { NodeCredentials } from "./certificates.ts";
 import { decodeFrame, encodeHello, type StreamMessage } from "./codec.ts";
 import { DialFailed, dial } from "./dial.ts";
 import { createFrameStream, type FrameStream } from "./framing.ts";
 import type { Hello } from "./generated/raft.ts";
 import { appendEntriesPath, onRefusal, openCall } from "./grpc-call.ts";
-import type { PeerLog } from "./handshake.ts";
 import { type KeepAliveTiming, keepAlive } from "./keep-alive.ts";
+import type { NodeCredentials } from "./trust/certificates.ts";
+import type { PeerLog } from "./trust/handshake.ts";
 
 const staleAttemptMs = 250;
 

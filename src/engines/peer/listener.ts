@@ -12,11 +12,11 @@ import { TLSSocket } from "node:tls";
 import { Code } from "@connectrpc/connect";
 import type { Clock } from "#base/clock.ts";
 import { hangUp, rememberSocket } from "#base/hang-up.ts";
-import { identityOf, type NodeCredentials } from "./certificates.ts";
 import { sessionMemoryMax, sessionWindowBytes, streamWindowBytes } from "./dial.ts";
 import { refuseStream } from "./grpc-call.ts";
-import { type CallerIdentity, distrustSentence, refusal } from "./handshake.ts";
 import { type KeepAliveTiming, keepAlive } from "./keep-alive.ts";
+import { identityOf, type NodeCredentials } from "./trust/certificates.ts";
+import { type CallerIdentity, distrustSentence, refusal } from "./trust/handshake.ts";
 
 export interface ListenerOptions {
   readonly host: string;

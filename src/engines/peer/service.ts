@@ -18,10 +18,10 @@ import { sentenceOf } from "./client.ts";
 import { FrameInvalid, whole, wireMember } from "./codec.ts";
 import { messageBytesMax } from "./framing.ts";
 import { type Caller, RaftService } from "./generated/raft.ts";
-import { type CallerIdentity, refusal } from "./handshake.ts";
-import type { JoinDesk } from "./join-desk.ts";
 import { connectionOf } from "./listener.ts";
 import { installSnapshot, snapshotOffset } from "./snapshot-transfer.ts";
+import { type CallerIdentity, refusal } from "./trust/handshake.ts";
+import type { JoinDesk } from "./trust/join-desk.ts";
 import type { VoteCalls } from "./votes.ts";
 
 export interface ServiceOptions {

@@ -10,8 +10,8 @@ import type { SnapshotOffer } from "#raft/message.ts";
 import { clientOn, sentenceOf } from "./client.ts";
 import { wireSnapshotId } from "./codec.ts";
 import { dial } from "./dial.ts";
-import { callerOf } from "./handshake.ts";
 import { clusterId, introduce, memberAt, newAuthority, newCredentials, startNode } from "./testing.ts";
+import { callerOf } from "./trust/handshake.ts";
 
 const bytes = Buffer.alloc(3_000_000);
 for (let at = 0; at < bytes.length; at += 4) bytes.writeUInt32BE((at * 2_654_435_761) >>> 0, at);

@@ -22,8 +22,8 @@ import type {
   SnapshotHeader,
   SnapshotHeaderSchema,
 } from "./generated/raft.ts";
-import { refusal } from "./handshake.ts";
 import { paced } from "./pace.ts";
+import { refusal } from "./trust/handshake.ts";
 
 /** How many attempts in a row may fail without any progress. */
 const vainTriesMax = 3;

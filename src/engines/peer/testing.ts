@@ -11,18 +11,18 @@ import type { PeerFacts, TransportHandler } from "#engines/store/replica/transpo
 import type { Member, NodeId } from "#raft/configuration.ts";
 import type { Message } from "#raft/message.ts";
 import {
-  type Authority,
-  createAuthority,
-  createNodeKeyAndRequest,
-  issueNodeCertificate,
-  type NodeCredentials,
-} from "./certificates.ts";
-import {
   createPeerTransport,
   type PeerTransport,
   type PeerTransportOptions,
   peerTiming,
 } from "./transport.ts";
+import {
+  type Authority,
+  createAuthority,
+  createNodeKeyAndRequest,
+  issueNodeCertificate,
+  type NodeCredentials,
+} from "./trust/certificates.ts";
 
 export const clusterId = "0123456789abcdef0123456789abcdef";
 

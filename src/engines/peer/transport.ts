@@ -17,22 +17,29 @@ import { answerQuestions } from "./answering.ts";
 import { type Asker, createAsker } from "./asking.ts";
 import { openPeerBlob } from "./blob-transfer.ts";
 import { type BulkConnection, createBulkConnection } from "./bulk.ts";
-import { credentialsProblem, type NodeCredentials } from "./certificates.ts";
 import { encodeMessage, type StreamMessage } from "./codec.ts";
 import { createComplaints } from "./complaints.ts";
 import { dial } from "./dial.ts";
 import type { Hello } from "./generated/raft.ts";
 import { appendEntriesPath, askPath } from "./grpc-call.ts";
-import { type CallerIdentity, callerOf, checkCaller, helloOf, type PeerLog, refusal } from "./handshake.ts";
 import { createInboundStreams } from "./inbound.ts";
-import { type Admit, createJoinDesk } from "./join-desk.ts";
 import { keepAliveTiming } from "./keep-alive.ts";
 import { createLink, type Link, type LinkTiming } from "./link.ts";
 import { createListener } from "./listener.ts";
 import type { PeerAnswerer, Peers } from "./port.ts";
 import { createService } from "./service.ts";
 import { sendSnapshot } from "./snapshot-transfer.ts";
-import { Standing } from "./standing.ts";
+import { credentialsProblem, type NodeCredentials } from "./trust/certificates.ts";
+import {
+  type CallerIdentity,
+  callerOf,
+  checkCaller,
+  helloOf,
+  type PeerLog,
+  refusal,
+} from "./trust/handshake.ts";
+import { type Admit, createJoinDesk } from "./trust/join-desk.ts";
+import { PeerTrust } from "./trust/peer-trust.ts";
 import { callForVote, callTimeoutNow, createVoteCalls } from "./votes.ts";
 
 export interface PeerTransportOptions {
@@ -84,7 +91,7 @@ export function createPeerTransport(options: PeerTransportOptions): PeerTranspor
   let ownFacts: () => PeerFacts = () => ({ schemaKnown: 0, version: "" });
   let openBlob: Parameters<Peers["serveBlobs"]>[0] | null = null;
   let isClosed = false;
-  const standing = new Standing({ selfId, clock, departureMs: timing.departureMs, onGone: partFrom });
+  const peerTrust = new PeerTrust({ selfId, clock, departureMs: timing.departureMs, onGone: partFrom });
   const links = new Map<NodeId, Link>();
   const bulks = new Map<NodeId, BulkConnection>();
   const facts = new Map<NodeId, PeerFacts>();
@@ -96,7 +103,7 @@ export function createPeerTransport(options: PeerTransportOptions): PeerTranspor
 
   function check(caller: Hello["caller"], connection: CallerIdentity) {
     const found = checkCaller({ caller, connection, self });
-    const objection = standing.objection(found.nodeId);
+    const objection = peerTrust.objection(found.nodeId);
     if (objection !== null) throw refusal(Code.PermissionDenied, objection);
     return found;
   }
@@ -115,7 +122,7 @@ export function createPeerTransport(options: PeerTransportOptions): PeerTranspor
   /** Everything else is for members only. */
   function checkMember(caller: Hello["caller"], connection: CallerIdentity): NodeId {
     const id = checkNode(caller, connection);
-    if (!standing.members.has(id))
+    if (!peerTrust.members.has(id))
       throw refusal(
         Code.PermissionDenied,
         `according to node ${selfId}, node ${id} isn't a member of the cluster`,
@@ -169,11 +176,11 @@ export function createPeerTransport(options: PeerTransportOptions): PeerTranspor
   });
 
   function hear(message: StreamMessage): void {
-    if (standing.objection(message.from) !== null) {
+    if (peerTrust.objection(message.from) !== null) {
       inbound.drop(message.from);
       return;
     }
-    standing.heard(message);
+    peerTrust.heard(message);
     handler?.message(message);
   }
 
@@ -184,7 +191,7 @@ export function createPeerTransport(options: PeerTransportOptions): PeerTranspor
 
   /** Connects to all current members. */
   function connectMembers(): void {
-    for (const [id, { about }] of standing.members) {
+    for (const [id, { about }] of peerTrust.members) {
       const link = links.get(id);
       if (link === undefined) links.set(id, linkTo(id, about.peerAddress));
       else if (link.address !== about.peerAddress) {
@@ -301,7 +308,7 @@ export function createPeerTransport(options: PeerTransportOptions): PeerTranspor
       connectMembers();
     },
     setPeers(now) {
-      standing.setMembers(now);
+      peerTrust.setMembers(now);
       if (handler !== null && !isClosed) connectMembers();
     },
     sendSnapshot: (offer, file) =>

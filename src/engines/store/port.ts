@@ -34,11 +34,11 @@ export interface WriteTransaction {
    */
   attempt<T>(work: () => Promise<T>): Promise<T>;
   /**
-   * Takes the next `count` positions of the feed and returns the first. Positions increase in the order of commits on
+   * Takes the next `count` positions of the event log and returns the first. Positions increase in the order of commits on
    * every engine, so a reader that has seen position n never sees a smaller one appear. On PostgreSQL, this holds a
    * lock until the commit: call it last.
    */
-  takeFeedPositions(count: number): Promise<number>;
+  takeEventPositions(count: number): Promise<number>;
 }
 
 export interface ReadOptions {

@@ -26,7 +26,7 @@ function sources(): SourceChange[] {
 const search = (index: TextIndex, words: string) =>
   index.search({ words, manner: "search", audiences: null, kinds: null, limit: 10 });
 
-/** Like the follower of the feed: builds the index if needed, and adds what is new. */
+/** Like the follower of the event log: builds the index if needed, and adds what is new. */
 async function follow(index: TextIndex, position: number): Promise<void> {
   if ((await index.position(1)) < 0) {
     await index.startOver(1);

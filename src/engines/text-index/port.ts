@@ -91,7 +91,7 @@ export interface IndexStatus {
 }
 
 export interface TextIndex {
-  /** The index's position in the feed. -1 if it does not exist or was built as another `version`. */
+  /** The index's position in the event log. -1 if it does not exist or was built as another `version`. */
   position(version: number): Promise<number>;
   /** The last position that this process knows, without checking. -1 if the index does not exist. */
   readonly knownPosition: number;

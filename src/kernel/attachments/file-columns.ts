@@ -1,5 +1,5 @@
 /** How a row describes a file. */
-import type { FileReference } from "../held-blobs.ts";
+import type { FileReference } from "../files/held-blobs.ts";
 
 /** The columns of every table with files. */
 export interface FileColumns {

@@ -1,10 +1,10 @@
 /** Files that people add while they write a text in a course, and send with it. Unsent files are deleted after a day. */
 import type { Kysely } from "kysely";
-import { changedBy } from "../actor.ts";
-import type { TablesWith } from "../drop-rows.ts";
-import { invalidField, type Problem } from "../errors.ts";
-import type { CommandContext } from "../operation.ts";
-import type { ScheduleRun } from "../slice-schedule.ts";
+import { changedBy } from "../declare/actor.ts";
+import type { TablesWith } from "../declare/drop-rows.ts";
+import { invalidField, type Problem } from "../declare/errors.ts";
+import type { CommandContext } from "../declare/operation.ts";
+import type { ScheduleRun } from "../declare/slice-schedule.ts";
 import { type AnyTables, attachments, matching } from "./attachments.ts";
 import type { FileColumns } from "./file-columns.ts";
 

@@ -5,8 +5,8 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import type { Contributors } from "../contributions/point.ts";
-import { jobFor, lanes } from "../job.ts";
-import type { Step } from "../step.ts";
+import { jobFor, lanes } from "../declare/job.ts";
+import type { Step } from "../declare/step.ts";
 import type { CountColumns, ImporterSpec, LineQuery } from "./spec.ts";
 import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 

@@ -1,8 +1,8 @@
 /** For importers that read CSV files or write CSV reports. */
-import { csvText } from "../csv-text.ts";
-import { Refusal } from "../errors.ts";
-import { requireKind } from "../file-kinds.ts";
-import type { UploadedBlob } from "../held-blobs.ts";
+import { csvText } from "../csv/csv-text.ts";
+import { Refusal } from "../declare/errors.ts";
+import { requireKind } from "../files/file-kinds.ts";
+import type { UploadedBlob } from "../files/held-blobs.ts";
 
 /** Refuses a file that isn't a table or is too large. `of` names its contents: "people". */
 export function requireTableFile(

@@ -5,15 +5,15 @@
  */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { type Actor, changedBy } from "../actor.ts";
-import { Refusal } from "../errors.ts";
-import { uploadOf } from "../held-blobs.ts";
+import { type Actor, changedBy } from "../declare/actor.ts";
+import { Refusal } from "../declare/errors.ts";
+import type { CommandContext } from "../declare/operation.ts";
+import { cutPage, decodeCursor, pageById } from "../declare/paging.ts";
+import { denyNotFound, refusalOfDecision } from "../declare/policy.ts";
+import { scheduleFor } from "../declare/slice-schedule.ts";
+import type { Step } from "../declare/step.ts";
+import { uploadOf } from "../files/held-blobs.ts";
 import { type JobProgress, jobAbout } from "../jobs/progress.ts";
-import type { CommandContext } from "../operation.ts";
-import { cutPage, decodeCursor, pageById } from "../paging.ts";
-import { denyNotFound, refusalOfDecision } from "../policy.ts";
-import { scheduleFor } from "../slice-schedule.ts";
-import type { Step } from "../step.ts";
 import { applyJobOf } from "./apply-job.ts";
 import { readJobOf } from "./read-job.ts";
 import { type CountColumns, type ImporterSpec, type OwnColumns, zeroCounts } from "./spec.ts";

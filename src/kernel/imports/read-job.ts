@@ -1,6 +1,6 @@
 /** Reads the file of an import into its preview. Starts over if interrupted, because no one has seen the result yet. */
 import { z } from "zod";
-import { type JobRun, jobFor, lanes } from "../job.ts";
+import { type JobRun, jobFor, lanes } from "../declare/job.ts";
 import { type CountColumns, type ImporterSpec, type NewLine, UnreadableImport, zeroCounts } from "./spec.ts";
 import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 

@@ -1,10 +1,10 @@
 /** What a slice says about one kind of import. The file can have any format: only `preview` reads it. */
 import type { Readable } from "node:stream";
 import type { Kysely, SelectQueryBuilder } from "kysely";
-import type { Actor } from "../actor.ts";
 import type { Contributors } from "../contributions/point.ts";
-import type { TablesWith } from "../drop-rows.ts";
-import type { Step, Steps } from "../step.ts";
+import type { Actor } from "../declare/actor.ts";
+import type { TablesWith } from "../declare/drop-rows.ts";
+import type { Step, Steps } from "../declare/step.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
 
 /** A file that can't be imported. The message is for the person who uploaded it. */

@@ -1,7 +1,7 @@
 /** The columns that every importer's two tables have. The tables belong to its slice, which adds its own columns. */
 import type { Kysely } from "kysely";
-import type { FileReference } from "../held-blobs.ts";
-import type { Step } from "../step.ts";
+import type { Step } from "../declare/step.ts";
+import type { FileReference } from "../files/held-blobs.ts";
 
 export const importStates = ["reading", "ready", "failed", "applying", "done", "cancelled"] as const;
 

@@ -2,11 +2,11 @@
 import type { JsonObject } from "#base/json.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { passes } from "../failover.ts";
-import { type AnyNodeRun, FinalFailure, type Job, type JobRun } from "../job.ts";
-import type { Log } from "../kernel.ts";
-import type { Services } from "../services.ts";
-import { type StepParts, stepsOf } from "../step.ts";
+import { passes } from "../cluster/failover.ts";
+import { type AnyNodeRun, FinalFailure, type Job, type JobRun } from "../declare/job.ts";
+import type { Log } from "../declare/log.ts";
+import type { Services } from "../declare/services.ts";
+import { type StepParts, stepsOf } from "../declare/step.ts";
 import { heldJob, leaseMs } from "./leases.ts";
 import type { Claim, Dispatch, JobAnswer, JobRequest, Lease, Progress } from "./messages.ts";
 

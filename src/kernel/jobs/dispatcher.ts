@@ -7,10 +7,10 @@ import { createIdSource } from "#base/ids.ts";
 import type { JsonObject } from "#base/json.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { WriteTransaction } from "#engines/store/port.ts";
-import { hasJobQueues, type JobsTable } from "../feed-tables.ts";
-import type { Job } from "../job.ts";
-import type { Log } from "../kernel.ts";
-import { type StepParts, takeStep } from "../step.ts";
+import type { Job } from "../declare/job.ts";
+import type { Log } from "../declare/log.ts";
+import { type StepParts, takeStep } from "../declare/step.ts";
+import { hasJobQueues, type JobsTable } from "../events/event-log-tables.ts";
 import {
   completeJob,
   endLease,

@@ -1,15 +1,15 @@
 /** The rows of running jobs: who runs which job until when. Times come from the clock of the node that writes. */
 import { present } from "#base/assert.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { FeedTables, JobsTable } from "../feed-tables.ts";
-import type { Job } from "../job.ts";
-import { type Parameter, prepared } from "../prepared.ts";
+import type { Job } from "../declare/job.ts";
+import { type Parameter, prepared } from "../declare/prepared.ts";
+import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
 import type { Claim, Lease } from "./messages.ts";
 
 /** How long the jobs of a lost node wait for another one. Long enough to outlast an election. */
 export const leaseMs = 30_000;
 
-const query = prepared<FeedTables>();
+const query = prepared<EventLogTables>();
 
 const selectRunning = query((db) => db.selectFrom("jobs").selectAll().where("state", "=", "running"));
 
@@ -83,7 +83,7 @@ export const completeJob = query((db, p: Parameter<{ id: string; now: number }>)
 
 /** Changes a job's row. */
 export async function updateJob(database: Database, id: string, change: Partial<JobsTable>): Promise<void> {
-  await tablesOf<FeedTables>(database).updateTable("jobs").set(change).where("id", "=", id).execute();
+  await tablesOf<EventLogTables>(database).updateTable("jobs").set(change).where("id", "=", id).execute();
 }
 
 /** Takes a job away from its worker. */

@@ -1,7 +1,7 @@
 /** The progress of a job, as part of a slice's own read. That read's policy decides who sees it. */
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { FeedTables, JobsTable } from "../feed-tables.ts";
+import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
 
 export const jobStateField = z
   .enum(["waiting", "running", "done", "parked", "cancelled"])
@@ -35,7 +35,7 @@ export async function jobAbout(
   id: string,
 ): Promise<JobProgress | null> {
   const names = types.map(({ name }) => name);
-  const row = await tablesOf<FeedTables>(database)
+  const row = await tablesOf<EventLogTables>(database)
     .selectFrom("jobs")
     .selectAll()
     .where("state", "in", ["waiting", "running", "parked", "cancelled"])

@@ -3,9 +3,9 @@ import { z } from "zod";
 import { NotLeader, Unavailable } from "#engines/errors.ts";
 import type { Peers } from "#engines/peer/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
-import { FinalFailure } from "../job.ts";
-import type { Log } from "../kernel.ts";
-import type { Leadership } from "../leadership.ts";
+import type { Leadership } from "../cluster/leadership.ts";
+import { FinalFailure } from "../declare/job.ts";
+import type { Log } from "../declare/log.ts";
 import { type Dispatch, JobAnswer, JobRequest } from "./messages.ts";
 
 const questionKind = "jobs";

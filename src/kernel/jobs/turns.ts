@@ -3,8 +3,8 @@
  * ones take turns. Every look-up is one step in an index, however many jobs are waiting.
  */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type FeedTables, hasJobQueues, type JobsTable } from "../feed-tables.ts";
-import { type Parameter, prepared } from "../prepared.ts";
+import { type Parameter, prepared } from "../declare/prepared.ts";
+import { type EventLogTables, hasJobQueues, type JobsTable } from "../events/event-log-tables.ts";
 
 export interface TurnOptions {
   /** The kinds of jobs to choose from. */
@@ -18,18 +18,22 @@ export interface TurnOptions {
 }
 
 const dueJobs = (database: Database, now: number) =>
-  tablesOf<FeedTables>(database).selectFrom("jobs").where("state", "=", "waiting").where("due_at", "<=", now);
+  tablesOf<EventLogTables>(database)
+    .selectFrom("jobs")
+    .where("state", "=", "waiting")
+    .where("due_at", "<=", now);
 
-const firstAfter = prepared<FeedTables>()((db, p: Parameter<{ name: string; after: string; now: number }>) =>
-  dueJobs(db, p("now"))
-    .select("queue")
-    .where("name", "=", p("name"))
-    .where("queue", ">", p("after"))
-    .orderBy("queue")
-    .limit(1),
+const firstAfter = prepared<EventLogTables>()(
+  (db, p: Parameter<{ name: string; after: string; now: number }>) =>
+    dueJobs(db, p("now"))
+      .select("queue")
+      .where("name", "=", p("name"))
+      .where("queue", ">", p("after"))
+      .orderBy("queue")
+      .limit(1),
 );
 
-const oldestIn = prepared<FeedTables>()(
+const oldestIn = prepared<EventLogTables>()(
   (db, p: Parameter<{ name: string; queue: string; now: number; limit: number }>) =>
     dueJobs(db, p("now"))
       .selectAll()

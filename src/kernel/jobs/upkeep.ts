@@ -3,12 +3,12 @@ import { createHash } from "node:crypto";
 import { assert } from "#base/assert.ts";
 import { createIdSource, uuidv7 } from "#base/ids.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { FeedTables } from "../feed-tables.ts";
-import type { Job } from "../job.ts";
-import { findJob } from "../job-admin.ts";
-import { enqueueJob } from "../job-queue.ts";
-import { type StepParts, takeStep } from "../step.ts";
-import { endedJobRetentionMs } from "../trim.ts";
+import type { Job } from "../declare/job.ts";
+import { type StepParts, takeStep } from "../declare/step.ts";
+import type { EventLogTables } from "../events/event-log-tables.ts";
+import { endedJobRetentionMs } from "../run/trim.ts";
+import { findJob } from "./job-admin.ts";
+import { enqueueJob } from "./job-queue.ts";
 import { endLease } from "./leases.ts";
 
 const discardedMax = 64;
@@ -47,7 +47,7 @@ export async function discardHeld(
   for (const { name, discard } of jobs) {
     while (discard !== undefined) {
       const { value: count } = await store.write(async (tx) => {
-        const rows = await tablesOf<FeedTables>(tx.database)
+        const rows = await tablesOf<EventLogTables>(tx.database)
           .selectFrom("jobs")
           .select(["id", "input"])
           // Those that were running at the time of the backup, too.

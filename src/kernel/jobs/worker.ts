@@ -6,16 +6,16 @@ import { assert, present } from "#base/assert.ts";
 import { uuidv7 } from "#base/ids.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { Peers } from "#engines/peer/port.ts";
-import type { FeedTables } from "../feed-tables.ts";
-import type { Job, Lane } from "../job.ts";
-import type { Log } from "../kernel.ts";
-import type { Background } from "../leader-work.ts";
-import type { Leadership } from "../leadership.ts";
-import { type Parameter, prepared } from "../prepared.ts";
-import type { RestoredCopy } from "../restored-copy.ts";
-import type { Services } from "../services.ts";
-import type { StepParts } from "../step.ts";
-import { createWorkLoop } from "../work-loop.ts";
+import type { RestoredCopy } from "../access/restored-copy.ts";
+import type { Background } from "../cluster/leader-work.ts";
+import type { Leadership } from "../cluster/leadership.ts";
+import type { Job, Lane } from "../declare/job.ts";
+import type { Log } from "../declare/log.ts";
+import { type Parameter, prepared } from "../declare/prepared.ts";
+import type { Services } from "../declare/services.ts";
+import type { StepParts } from "../declare/step.ts";
+import type { EventLogTables } from "../events/event-log-tables.ts";
+import { createWorkLoop } from "../run/work-loop.ts";
 import { Attempt, type AttemptOptions } from "./attempt.ts";
 import { createDispatcher } from "./dispatcher.ts";
 import { isAbandoned, runningJobs } from "./leases.ts";
@@ -189,7 +189,7 @@ export function createWorker(options: WorkerOptions): Background {
 
 /** One row with a column for each kind of job, which is null if none is due. It runs after every commit. */
 function dueQuery(jobs: readonly Job[]) {
-  return prepared<FeedTables>()((db, p: Parameter<{ now: number }>) =>
+  return prepared<EventLogTables>()((db, p: Parameter<{ now: number }>) =>
     db.selectNoFrom((eb) =>
       jobs.map(({ name }) =>
         eb

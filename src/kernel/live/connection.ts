@@ -1,11 +1,11 @@
 /** One client's connection, whatever carries it. As a check, it follows the session and ends with it. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { JsonValue } from "#base/json.ts";
-import type { SessionClaims } from "../authenticator.ts";
-import { type Failure, Refusal, toFailure } from "../errors.ts";
-import type { Origin } from "../operation.ts";
-import { positionOf } from "../position.ts";
-import { parseInput } from "../problems.ts";
+import type { SessionClaims } from "../access/authenticator.ts";
+import { type Failure, Refusal, toFailure } from "../declare/errors.ts";
+import type { Origin } from "../declare/operation.ts";
+import { parseInput } from "../declare/problems.ts";
+import { positionOf } from "../run/position.ts";
 import { Check } from "./checks.ts";
 import type { Dependency } from "./dependencies.ts";
 import { type LiveMessage, LiveRequest, subscriptionsMax } from "./protocol.ts";

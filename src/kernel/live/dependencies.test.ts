@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { type Kysely, sql } from "kysely";
 import { type Migration, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
-import { type Parameter, prepared } from "../prepared.ts";
+import { type Parameter, prepared } from "../declare/prepared.ts";
 import { type Dependency, Tracer } from "./dependencies.ts";
 
 type Tables = { posts: { id: string; user_id: string }; users: { id: string; name: string } };

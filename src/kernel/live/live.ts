@@ -1,9 +1,9 @@
 /** Live updates on this node. All of their state is in memory: a client that reconnects brings what we need. */
 import type { Changes } from "#engines/store/changes.ts";
-import { actorKey } from "../actor.ts";
-import { Refusal } from "../errors.ts";
-import type { Origin } from "../operation.ts";
-import type { Registry } from "../registry.ts";
+import { actorKey } from "../declare/actor.ts";
+import { Refusal } from "../declare/errors.ts";
+import type { Origin } from "../declare/operation.ts";
+import type { Registry } from "../run/registry.ts";
 import { Checks } from "./checks.ts";
 import {
   type Caller,

@@ -2,9 +2,9 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import type { InputLimits } from "../input-limits.ts";
-import type { Operation } from "../operation.ts";
-import { positionPattern } from "../position.ts";
+import type { Operation } from "../declare/operation.ts";
+import type { InputLimits } from "../run/input-limits.ts";
+import { positionPattern } from "../run/position.ts";
 
 /** How many reads and topics one connection can follow. */
 export const subscriptionsMax = 200;

@@ -1,18 +1,18 @@
 /**
- * Sends the messages of topics to this node's listeners. Messages are events of the feed, which every node has in the
+ * Sends the messages of topics to this node's listeners. Messages are events of the event log, which every node has in the
  * same order. So a client can continue on any node, from the last one that it got.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Store } from "#engines/store/port.ts";
-import type { FeedEvent } from "../event.ts";
-import { readEvents } from "../feed.ts";
-import { feedBegin, feedEnd } from "../feed-ends.ts";
-import { positionOf, positionText } from "../position.ts";
+import type { LoggedEvent } from "../declare/event.ts";
+import type { Topic } from "../declare/topic.ts";
+import { readEvents } from "../events/event-log.ts";
+import { eventLogEnd, eventLogStart } from "../events/event-log-ends.ts";
+import { positionOf, positionText } from "../run/position.ts";
 import type { Check, Checks } from "./checks.ts";
 import type { LiveMessage } from "./protocol.ts";
-import type { Topic } from "./topic.ts";
 
-/** How far back in the feed a client can continue. */
+/** How far back in the event log a client can continue. */
 const resumeEventsMax = 20_000;
 const eventsPerRead = 256;
 /** Requests get a turn after this many listeners. */
@@ -23,7 +23,7 @@ export interface Listener extends Check {
   /** `<topic>/<id>` */
   readonly id: string;
   readonly topic: Topic;
-  /** It has all messages up to this position of the feed. */
+  /** It has all messages up to this position of the event log. */
   seq: number;
   send(json: string): void;
 }
@@ -53,10 +53,10 @@ export class Rooms {
     const wakes = this.#wakes;
     const asked = after === undefined ? null : positionOf(after, this.#store);
     const { value } = await this.#store.read(async (database) => {
-      const end = await feedEnd(database);
+      const end = await eventLogEnd(database);
       return {
         end,
-        canResume: asked !== null && asked >= Math.max(await feedBegin(database), end - resumeEventsMax),
+        canResume: asked !== null && asked >= Math.max(await eventLogStart(database), end - resumeEventsMax),
       };
     });
     const { end, canResume } = value;
@@ -86,7 +86,7 @@ export class Rooms {
     if (room?.size === 0) this.#rooms.delete(listener.id);
   }
 
-  /** Call this when the feed may have new events. */
+  /** Call this when the event log may have new events. */
   wake(): void {
     this.#wakes++;
     if (this.#rooms.size > 0) this.#sending ??= this.#sendNew();
@@ -111,7 +111,7 @@ export class Rooms {
     this.#sending = null;
   }
 
-  async #send(event: FeedEvent): Promise<void> {
+  async #send(event: LoggedEvent): Promise<void> {
     this.#cursor = Math.max(this.#cursor, event.position);
     for (const room of this.#topics.flatMap((topic) => roomOf(topic, event) ?? [])) {
       const json = this.#encode(room, event);
@@ -125,27 +125,27 @@ export class Rooms {
     }
   }
 
-  /** The next events of these topics, and how far the feed was searched for them. */
+  /** The next events of these topics, and how far the event log was searched for them. */
   async #eventsAfter(after: number, topics: readonly Topic[]) {
     const types = topics.flatMap(({ events }) => events.map(({ type }) => type));
     const { value } = await this.#store.read(async (database) => {
       const events = await readEvents(database, { after, limit: eventsPerRead, types });
-      return { events, through: events[eventsPerRead - 1]?.position ?? (await feedEnd(database)) };
+      return { events, through: events[eventsPerRead - 1]?.position ?? (await eventLogEnd(database)) };
     });
     return value;
   }
 
-  #encode(topic: string, { position, type: event, data }: FeedEvent): string {
+  #encode(topic: string, { position, type: event, data }: LoggedEvent): string {
     const seq = positionText(position, this.#store);
     return JSON.stringify({ type: "message", topic, seq, event, data } satisfies LiveMessage);
   }
 }
 
-function roomOf({ name, key, events }: Topic, event: FeedEvent): string | null {
+function roomOf({ name, key, events }: Topic, event: LoggedEvent): string | null {
   return events.some(({ type }) => type === event.type) ? `${name}/${event.data[key]}` : null;
 }
 
-function deliver(listener: Listener, { position }: FeedEvent, json: string): void {
+function deliver(listener: Listener, { position }: LoggedEvent, json: string): void {
   if (listener.isEnded || position <= listener.seq) return;
   listener.seq = position;
   listener.send(json);

@@ -2,20 +2,20 @@
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { Database } from "#engines/store/port.ts";
-import type { SessionClaims } from "../authenticator.ts";
-import { asRefusal, Refusal } from "../errors.ts";
+import type { SessionClaims } from "../access/authenticator.ts";
+import { asRefusal, Refusal } from "../declare/errors.ts";
+import type { Origin } from "../declare/operation.ts";
+import { systemOnly } from "../declare/policy.ts";
+import { parseInput } from "../declare/problems.ts";
+import type { Topic } from "../declare/topic.ts";
 import type { KernelParts } from "../kernel.ts";
-import type { Origin } from "../operation.ts";
-import { systemOnly } from "../policy.ts";
-import { positionText } from "../position.ts";
-import { parseInput } from "../problems.ts";
-import { admit, answerRead, type PlannedRead, type ReadParts } from "../read.ts";
-import type { RegisteredOperation, Registry } from "../registry.ts";
+import { positionText } from "../run/position.ts";
+import { admit, answerRead, type PlannedRead, type ReadParts } from "../run/read.ts";
+import type { RegisteredOperation, Registry } from "../run/registry.ts";
 import { Check, type Checks } from "./checks.ts";
 import type { Dependency, Tracer } from "./dependencies.ts";
 import { canBeWatched, digestOf, type LiveMessage } from "./protocol.ts";
 import type { Listener, Rooms } from "./rooms.ts";
-import type { Topic } from "./topic.ts";
 
 /** If the client has another answer than we expect, a commit is usually on its way. If not, we look after this time. */
 const disagreeMs = 2_000;

@@ -1,6 +1,6 @@
 /** The streams that this process is answering. Each one ends: by its client, at its deadline, or with the node. */
 import type { Clock } from "#base/clock.ts";
-import { Refusal, Unavailable } from "../errors.ts";
+import { Refusal, Unavailable } from "../declare/errors.ts";
 
 /** How many streams one person can have open in one process. */
 export const streamsPerCallerMax = 8;

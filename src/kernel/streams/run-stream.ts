@@ -5,13 +5,13 @@
 import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { actorKey } from "../actor.ts";
-import { admission, type CallParts, type CallRequest, callAs, operationOf, understood } from "../call.ts";
-import { toFailure } from "../errors.ts";
+import { actorKey } from "../declare/actor.ts";
+import { toFailure } from "../declare/errors.ts";
+import type { StreamContext } from "../declare/stream.ts";
 import type { Kernel } from "../kernel.ts";
-import { admit } from "../read.ts";
+import { admission, type CallParts, type CallRequest, callAs, operationOf, understood } from "../run/call.ts";
+import { admit } from "../run/read.ts";
 import type { OpenStreams } from "./open-streams.ts";
-import type { StreamContext } from "./stream.ts";
 
 /** No piece is sent on a decision that is older than this. */
 export const decisionMsMax = 1_000;
@@ -38,7 +38,7 @@ export async function runStream(
   const { origin, requestId } = request;
   const operation = operationOf(kernel, request);
   const { deadlineMs, commands } = present(operation.stream, `${operation.name} is a stream`);
-  parts.membership?.standing.demandReadable();
+  parts.membership?.readiness.demandReadable();
   const asked = await understood(parts, operation, request);
   const { actor, found } = await admission(kernel, parts, request);
   const caller = actor.kind === "anonymous" ? `address:${origin.address}` : actorKey(actor);
@@ -47,7 +47,7 @@ export async function runStream(
   let commandCount = 0;
 
   const read: Context["read"] = async (work) => {
-    parts.membership?.standing.demandReadable();
+    parts.membership?.readiness.demandReadable();
     const seen = await store.read(
       async (database) =>
         work(

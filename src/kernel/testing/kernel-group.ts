@@ -13,13 +13,13 @@ import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
 import type { Store } from "#engines/store/port.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
+import { createKeyring } from "../access/keyring.ts";
+import { createAttemptLimiter } from "../access/limiter.ts";
+import { createTokenSealer } from "../access/tokens.ts";
+import type { ClusterAdmission } from "../declare/services.ts";
+import type { Slice } from "../declare/slice.ts";
 import { type Kernel, openKernel } from "../kernel.ts";
-import { createKeyring } from "../keyring.ts";
-import { createAttemptLimiter } from "../limiter.ts";
-import type { ClusterAdmission } from "../services.ts";
-import type { Slice } from "../slice.ts";
 import { actorAuthenticator } from "../testing.ts";
-import { createTokenSealer } from "../tokens.ts";
 import { HastyClock, SharedGroup } from "./shared-group.ts";
 
 export interface KernelGroup {

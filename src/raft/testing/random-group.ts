@@ -256,9 +256,9 @@ export class RandomGroup {
     else raft.resume();
   }
 
-  #try(wish: () => unknown): void {
+  #try(options: () => unknown): void {
     try {
-      wish();
+      options();
     } catch (error) {
       if (!(error instanceof RaftRefused)) throw error;
     }

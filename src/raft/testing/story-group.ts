@@ -146,9 +146,9 @@ export class StoryGroup {
     return machine.raft;
   }
 
-  #refusable(wish: () => void): readonly string[] {
+  #refusable(options: () => void): readonly string[] {
     try {
-      wish();
+      options();
       return [];
     } catch (error) {
       if (error instanceof RaftRefused) return [`refused (${error.code}): ${error.message}`];

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import type { ThingKind } from "#kernel/declare/things.ts";
 import { actsOf, explain, requirePerson } from "./explain.ts";
 import { findThing, policiesOf } from "./policy.ts";
 import { Explanation, idField, kindField, operation, personIdField } from "./schema.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
-import { invalidField } from "#kernel/errors.ts";
-import { hasRole } from "#kernel/policy.ts";
-import { parseInput } from "#kernel/problems.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
+import { parseInput } from "#kernel/declare/problems.ts";
 import { explain, requirePerson } from "./explain.ts";
 import { Explanation, inputLengthMax, operation, operationNameLengthMax, personIdField } from "./schema.ts";
 

@@ -1,12 +1,12 @@
 /** Explains the decisions of policies, with rules and facts, for people and programs. */
 import type { JsonObject } from "#base/json.ts";
 import type { Database } from "#engines/store/port.ts";
-import type { Actor } from "#kernel/actor.ts";
-import type { Fact } from "#kernel/explain-policy.ts";
-import type { Operation } from "#kernel/operation.ts";
-import { type Decision, denyForbidden, denyNotFound, refusalOfDecision } from "#kernel/policy.ts";
-import type { Slice } from "#kernel/slice.ts";
-import { actsOfKind, nameThings } from "#kernel/things.ts";
+import type { Fact } from "#kernel/access/explain-policy.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import type { Operation } from "#kernel/declare/operation.ts";
+import { type Decision, denyForbidden, denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { actsOfKind, nameThings } from "#kernel/declare/things.ts";
 import { actorOfPerson, type Person, personById } from "#slices/identity/api.ts";
 import type { DecidedAct, DecidedRule, Explanation, FoundFact } from "./schema.ts";
 

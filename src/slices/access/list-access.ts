@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import type { ThingKind } from "#kernel/declare/things.ts";
 import { CourseRole, membersOfCourse, rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { actorOfPerson, peopleByIds } from "#slices/identity/api.ts";
 import { actsOf, outcome } from "./explain.ts";

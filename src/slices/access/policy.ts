@@ -4,7 +4,7 @@
  */
 
 import type { Database } from "#engines/store/port.ts";
-import { withFact, withSchoolRoles } from "#kernel/explain-policy.ts";
+import { withFact, withSchoolRoles } from "#kernel/access/explain-policy.ts";
 import {
   allow,
   both,
@@ -15,8 +15,8 @@ import {
   type Policy,
   type SignedInQuestion,
   signedInPolicy,
-} from "#kernel/policy.ts";
-import type { ThingKind } from "#kernel/things.ts";
+} from "#kernel/declare/policy.ts";
+import type { ThingKind } from "#kernel/declare/things.ts";
 import { decideInCourse, enrolmentIn, teaches } from "#slices/courses/api.ts";
 import { namesHidden } from "./explain.ts";
 

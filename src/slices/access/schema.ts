@@ -1,8 +1,8 @@
 /** The API's types for access. Times are milliseconds UTC. */
 import { z } from "zod";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
-import { operationFor } from "#kernel/operation.ts";
-import { actsOn } from "#kernel/things.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import { actsOn } from "#kernel/declare/things.ts";
 
 /** Operations without tables of their own. They ask the policies of other slices. */
 export const operation = operationFor<Record<never, never>>();

@@ -1,7 +1,7 @@
 /** Everything that belongs to the access slice. */
-import { holdsNobody } from "#kernel/person-life.ts";
-import type { Slice } from "#kernel/slice.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import { holdsNobody } from "#kernel/declare/person-life.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import type { ThingKind } from "#kernel/declare/things.ts";
 import { explainAccessWith } from "./explain-access.ts";
 import { explainOperation } from "./explain-operation.ts";
 import { listAccessWith } from "./list-access.ts";

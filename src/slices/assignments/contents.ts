@@ -1,6 +1,6 @@
 /** Assignments as activities among the materials. Students complete one by submitting. */
 import { tablesOf } from "#engines/store/port.ts";
-import { on } from "#kernel/event.ts";
+import { on } from "#kernel/declare/event.ts";
 import { courseContents } from "#slices/courses/api.ts";
 import {
   assignmentCreated,

@@ -1,14 +1,14 @@
 /** Copies assignments with a course, with new dates and without submissions, and deletes them with it. */
 
 import { tablesOf } from "#engines/store/port.ts";
-import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
-import type { Step } from "#kernel/step.ts";
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { groupSetUses } from "#slices/courses/api.ts";
-import { holderOfAttempt } from "./assignments.ts";
-import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachment-life.ts";
-import { gradingRows, purgeGrading, rubricRows } from "./grading-life.ts";
-import { purgeHandingIn } from "./handing-in-life.ts";
-import { dueKey } from "./settings.ts";
+import { holderOfAttempt } from "./assignment/assignments.ts";
+import { dueKey } from "./assignment/settings.ts";
+import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
+import { gradingRows, purgeGrading, rubricRows } from "./grading/grading-life.ts";
+import { purgeHandingIn } from "./submissions/submission-life.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 const assignmentRows = coursePartFor<AssignmentsTables>()({

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { BlobTables } from "#kernel/blob-holds.ts";
+import type { BlobTables } from "#kernel/files/blob-holds.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { sendFile } from "../materials/fixtures.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "./fixtures.ts";
-import type { Rubric } from "./grading-schema.ts";
+import type { Rubric } from "./grading/grading-schema.ts";
 import { assignmentsSlice } from "./slice.ts";
-import type { SubmittedWork } from "./submission-schema.ts";
+import type { SubmittedWork } from "./submissions/submission-schema.ts";
 import { type AssignmentsTables, assignmentsTables } from "./tables.ts";
 import { deskOf, setting } from "./testing.ts";
 

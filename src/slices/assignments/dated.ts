@@ -1,8 +1,8 @@
 /** The dates of assignments in a period, as they apply to one person. For calendars. */
 import { tablesOf } from "#engines/store/port.ts";
 import { type CalendarQuestion, type DatedThing, groupsOfPersonAnywhere } from "#slices/courses/api.ts";
-import { datesOf, extensionKey, extensionsOf } from "./extensions.ts";
-import { sightOfRow } from "./seen-assignments.ts";
+import { sightOfRow } from "./assignment/seen-assignments.ts";
+import { datesOf, extensionKey, extensionsOf } from "./deadlines/extensions.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 /** Assignments with a date between `from` and `to`, given the extensions of the person and their groups. */

@@ -1,5 +1,5 @@
 /** Events about assignments, submissions and grades. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 type AssignmentFacts = { assignmentId: string; courseId: string };
 export const assignmentCreated = eventType<AssignmentFacts>("assignment.created");

@@ -2,9 +2,9 @@
 import type { JsonObject } from "#base/json.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { sendFile } from "../materials/fixtures.ts";
-import type { Extension } from "./extension-schema.ts";
+import type { Extension } from "./deadlines/extension-schema.ts";
 import type { Assignment } from "./schema.ts";
-import type { SubmissionReceipt, SubmittedWork } from "./submission-schema.ts";
+import type { SubmissionReceipt, SubmittedWork } from "./submissions/submission-schema.ts";
 
 /** A published assignment with 10 points, due in a day, unless you say otherwise. */
 export function buildAssignment(

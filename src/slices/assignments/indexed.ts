@@ -1,15 +1,21 @@
 /** What search can find of assignments: titles and instructions. */
 import { tablesOf } from "#engines/store/port.ts";
-import { on } from "#kernel/event.ts";
-import { editionOf, idsOf, plainText, type SourceChange, searchable } from "#kernel/indexed-source.ts";
+import { on } from "#kernel/declare/event.ts";
+import {
+  editionOf,
+  idsOf,
+  plainText,
+  type SourceChange,
+  searchable,
+} from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse } from "#slices/courses/api.ts";
+import { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
 import {
   assignmentCreated,
   assignmentPublished,
   assignmentUnpublished,
   assignmentUpdated,
 } from "./events.ts";
-import { assignmentsSeenBy } from "./seen-assignments.ts";
 import { assignmentSubject } from "./subjects.ts";
 import type { AssignmentsTable, AssignmentsTables } from "./tables.ts";
 

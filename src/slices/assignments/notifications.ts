@@ -1,8 +1,9 @@
 /** Who is notified about assignments, submissions and grades. */
-import { on } from "#kernel/event.ts";
+import { on } from "#kernel/declare/event.ts";
 import { notification, staffRoles } from "#slices/courses/api.ts";
-import { datesDueBetween, studentsOwing } from "./due.ts";
-import { dueFor } from "./due-for.ts";
+import { peopleOfAttempt, peopleOfExtension } from "./assignment/whom-it-concerns.ts";
+import { datesDueBetween, studentsOwing } from "./deadlines/due.ts";
+import { dueFor } from "./deadlines/due-for.ts";
 import {
   appealAnswered,
   appealOpened,
@@ -13,7 +14,6 @@ import {
   submissionReceived,
 } from "./events.ts";
 import { assignmentSubject, submissionSubject } from "./subjects.ts";
-import { peopleOfAttempt, peopleOfExtension } from "./whom-it-concerns.ts";
 
 export const assignmentsNotifications = [
   notification({

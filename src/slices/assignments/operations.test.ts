@@ -9,7 +9,12 @@ import { pdfOf, sendFile } from "../materials/fixtures.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission, matrixInputs } from "./fixtures.ts";
 import type { Assignment } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
-import type { GradeEntry, MySubmission, SubmissionReceipt, SubmittedWork } from "./submission-schema.ts";
+import type {
+  GradeEntry,
+  MySubmission,
+  SubmissionReceipt,
+  SubmittedWork,
+} from "./submissions/submission-schema.ts";
 
 interface Given {
   readonly assignment: Assignment;

@@ -5,7 +5,8 @@
  */
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type Fact, withFact } from "#kernel/explain-policy.ts";
+import { type Fact, withFact } from "#kernel/access/explain-policy.ts";
+import { isLookedAs } from "#kernel/access/view.ts";
 import {
   allow,
   type Decision,
@@ -13,8 +14,7 @@ import {
   denyForbidden,
   denyNotFound,
   type Question,
-} from "#kernel/policy.ts";
-import { isLookedAs } from "#kernel/view.ts";
+} from "#kernel/declare/policy.ts";
 import {
   belongs,
   type CourseAccess,
@@ -28,8 +28,8 @@ import {
   takesPart,
   teaches,
 } from "#slices/courses/api.ts";
-import { hadPartIn } from "./owners.ts";
-import { pseudonymKeyOf } from "./pseudonyms.ts";
+import { pseudonymKeyOf } from "./grading/pseudonyms.ts";
+import { hadPartIn } from "./submissions/owners.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "./tables.ts";
 
 /** The assignments of a course, including drafts. */

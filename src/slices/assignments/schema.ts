@@ -1,9 +1,9 @@
 /** The API's types and limits for assignments, as people see them in lists and on their page. */
 
 import { z } from "zod";
-import { FileReference } from "#kernel/held-blobs.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, WorkState } from "#slices/courses/api.ts";
-import { LatePolicyKind, Resubmission, SubmissionKind, Withdrawal } from "./settings-schema.ts";
+import { LatePolicyKind, Resubmission, SubmissionKind, Withdrawal } from "./assignment/settings-schema.ts";
 
 /** Assignments per course. */
 export const assignmentsMax = 1_000;

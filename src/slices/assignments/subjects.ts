@@ -1,7 +1,7 @@
 /** Where assignments and submissions are shown, and who sees them. */
 import { coursesOf, type Subject, staffRoles } from "#slices/courses/api.ts";
-import { assignmentsSeenBy } from "./seen-assignments.ts";
-import { assignmentsOfSubmissions } from "./whom-it-concerns.ts";
+import { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
+import { assignmentsOfSubmissions } from "./assignment/whom-it-concerns.ts";
 
 export const assignmentSubject: Subject = {
   kind: "assignment",

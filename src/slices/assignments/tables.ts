@@ -1,9 +1,9 @@
 /** The tables of the assignments slice. Points are whole hundredths, so that sums and comparisons are exact. */
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
-import { type GradingTables, gradingTables } from "./grading-tables.ts";
-import type { LatePolicyKind, Resubmission, Withdrawal } from "./settings-schema.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
+import type { LatePolicyKind, Resubmission, Withdrawal } from "./assignment/settings-schema.ts";
+import { type GradingTables, gradingTables } from "./grading/grading-tables.ts";
 
 export interface AssignmentsTable {
   id: string;

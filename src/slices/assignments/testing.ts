@@ -3,7 +3,7 @@ import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { sendFile } from "../materials/fixtures.ts";
 import { buildAssignment } from "./fixtures.ts";
 import type { Assignment } from "./schema.ts";
-import type { Draft, MySubmission, MyTerms, SubmissionReceipt } from "./submission-schema.ts";
+import type { Draft, MySubmission, MyTerms, SubmissionReceipt } from "./submissions/submission-schema.ts";
 
 interface Mine {
   readonly submission: MySubmission | null;

@@ -1,16 +1,16 @@
 /** What assignments and submissions are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
-import { actsOn, type ThingKind } from "#kernel/things.ts";
-import { downloadSubmission } from "./download-submission.ts";
-import { getAssignment } from "./get-assignment.ts";
-import { gradeSubmission } from "./grade-submission.ts";
-import { listSubmissions } from "./list-submissions.ts";
-import { openAppeal } from "./open-appeal.ts";
-import { pseudonymKeyOf } from "./pseudonyms.ts";
-import { releaseGrades } from "./release-grades.ts";
-import { submitDraft } from "./submit-draft.ts";
+import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
+import { openAppeal } from "./appeals/open-appeal.ts";
+import { getAssignment } from "./assignment/get-assignment.ts";
+import { updateAssignment } from "./assignment/update-assignment.ts";
+import { submitDraft } from "./drafts/submit-draft.ts";
+import { gradeSubmission } from "./grading/grade-submission.ts";
+import { pseudonymKeyOf } from "./grading/pseudonyms.ts";
+import { releaseGrades } from "./release/release-grades.ts";
+import { downloadSubmission } from "./submissions/download-submission.ts";
+import { listSubmissions } from "./submissions/list-submissions.ts";
 import type { AssignmentsTables } from "./tables.ts";
-import { updateAssignment } from "./update-assignment.ts";
 
 const ofAssignment = ({ id }: { readonly id: string }) => ({ assignmentId: id });
 const ofSubmission = ({ id }: { readonly id: string }) => ({ submissionId: id });

@@ -1,6 +1,6 @@
 /** Copies events with a course, moved by the same number of days as the rest, and deletes them with it. */
-import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/drop-rows.ts";
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { CalendarTables } from "./tables.ts";
 
 const eventRows = coursePartFor<CalendarTables>()({

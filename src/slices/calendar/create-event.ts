@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { cleanLine } from "#base/folding.ts";
-import { Refusal } from "#kernel/errors.ts";
-import { instantField } from "#kernel/instant-field.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
 import { changedBy, courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
 import { calendarEventCreated } from "./events.ts";
 import { eventOf, requireTimes, weekly } from "./events-of-courses.ts";

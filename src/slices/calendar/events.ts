@@ -1,5 +1,5 @@
 /** Events about the calendar. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 type Facts = { eventId: string; courseId: string };
 /** Sent once for a whole series, with the first event's id in `eventId`. */

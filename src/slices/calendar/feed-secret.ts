@@ -3,7 +3,7 @@
  * it again. The store, its backups and its log only contain a hash.
  */
 import { createHash } from "node:crypto";
-import type { Services } from "#kernel/services.ts";
+import type { Services } from "#kernel/declare/services.ts";
 
 const feedIdBytes = 18;
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { invalidField } from "#kernel/errors.ts";
-import { instantField } from "#kernel/instant-field.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
 import { gatherItems } from "./items.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { personOf } from "#kernel/policy.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { ownsCalendar } from "./policy.ts";
 import { operation } from "./tables.ts";
 

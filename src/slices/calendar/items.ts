@@ -1,7 +1,7 @@
 /** Collects everything with a date that someone may see in a period, from all slices. */
 import type { Kysely } from "kysely";
-import type { Actor } from "#kernel/actor.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import {
   type AttendedCourse,
   attendedCourses,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { personOf } from "#kernel/policy.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { calendarFeedRenewed } from "./events.ts";
 import { feedLink, feedToken, hashOfToken, newFeedId } from "./feed-secret.ts";
 import { sharesCalendar } from "./policy.ts";

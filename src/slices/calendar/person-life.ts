@@ -1,5 +1,5 @@
 /** Events belong to the course and stay. A calendar's private address is deleted with the person's account. */
-import { personLifeFor } from "#kernel/person-life.ts";
+import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { CalendarTables } from "./tables.ts";
 
 export const calendarPerson = personLifeFor<CalendarTables>()({

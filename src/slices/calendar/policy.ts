@@ -1,6 +1,6 @@
 /** Who may see calendars and change events: everyone sees their own, and instructors edit their course's. */
-import { withFact, withPersonFact } from "#kernel/explain-policy.ts";
-import { allowIf, type Decision, notByToken, signedInPolicy } from "#kernel/policy.ts";
+import { withFact, withPersonFact } from "#kernel/access/explain-policy.ts";
+import { allowIf, type Decision, notByToken, signedInPolicy } from "#kernel/declare/policy.ts";
 import { courseRow, type FoundRow, onlyMembers, optionalCoursePolicy, teaches } from "#slices/courses/api.ts";
 import type { CalendarEventsTable, CalendarTables } from "./tables.ts";
 

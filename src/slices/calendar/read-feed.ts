@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { anyone } from "#kernel/policy.ts";
-import { TextFile } from "#kernel/text-file.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { anyone } from "#kernel/declare/policy.ts";
+import { TextFile } from "#kernel/files/text-file.ts";
 import { personById } from "#slices/identity/api.ts";
 import { hashOfToken } from "./feed-secret.ts";
 import { iCalendarOf } from "./icalendar.ts";

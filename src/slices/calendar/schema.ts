@@ -1,6 +1,6 @@
 /** The API's types for the calendar, and all limits. */
 import { z } from "zod";
-import { lineField } from "#kernel/line-field.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
 import { dateKinds, idField, pathField, subjectKindField } from "#slices/courses/api.ts";
 
 export const eventTitleLengthMax = 200;

@@ -1,5 +1,5 @@
 /** Everything that belongs to the calendar slice. */
-import type { Slice } from "#kernel/slice.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { closeFeed } from "./close-feed.ts";
 import { calendarLife } from "./course-life.ts";
 import { createEvent } from "./create-event.ts";

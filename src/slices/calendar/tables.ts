@@ -1,6 +1,6 @@
 /** The tables of the calendar slice. */
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
 
 /** An event of a course, such as a lecture or exam. */
 export interface CalendarEventsTable {

@@ -1,6 +1,6 @@
 /** What events are called. */
 import { tablesOf } from "#engines/store/port.ts";
-import type { ThingKind } from "#kernel/things.ts";
+import type { ThingKind } from "#kernel/declare/things.ts";
 import type { CalendarTables } from "./tables.ts";
 
 export const calendarThings: readonly ThingKind[] = [

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { instantField } from "#kernel/instant-field.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { calendarEventUpdated } from "./events.ts";
 import { eventOf, requireTimes } from "./events-of-courses.ts";

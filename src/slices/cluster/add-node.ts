@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/policy.ts";
+import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
 import { nodeJoined } from "./events.ts";
 import { changing, groupOf, groupRefusals } from "./group.ts";
 import { nodeIdField } from "./schema.ts";

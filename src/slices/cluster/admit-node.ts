@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { systemOnly } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { systemOnly } from "#kernel/declare/policy.ts";
 import { groupOf, groupRefusals } from "./group.ts";
 import { demandToken, nodeIdOf, tokenRefusals } from "./join-tokens.ts";
 import { joiningFields, nodeIdField } from "./schema.ts";

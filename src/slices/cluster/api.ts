@@ -1,7 +1,7 @@
 /** What the composition root may use from the cluster slice. Everything else in this folder is private. */
 import { type JoinAnswer, type JoinRefusalCode, JoinRefused, type JoinRequest } from "#engines/peer/port.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { ClusterTables } from "./tables.ts";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { encodeJoinToken, hashJoinSecret } from "#engines/peer/join-token.ts";
-import { Refusal } from "#kernel/errors.ts";
-import { hasRole, notByToken } from "#kernel/policy.ts";
+import { encodeJoinToken, hashJoinSecret } from "#engines/peer/trust/join-token.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { hasRole, notByToken } from "#kernel/declare/policy.ts";
 import { groupOf, groupRefusals } from "./group.ts";
 import { secretOf } from "./join-tokens.ts";
 import { tokenLifetimeMsDefault, tokenLifetimeMsMax, tokenLifetimeMsMin, tokensOpenMax } from "./schema.ts";

@@ -1,5 +1,5 @@
 /** Events about the cluster. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 /** A machine was admitted. It catches up and then takes part. */
 export const nodeJoined = eventType<{ nodeId: string }>("node.joined");

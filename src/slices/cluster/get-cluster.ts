@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { hasRole } from "#kernel/policy.ts";
-import type { ClusterSight } from "#kernel/read.ts";
+import type { ClusterSight } from "#kernel/declare/cluster-sight.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { judgeClocks } from "./clocks.ts";
 import { concernsOf } from "./concerns.ts";
 import { ClusterState } from "./schema.ts";

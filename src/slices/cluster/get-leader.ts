@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { anyone } from "#kernel/policy.ts";
+import { anyone } from "#kernel/declare/policy.ts";
 import { NodeAddress } from "./schema.ts";
 import { operation } from "./tables.ts";
 

@@ -1,8 +1,8 @@
 /** The group behind the operations: what to do if there is none, and its refusals in our form. */
 import { NotLeader } from "#engines/errors.ts";
 import { type Cluster, RaftRefused } from "#engines/store/replica/cluster.ts";
-import { Refusal, Unavailable } from "#kernel/errors.ts";
-import type { ClusterAdmission, Services } from "#kernel/services.ts";
+import { Refusal, Unavailable } from "#kernel/declare/errors.ts";
+import type { ClusterAdmission, Services } from "#kernel/declare/services.ts";
 
 /** Reasons to refuse a change of the group. */
 export const groupRefusals = {

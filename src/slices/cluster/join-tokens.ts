@@ -1,8 +1,8 @@
 /** Join tokens as stored: whether each is valid now, and for whom. */
 import type { Kysely, Selectable } from "kysely";
-import { hashJoinSecret } from "#engines/peer/join-token.ts";
-import { Refusal } from "#kernel/errors.ts";
-import type { TokenSealer } from "#kernel/services.ts";
+import { hashJoinSecret } from "#engines/peer/trust/join-token.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { TokenSealer } from "#kernel/declare/services.ts";
 import type { ClusterJoinTokensTable, ClusterTables } from "./tables.ts";
 
 const nodeIdDigits = 12;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { systemOnly } from "#kernel/policy.ts";
+import { systemOnly } from "#kernel/declare/policy.ts";
 import { operation } from "./tables.ts";
 
 const theOnly = 1;

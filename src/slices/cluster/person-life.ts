@@ -1,5 +1,5 @@
 /** The cluster only has data about machines. */
-import { personLifeFor } from "#kernel/person-life.ts";
+import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { ClusterTables } from "./tables.ts";
 
 export const clusterPerson = personLifeFor<ClusterTables>()({

@@ -1,5 +1,5 @@
 /** The rows of probes. They are read and written all the time, so the queries are compiled once. */
-import { type Parameter, prepared } from "#kernel/prepared.ts";
+import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import type { ClusterProbesTable, ClusterTables } from "./tables.ts";
 
 /** At most one row. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { nodeRemoved } from "./events.ts";
 import { changing, groupOf, groupRefusals } from "./group.ts";
 import { nodeIdField } from "./schema.ts";

@@ -1,6 +1,6 @@
 /** The API's types for the cluster, and all limits. */
 import { z } from "zod";
-import { lineField } from "#kernel/line-field.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
 
 export const probeKeyLengthMax = 200;
 export const probeValueLengthMax = 65_536;

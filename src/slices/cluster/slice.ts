@@ -1,5 +1,5 @@
 /** Everything that belongs to the cluster slice. */
-import type { Slice } from "#kernel/slice.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { addNode } from "./add-node.ts";
 import { admitNode } from "./admit-node.ts";
 import { createJoinToken } from "./create-join-token.ts";

@@ -1,6 +1,6 @@
 /** The tables of the cluster slice. They don't include the members, which are in the log itself. */
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
 
 /** Small values to write and read, to check what the store guarantees. */
 export interface ClusterProbesTable {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { hasRole } from "#kernel/policy.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { changing, groupOf, groupRefusals } from "./group.ts";
 import { nodeIdField } from "./schema.ts";
 import { operation } from "./tables.ts";

@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { probeByKey, putProbe } from "./probes.ts";
 import { Probe, probeIdleMs, probeKeyField, probesClearedMax, probesMax, probeValueField } from "./schema.ts";
 import { type ClusterTables, operation } from "./tables.ts";

@@ -1,19 +1,34 @@
 /** What other slices and the composition root may use from courses. Everything else in this folder is private. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type Actor, isWithinCourses } from "#kernel/actor.ts";
+import { type Actor, isWithinCourses } from "#kernel/declare/actor.ts";
 import type { TaughtCourse } from "#slices/identity/api.ts";
-import { belongs, courseAccessOf, limitByCourseState, roleInScope } from "./course-access.ts";
-import { courseNameOf, withTimeZone } from "./courses.ts";
-import { foldKey } from "./keys.ts";
+import { belongs, courseAccessOf, limitByCourseState, roleInScope } from "./access/course-access.ts";
+import { courseNameOf, withTimeZone } from "./course/courses.ts";
+import { foldKey } from "./course/keys.ts";
 import type { CourseName, CourseRole } from "./schema.ts";
 import type { CoursesTables } from "./tables.ts";
 
 export {
-  type AttendedCourse,
-  attendedCourses,
-  coursesStudiedBy,
-} from "./attended.ts";
-export { audienceOfCourse, audienceOfPerson, audienceOfStaff, loadAccessByCourse } from "./audiences.ts";
+  belongs,
+  type CourseAccess,
+  decideResults,
+  denyOutside,
+  manages,
+  studies,
+  takesPart,
+  teaches,
+} from "./access/course-access.ts";
+export { courseRow, type FoundRow } from "./access/course-row.ts";
+export {
+  coursePolicy,
+  decideInCourse,
+  type InCourse,
+  only,
+  onlyMembers,
+  onlyStaff,
+  optionalCoursePolicy,
+} from "./access/decide-in-course.ts";
+export { loadCourseAccess } from "./access/load-course-access.ts";
 export {
   type CalendarQuestion,
   calendarDates,
@@ -58,28 +73,8 @@ export {
   type StudentWork,
   WorkState,
 } from "./contributions/work.ts";
-export {
-  belongs,
-  type CourseAccess,
-  decideResults,
-  denyOutside,
-  manages,
-  studies,
-  takesPart,
-  teaches,
-} from "./course-access.ts";
-export { courseRow, type FoundRow } from "./course-row.ts";
-export {
-  coursePolicy,
-  decideInCourse,
-  type InCourse,
-  only,
-  onlyMembers,
-  onlyStaff,
-  optionalCoursePolicy,
-} from "./decide-in-course.ts";
 export { courseCopied, courseDeleted } from "./events.ts";
-export { GroupName } from "./group-schema.ts";
+export { GroupName } from "./groups/group-schema.ts";
 export {
   type GroupFacts,
   type GroupOfPerson,
@@ -92,9 +87,30 @@ export {
   membersBySet,
   membersOfGroup,
   membersOfGroups,
-} from "./groups-of-people.ts";
-export { loadCourseAccess } from "./load-course-access.ts";
-export { type ModulePlace, moduleOf, outlineOf, studentsSeeModule } from "./outline.ts";
+} from "./groups/groups-of-people.ts";
+export {
+  type AttendedCourse,
+  attendedCourses,
+  coursesStudiedBy,
+} from "./members/attended.ts";
+export {
+  audienceOfCourse,
+  audienceOfPerson,
+  audienceOfStaff,
+  loadAccessByCourse,
+} from "./members/audiences.ts";
+export {
+  enrolmentIn,
+  joinedAt,
+  roleOf,
+  rolesIn,
+  studentIdsOf,
+  studentsByName,
+  studentsQuery,
+  studentsSince,
+  studiesAtPresent,
+} from "./members/students.ts";
+export { type ModuleInOutline, moduleOf, outlineOf, studentsSeeModule } from "./outline/outline.ts";
 export { belongsToCourse, managesCourse, teachesCourse } from "./policy.ts";
 export {
   CourseModule,
@@ -107,18 +123,7 @@ export {
   staffRoles,
   versionField,
 } from "./schema.ts";
-export { requireStorage } from "./storage.ts";
-export {
-  enrolmentIn,
-  joinedAt,
-  roleOf,
-  rolesIn,
-  studentIdsOf,
-  studentsByName,
-  studentsQuery,
-  studentsSince,
-  studiesAtPresent,
-} from "./students.ts";
+export { requireStorage } from "./storage/storage.ts";
 export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
 
 /** The course with this code and term, ignoring spelling differences, or null. */

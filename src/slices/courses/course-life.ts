@@ -1,10 +1,10 @@
 /** How this slice's own parts of a course, such as outline and announcements, are copied and deleted. */
 import type { Kysely } from "kysely";
-import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/drop-rows.ts";
-import type { HeldBlobs } from "#kernel/held-blobs.ts";
-import type { Step } from "#kernel/step.ts";
-import { announcementFiles } from "./announcement-files.ts";
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
+import { announcementFiles } from "./announcements/announcement-files.ts";
 import { memberImporter } from "./imports/importer.ts";
 import type { CoursesTables } from "./tables.ts";
 

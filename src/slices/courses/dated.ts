@@ -1,6 +1,6 @@
 /** Announcements by date, for calendars and the home page. */
 import { tablesOf } from "#engines/store/port.ts";
-import { decideAnnouncement } from "./announcement-policy.ts";
+import { decideAnnouncement } from "./announcements/announcement-policy.ts";
 import type { CalendarQuestion, DatedThing } from "./contributions/calendar.ts";
 import type { NewsQuestion, NewThing } from "./contributions/news.ts";
 import type { CoursesTables } from "./tables.ts";

@@ -1,5 +1,5 @@
 /** Events about courses and enrollments. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 export const courseCreated = eventType<{ courseId: string }>("course.created");
 export const courseUpdated = eventType<{ courseId: string }>("course.updated");

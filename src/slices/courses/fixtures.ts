@@ -4,7 +4,7 @@
  */
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
-import type { Person as PersonActor, SchoolRole, SessionScope } from "#kernel/actor.ts";
+import type { Person as PersonActor, SchoolRole, SessionScope } from "#kernel/declare/actor.ts";
 import { type TestKernel, tokenOf } from "#kernel/testing.ts";
 import { buildPerson, buildSchool } from "../identity/fixtures.ts";
 import type { Course, CourseRole, Enrolment } from "./schema.ts";

@@ -1,8 +1,13 @@
 /** What search can find of courses: names, descriptions and announcements. */
 import { tablesOf } from "#engines/store/port.ts";
-import { on } from "#kernel/event.ts";
-import { editionOf, idsOf, plainText, type SourceChange, searchable } from "#kernel/indexed-source.ts";
-import { audienceOfCourse, audienceOfStaff } from "./audiences.ts";
+import { on } from "#kernel/declare/event.ts";
+import {
+  editionOf,
+  idsOf,
+  plainText,
+  type SourceChange,
+  searchable,
+} from "#kernel/declare/indexed-source.ts";
 import {
   announcementPosted,
   announcementRemoved,
@@ -12,6 +17,7 @@ import {
   courseCreated,
   courseUpdated,
 } from "./events.ts";
+import { audienceOfCourse, audienceOfStaff } from "./members/audiences.ts";
 import { announcementSubject, courseSubject } from "./subjects.ts";
 import type { CoursesTables } from "./tables.ts";
 

@@ -1,5 +1,5 @@
 /** Who is notified about announcements and enrollments. */
-import { on } from "#kernel/event.ts";
+import { on } from "#kernel/declare/event.ts";
 import { notification } from "./contributions/notifications.ts";
 import { announcementPosted, enrolmentStarted } from "./events.ts";
 import { CourseRole } from "./schema.ts";

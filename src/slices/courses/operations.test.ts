@@ -1,7 +1,7 @@
 /** Courses from the users' view: who sees, joins, changes and leaves one, and what refusals say. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { encodeCursor } from "#kernel/paging.ts";
+import { encodeCursor } from "#kernel/declare/paging.ts";
 import { type BuiltCourse, buildBareCourse, matrixInputs, type Persona } from "./fixtures.ts";
 import type { Enrolment } from "./schema.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "./testing.ts";

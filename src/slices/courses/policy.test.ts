@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runTranscript } from "#base/data-driven.ts";
-import { anonymous, type Person, type SchoolRole, type SessionScope } from "#kernel/actor.ts";
-import { allowIf } from "#kernel/policy.ts";
+import { anonymous, type Person, type SchoolRole, type SessionScope } from "#kernel/declare/actor.ts";
+import { allowIf } from "#kernel/declare/policy.ts";
 import {
   belongs,
   type CourseAccess,
@@ -15,7 +15,7 @@ import {
   roleInScope,
   studies,
   teaches,
-} from "./course-access.ts";
+} from "./access/course-access.ts";
 import { decideCreateCourse, decideListCourses } from "./policy.ts";
 import { courseRoles } from "./schema.ts";
 import { matrixOf } from "./testing.ts";

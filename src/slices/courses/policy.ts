@@ -1,6 +1,6 @@
 /** Who may create, see, change and copy a course as a whole. */
 
-import { withFact, withPersonFact, withSchoolRoles } from "#kernel/explain-policy.ts";
+import { withFact, withPersonFact, withSchoolRoles } from "#kernel/access/explain-policy.ts";
 import {
   allow,
   allowIf,
@@ -12,12 +12,12 @@ import {
   type Policy,
   type SignedInQuestion,
   signedInPolicy,
-} from "#kernel/policy.ts";
-import { type Parameter, prepared } from "#kernel/prepared.ts";
+} from "#kernel/declare/policy.ts";
+import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
-import { courseAccessOf, manages, seesDrafts } from "./course-access.ts";
-import { coursePolicy, only, onlyManagers, onlyMembers, onlyStaff } from "./decide-in-course.ts";
-import { lookUpCourse } from "./load-course-access.ts";
+import { courseAccessOf, manages, seesDrafts } from "./access/course-access.ts";
+import { coursePolicy, only, onlyManagers, onlyMembers, onlyStaff } from "./access/decide-in-course.ts";
+import { lookUpCourse } from "./access/load-course-access.ts";
 import type { CoursesTables } from "./tables.ts";
 
 interface CourseInput {

@@ -1,8 +1,8 @@
 /** The API's types for courses, and all limits. */
 import { z } from "zod";
 import { declaredKinds, kindsMax } from "#kernel/contributions/declared-kinds.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { lineField } from "#kernel/line-field.ts";
 import { copyChoicesOf } from "./contributions/course-setup.ts";
 
 export const codeLengthMax = 32;

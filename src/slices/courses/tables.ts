@@ -1,10 +1,10 @@
 /** The tables of the courses slice. */
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { jobFor } from "#kernel/job.ts";
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
-import type { LinkRole } from "./course-link-schema.ts";
+import { jobFor } from "#kernel/declare/job.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
 import { type MemberImportTables, memberImportTables } from "./imports/tables.ts";
+import type { LinkRole } from "./members/course-link-schema.ts";
 import type { CopyState, CourseRole, EnrolmentOrigin } from "./schema.ts";
 
 export interface CoursesTable {

@@ -1,10 +1,10 @@
 /** What courses and their parts are called, and what can be done with a course. */
 import { tablesOf } from "#engines/store/port.ts";
-import { actsOn, type ThingKind } from "#kernel/things.ts";
-import { getCourse } from "./get-course.ts";
-import { listEnrolments } from "./list-enrolments.ts";
+import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
+import { getCourse } from "./course/get-course.ts";
+import { updateCourse } from "./course/update-course.ts";
+import { listEnrolments } from "./members/list-enrolments.ts";
 import type { CoursesTables } from "./tables.ts";
-import { updateCourse } from "./update-course.ts";
 
 const ofCourse = ({ id }: { readonly id: string }) => ({ courseId: id });
 

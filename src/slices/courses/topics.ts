@@ -1,7 +1,7 @@
 /** What programs can listen to in a course. */
-import { topic } from "#kernel/live/topic.ts";
+import { topic } from "#kernel/declare/topic.ts";
+import { listAnnouncements } from "./announcements/list-announcements.ts";
 import { announcementPosted } from "./events.ts";
-import { listAnnouncements } from "./list-announcements.ts";
 
 /** Each announcement at the moment when it's posted, for example to show it on a screen in the hall. */
 export const announcementsTopic = topic({

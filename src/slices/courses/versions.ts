@@ -1,6 +1,6 @@
 /** Protects changes from overwriting each other: rows have a version, and record who changed them and when. */
 import type { Database } from "#engines/store/port.ts";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 
 export interface Versioned {
@@ -31,4 +31,4 @@ export function nextVersion(row: Pick<Versioned, "version">, by: string, now: nu
   return { version: row.version + 1, updated_by: by, updated_at: now };
 }
 
-export { changedBy } from "#kernel/actor.ts";
+export { changedBy } from "#kernel/declare/actor.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { requireCategory } from "./categories.ts";
 import { columnAdded } from "./events.ts";

@@ -1,5 +1,5 @@
 import type { Kysely } from "kysely";
-import { invalidField } from "#kernel/errors.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
 import type { GradesTables } from "./tables.ts";
 
 /** Refuses a category of another course, and names the field. */

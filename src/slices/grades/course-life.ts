@@ -1,5 +1,5 @@
 /** Copies the grading scheme and columns with a course, never grades, and deletes everything with it. */
-import { dropRowsOfCourse } from "#kernel/drop-rows.ts";
+import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { gradeImporter } from "./imports/importer.ts";
 import { courseLife, coursePart } from "./tables.ts";
 

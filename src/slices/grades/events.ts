@@ -1,5 +1,5 @@
 /** Events about gradebooks. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 export const schemeUpdated = eventType<{ courseId: string }>("grading_scheme.updated");
 type ColumnFacts = { columnId: string; courseId: string };

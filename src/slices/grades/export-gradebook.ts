@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { csvText } from "#kernel/csv-text.ts";
-import { TextFile } from "#kernel/text-file.ts";
+import { csvText } from "#kernel/csv/csv-text.ts";
+import { TextFile } from "#kernel/files/text-file.ts";
 import { courseIdField, courseName, studentsByName } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";

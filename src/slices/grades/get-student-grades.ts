@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { personOf } from "#kernel/policy.ts";
-import { isLookedAs } from "#kernel/view.ts";
+import { isLookedAs } from "#kernel/access/view.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";

@@ -3,7 +3,7 @@
  * of its cells, so that we can tell a changed file from an outdated one.
  */
 import { readNumber } from "#base/typed-number.ts";
-import { foldTitle } from "#kernel/csv-file.ts";
+import { foldTitle } from "#kernel/csv/csv-file.ts";
 import { pointsMax as pointsOfAnyMax } from "./schema.ts";
 
 /** The value of a cell: a grade or none, and whether it is excused. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { pageById, pageFields, pageOf } from "#kernel/paging.ts";
+import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { keepsGradebook } from "./policy.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { pageFields, pageLimitMax, pageOf } from "#kernel/paging.ts";
+import { pageFields, pageLimitMax, pageOf } from "#kernel/declare/paging.ts";
 import { courseIdField, membersOfGroups, studentsByName } from "#slices/courses/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";

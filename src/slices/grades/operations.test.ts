@@ -40,8 +40,8 @@ const attempt = async (built: BuiltCourse, who: Persona | null, name: string, in
 };
 const column = (built: BuiltCourse, title: string, rest: object = {}) =>
   call<GradeColumn>(built, "instructor", "addGradeColumn", { title, pointsMax: 10, ...rest });
-const set = (built: BuiltCourse, columnId: string, who: Persona, wish: object = {}) => ({
-  cells: [{ columnId, studentId: built.people[who].id, version: 1, points: 8, excused: false, ...wish }],
+const set = (built: BuiltCourse, columnId: string, who: Persona, options: object = {}) => ({
+  cells: [{ columnId, studentId: built.people[who].id, version: 1, points: 8, excused: false, ...options }],
 });
 const lineOf = async (built: BuiltCourse, who: Persona): Promise<Row> => {
   const { items } = await call<{ items: Row[] }>(built, "instructor", "listGradebookRows");
@@ -185,9 +185,9 @@ eachCourse("grades", slices, (built) => {
 
   test("two who mark one cell: the second hears who was first and of what, and changes nothing", async () => {
     const { columnId } = await column(built(), "Oral");
-    const wish = (points: number) => set(built(), columnId, "classmate", { points });
-    await call(built(), "assistant", "setGradeCells", { ...wish(7), reason: "first look" });
-    const second = await attempt(built(), "instructor", "setGradeCells", wish(9));
+    const options = (points: number) => set(built(), columnId, "classmate", { points });
+    await call(built(), "assistant", "setGradeCells", { ...options(7), reason: "first look" });
+    const second = await attempt(built(), "instructor", "setGradeCells", options(9));
     assert.match(second, /^stale_version: Inés Ramírez changed "Oral" for .* meantime, to 7 points/);
     assert.equal(cellIn(await lineOf(built(), "classmate"), columnId).points, 7);
     await call(
@@ -293,9 +293,9 @@ eachCourse("grades", slices, (built) => {
     assert.deepEqual((await find({ search: classmate.name.toUpperCase().slice(1, 6) })).ids, [classmate.id]);
     assert.deepEqual((await find({ search: "nobody at all" })).ids, []);
     const { courseId } = built().course;
-    const wish = { courseId, name: "Labs", groupCount: 1 };
+    const options = { courseId, name: "Labs", groupCount: 1 };
     const { groupSetId } = await built().test.must<{ groupSetId: string }>(
-      ...[instructor.token, "courses.createGroupSet", wish],
+      ...[instructor.token, "courses.createGroupSet", options],
     );
     const { items: groups } = await built().test.must<{ items: { groupId: string }[] }>(
       ...[instructor.token, "courses.listGroups", { groupSetId }],

@@ -1,6 +1,6 @@
 /** Who may see a gradebook, and who may change it. */
-import { withFact } from "#kernel/explain-policy.ts";
-import { anyOf, type Policy } from "#kernel/policy.ts";
+import { withFact } from "#kernel/access/explain-policy.ts";
+import { anyOf, type Policy } from "#kernel/declare/policy.ts";
 import { coursePolicy, courseRow, decideResults, onlyStaff, teachesCourse } from "#slices/courses/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 import type { GradesTables } from "./tables.ts";

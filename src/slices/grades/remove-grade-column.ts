@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { columnRemoved } from "./events.ts";
 import { keepsGradebook } from "./policy.ts";

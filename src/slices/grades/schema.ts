@@ -1,6 +1,6 @@
 /** The API's types for grades, and all limits. */
 import { z } from "zod";
-import { lineField } from "#kernel/line-field.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
 import { CourseName, idField, PersonName, pathField, subjectKindField } from "#slices/courses/api.ts";
 
 export const categoriesMax = 20;

@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { invalidField, Refusal } from "#kernel/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, courseIdField } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { type Book, loadBook, loadLines } from "./gradebook.ts";
@@ -18,7 +18,7 @@ import { requireStudent } from "./students.ts";
 import { type GradeCellsTable, type GradesTables, operation } from "./tables.ts";
 import { writeCell } from "./write-cell.ts";
 
-const CellWish = z
+const CellChange = z
   .strictObject({
     columnId: columnIdField,
     studentId: studentIdField,
@@ -39,7 +39,7 @@ export const setGradeCells = operation({
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
-    cells: z.array(CellWish).min(1).max(cellsPerCallMax),
+    cells: z.array(CellChange).min(1).max(cellsPerCallMax),
     reason: z.string().max(reasonLengthMax).default("").meta({ description: "The reason, for the history." }),
   }),
   output: z.object({
@@ -53,19 +53,19 @@ export const setGradeCells = operation({
     requireDistinct(cells);
     for (const studentId of new Set(cells.map((cell) => cell.studentId)))
       await requireStudent(tx, courseId, studentId);
-    for (const [at, wish] of cells.entries()) {
-      requirePoints(book, wish, at);
-      const before = await cellAt(tx, wish);
-      if ((before?.version ?? 1) !== wish.version) throw await changedMeanwhile(tx, book, wish);
+    for (const [at, request] of cells.entries()) {
+      requirePoints(book, request, at);
+      const before = await cellAt(tx, request);
+      if ((before?.version ?? 1) !== request.version) throw await changedMeanwhile(tx, book, request);
       const after = {
-        hundredths: wish.points === null ? null : Math.round(wish.points * 100),
-        excused: wish.excused ? 1 : 0,
+        hundredths: request.points === null ? null : Math.round(request.points * 100),
+        excused: request.excused ? 1 : 0,
       } as const;
       await writeCell(
         { tx, now, newId, emit },
         {
           courseId,
-          ...{ columnId: wish.columnId, studentId: wish.studentId, before, after },
+          ...{ columnId: request.columnId, studentId: request.studentId, before, after },
           reason: reason.trim(),
           by: changedBy(actor),
           importId: null,
@@ -76,15 +76,15 @@ export const setGradeCells = operation({
   },
 });
 
-type Wish = z.output<typeof CellWish>;
+type Input = z.output<typeof CellChange>;
 
-function requireDistinct(cells: readonly Wish[]): void {
+function requireDistinct(cells: readonly Input[]): void {
   const keys = cells.map(({ columnId, studentId }) => `${columnId} ${studentId}`);
   if (new Set(keys).size < keys.length) throw invalidField("cells", "The same cell is listed twice.");
 }
 
 /** Grades can be higher than the column's points, as extra credit. If they're much higher, it's probably a typo. */
-function requirePoints({ columns }: Book, { columnId, points }: Wish, at: number): void {
+function requirePoints({ columns }: Book, { columnId, points }: Input, at: number): void {
   const column = columns.find((each) => each.columnId === columnId);
   if (column === undefined)
     throw invalidField(`cells.${at}.columnId`, "This gradebook doesn't have this column.");
@@ -98,7 +98,7 @@ function requirePoints({ columns }: Book, { columnId, points }: Wish, at: number
 
 async function cellAt(
   tx: Kysely<GradesTables>,
-  { columnId, studentId }: Wish,
+  { columnId, studentId }: Input,
 ): Promise<GradeCellsTable | undefined> {
   return tx
     .selectFrom("grade_cells")
@@ -112,7 +112,7 @@ async function cellAt(
 async function changedMeanwhile(
   tx: Kysely<GradesTables>,
   book: Book,
-  { columnId, studentId }: Wish,
+  { columnId, studentId }: Input,
 ): Promise<Refusal> {
   const last = await tx
     .selectFrom("grade_cell_changes")
@@ -133,10 +133,10 @@ async function changedMeanwhile(
   );
 }
 
-async function cellsNow(tx: Kysely<GradesTables>, book: Book, wishes: readonly Wish[], now: number) {
-  const studentIds = [...new Set(wishes.map(({ studentId }) => studentId))];
+async function cellsNow(tx: Kysely<GradesTables>, book: Book, requests: readonly Input[], now: number) {
+  const studentIds = [...new Set(requests.map(({ studentId }) => studentId))];
   const lines = await loadLines(tx, book, { studentIds, reader: "staff", now });
-  return wishes.map(({ columnId, studentId }) => ({
+  return requests.map(({ columnId, studentId }) => ({
     ...present(
       lines.get(studentId)?.cells.find((cell) => cell.columnId === columnId),
       "a cell that was set is in its line",

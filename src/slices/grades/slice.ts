@@ -1,6 +1,6 @@
 /** Everything that belongs to the grades slice. */
-import type { Slice } from "#kernel/slice.ts";
-import { actsOn } from "#kernel/things.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { actsOn } from "#kernel/declare/things.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
 import { gradesLife } from "./course-life.ts";
 import { exportGradebook } from "./export-gradebook.ts";
@@ -19,7 +19,7 @@ import { listGradeChanges } from "./list-grade-changes.ts";
 import { listGradebookRows } from "./list-gradebook-rows.ts";
 import { grades } from "./migrations/0001-grades.ts";
 import { gradeImports } from "./migrations/0002-grade-imports.ts";
-import { gradesPerson } from "./person-life.ts";
+import { gradesPerson } from "./personal-data/person-life.ts";
 import { removeGradeColumn } from "./remove-grade-column.ts";
 import { setGradeCells } from "./set-grade-cells.ts";
 import { gradesTables } from "./tables.ts";

@@ -1,6 +1,6 @@
 /** The current students of a course. */
 import type { Database } from "#engines/store/port.ts";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { loadCourseAccess, studies } from "#slices/courses/api.ts";
 
 /** Refuses anyone who doesn't take the course, without revealing whether the person exists. */

@@ -1,8 +1,8 @@
 /** The tables of the grades slice. Points and percentages are whole hundredths, so that sums are exact. */
-import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
 import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
 import type { GradeImportOutcome, ImportChoice } from "./imports/schema.ts";
 import type { MissingPolicy, TotalMethod } from "./schema.ts";
 

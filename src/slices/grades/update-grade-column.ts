@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { invalidField, Refusal } from "#kernel/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { requireCategory } from "./categories.ts";
 import { columnUpdated } from "./events.ts";

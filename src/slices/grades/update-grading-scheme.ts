@@ -1,6 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { invalidField } from "#kernel/errors.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy, courseIdField, nextVersion, requireVersion, versionField } from "#slices/courses/api.ts";
 import { schemeUpdated } from "./events.ts";
 import { loadBook } from "./gradebook.ts";
@@ -19,7 +19,7 @@ import {
 } from "./schema.ts";
 import { type GradesTables, operation } from "./tables.ts";
 
-const CategoryWish = z
+const CategoryInput = z
   .strictObject({
     categoryId: categoryIdField.optional().meta({ description: "Leave out to add a new one." }),
     title: titleField,
@@ -44,7 +44,7 @@ export const updateGradingScheme = operation({
       .meta({ description: "In any order. Empty for no letter grades." }),
     showsTotal: z.boolean(),
     categories: z
-      .array(CategoryWish)
+      .array(CategoryInput)
       .max(categoriesMax)
       .meta({ description: "The categories, in the order to show them." }),
   }),
@@ -88,7 +88,7 @@ function requireDistinct({
 }: {
   readonly method: TotalMethod;
   readonly letters: readonly z.output<typeof Letter>[];
-  readonly categories: readonly z.output<typeof CategoryWish>[];
+  readonly categories: readonly z.output<typeof CategoryInput>[];
 }): void {
   const froms = letters.map(({ from }) => from);
   if (new Set(froms).size < froms.length)
@@ -105,7 +105,7 @@ function requireDistinct({
 async function replaceCategories(
   tx: Kysely<GradesTables>,
   courseId: string,
-  wishes: readonly z.output<typeof CategoryWish>[],
+  requests: readonly z.output<typeof CategoryInput>[],
   newId: () => string,
 ): Promise<void> {
   const known = await tx
@@ -114,14 +114,14 @@ async function replaceCategories(
     .where("course_id", "=", courseId)
     .execute();
   const ids = new Set(known.map(({ id }) => id));
-  const kept = new Set(wishes.flatMap(({ categoryId }) => categoryId ?? []));
+  const kept = new Set(requests.flatMap(({ categoryId }) => categoryId ?? []));
   for (const categoryId of kept)
     if (!ids.has(categoryId))
       throw invalidField(
         "categories",
         "This course doesn't have this category. Leave out the id to add a new one.",
       );
-  if (kept.size < wishes.filter(({ categoryId }) => categoryId !== undefined).length)
+  if (kept.size < requests.filter(({ categoryId }) => categoryId !== undefined).length)
     throw invalidField("categories", "The same category is listed twice.");
   const gone = [...ids].filter((id) => !kept.has(id));
   if (gone.length > 0) {
@@ -133,16 +133,16 @@ async function replaceCategories(
       .execute();
     await tx.deleteFrom("grade_categories").where("id", "in", gone).execute();
   }
-  for (const [position, wish] of wishes.entries()) {
+  for (const [position, request] of requests.entries()) {
     const facts = {
-      title: wish.title.trim(),
-      weight: Math.round(wish.weight * 100),
-      drop_lowest: wish.dropLowest,
+      title: request.title.trim(),
+      weight: Math.round(request.weight * 100),
+      drop_lowest: request.dropLowest,
       position,
     };
     await tx
       .insertInto("grade_categories")
-      .values({ id: wish.categoryId ?? newId(), course_id: courseId, ...facts })
+      .values({ id: request.categoryId ?? newId(), course_id: courseId, ...facts })
       .onConflict((conflict) => conflict.column("id").doUpdateSet(facts))
       .execute();
   }

@@ -1,5 +1,5 @@
 /** Sets a cell, with its history and event. The caller has checked that this is allowed. */
-import type { Step } from "#kernel/step.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { cellChanged } from "./events.ts";
 import type { GradeCellsTable, GradesTables } from "./tables.ts";
 

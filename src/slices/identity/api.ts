@@ -1,33 +1,33 @@
 /** What other slices and the composition root may use from identity. */
 import { MailRefused } from "#engines/mail/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { Person as Viewer } from "#kernel/actor.ts";
-import { FinalFailure } from "#kernel/job.ts";
-import type { Services, TokenSealer } from "#kernel/services.ts";
-import type { Step } from "#kernel/step.ts";
-import { postMail } from "./mails.ts";
-import { foldEmail } from "./names.ts";
-import { findPerson, peopleWhere, personIdOfEmail } from "./people.ts";
+import type { Person as Viewer } from "#kernel/declare/actor.ts";
+import { FinalFailure } from "#kernel/declare/job.ts";
+import type { Services, TokenSealer } from "#kernel/declare/services.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { postMail } from "./mail/mails.ts";
+import { foldEmail } from "./people/names.ts";
+import { findPerson, peopleWhere, personIdOfEmail } from "./people/people.ts";
 import type { Person } from "./schema.ts";
-import { findSchool, schoolId, sealSetUp } from "./school.ts";
+import { findSchool, schoolId, sealSetUp } from "./school/school.ts";
+import { beginPreview, beginView } from "./sessions/views.ts";
 import type { IdentityTables } from "./tables.ts";
-import { beginPreview, beginView } from "./views.ts";
 
-export { actorOfPerson, actorOfSession, createAuthenticator } from "./authenticator.ts";
-export { type FoundPerson, peopleByEmails, peoplePageOf } from "./found-people.ts";
 export { personColumns, roleColumn } from "./imports/column-names.ts";
 export { settle } from "./imports/decisions.ts";
 export { erasedLineReason } from "./imports/erase-line.ts";
 export { nameInCells } from "./imports/import-file.ts";
 export { ImportInvitations, invitationLinksCsv, invitationsPerCallMax } from "./imports/invitation-list.ts";
 export { importBytesMax, importRetentionMs, importRowsMax, needsConfirmation } from "./imports/limits.ts";
-export { mailsInvitation } from "./invitations-by-mail.ts";
-export { foldEmail, inOrderOfName } from "./names.ts";
-export { inviteAgain, inviteNewcomer } from "./newcomers.ts";
+export { mailsInvitation } from "./invitations/invitations-by-mail.ts";
+export { inviteAgain, inviteNewcomer } from "./invitations/newcomers.ts";
+export { type FoundPerson, peopleByEmails, peoplePageOf } from "./people/found-people.ts";
+export { foldEmail, inOrderOfName } from "./people/names.ts";
 export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
 export { emailField, nameField } from "./schema.ts";
-export { BegunView, viewRefusals } from "./views.ts";
+export { actorOfPerson, actorOfSession, createAuthenticator } from "./sessions/authenticator.ts";
+export { BegunView, viewRefusals } from "./sessions/views.ts";
 
 /** Ids per query. */
 const idsPerQuery = 500;
@@ -168,9 +168,9 @@ export async function timeZonesOf(
 export function beginCoursePreview(
   database: Database,
   viewer: Viewer,
-  wish: { readonly courseId: string; readonly now: number },
+  options: { readonly courseId: string; readonly now: number },
 ): Promise<number> {
-  return beginPreview(tablesOf<IdentityTables>(database), viewer, wish);
+  return beginPreview(tablesOf<IdentityTables>(database), viewer, options);
 }
 
 /**
@@ -180,9 +180,9 @@ export function beginCoursePreview(
 export function beginCourseView(
   database: Database,
   viewer: Viewer,
-  wish: { readonly personId: string; readonly courseId: string; readonly now: number },
+  options: { readonly personId: string; readonly courseId: string; readonly now: number },
 ): Promise<number> {
-  return beginView(tablesOf<IdentityTables>(database), viewer, wish);
+  return beginView(tablesOf<IdentityTables>(database), viewer, options);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Events about identity. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 export const schoolSetUp = eventType<{ personId: string }>("school.set_up");
 export const schoolUpdated = eventType<Record<string, never>>("school.updated");

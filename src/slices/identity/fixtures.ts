@@ -8,13 +8,13 @@ import { uuidv7 } from "#base/ids.ts";
 import type { JsonObject } from "#base/json.ts";
 import { type Random, seededRandom } from "#base/random.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
-import type { SchoolRole } from "#kernel/actor.ts";
-import type { TokenSealer } from "#kernel/services.ts";
-import { insertInvitation, invitationLink } from "./invitations.ts";
-import { insertReset, mailedResetMs, resetLink } from "./password-resets.ts";
-import { insertPerson } from "./people.ts";
-import { schoolId, sealSetUp } from "./school.ts";
-import { openSession, sealSession } from "./sessions.ts";
+import type { SchoolRole } from "#kernel/declare/actor.ts";
+import type { TokenSealer } from "#kernel/declare/services.ts";
+import { insertInvitation, invitationLink } from "./invitations/invitations.ts";
+import { insertReset, mailedResetMs, resetLink } from "./passwords/password-resets.ts";
+import { insertPerson } from "./people/people.ts";
+import { schoolId, sealSetUp } from "./school/school.ts";
+import { openSession, sealSession } from "./sessions/sessions.ts";
 import type { IdentityTables } from "./tables.ts";
 
 /** The password of everyone in the test school. */

@@ -1,6 +1,6 @@
 /**
  * All operations as a table of scenarios: who asks, what exists, the outcome and the events, on both engines. After
- * each, no secret may appear in receipts, audit rows or events.
+ * each, no secret may appear in idempotency records, audit rows or events.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -866,7 +866,7 @@ const scenarios: readonly Scenario[] = [
   { operation: "identity.addPasskey", as: "student", outcome: "passkeys_unavailable" },
   ...themselvesOnly("identity.removePasskey"),
   { operation: "identity.removePasskey", as: "student", outcome: "not_found" },
-  // The content of exports and what erasures leave behind are tested for all slices in `house/person-erasure.test.ts`.
+  // The content of exports and what erasures leave behind are tested for all slices in `test/all-slices/person-erasure.test.ts`.
   ...noOutsiders("identity.exportPerson"),
   { operation: "identity.exportPerson", as: "student", outcome: "done" },
   {

@@ -1,7 +1,7 @@
 /** Who may open which session, and what it allows. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { SchoolRole, SessionScope } from "#kernel/actor.ts";
+import type { SchoolRole, SessionScope } from "#kernel/declare/actor.ts";
 import { holds, leavesNoAdmin, mayOpen, rolesInScope } from "./policy.ts";
 
 test("a scope narrows the roles, and never adds one", () => {

@@ -1,8 +1,8 @@
 /** Who may do what with accounts and sessions. */
 
-import type { SchoolRole, SessionScope } from "#kernel/actor.ts";
-import { withPersonFact } from "#kernel/explain-policy.ts";
-import { allowIf, notByToken, signedInPolicy } from "#kernel/policy.ts";
+import { withPersonFact } from "#kernel/access/explain-policy.ts";
+import type { SchoolRole, SessionScope } from "#kernel/declare/actor.ts";
+import { allowIf, notByToken, signedInPolicy } from "#kernel/declare/policy.ts";
 
 /** The school-wide roles that a session with this scope may use. */
 export function rolesInScope(roles: readonly SchoolRole[], scope: SessionScope): readonly SchoolRole[] {

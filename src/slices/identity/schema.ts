@@ -1,7 +1,7 @@
 /** The API's types for identity, and all limits. Times are milliseconds UTC. */
 import { z } from "zod";
 import { cleanAddress, cleanLine } from "#base/folding.ts";
-import { schoolRoles } from "#kernel/actor.ts";
+import { schoolRoles } from "#kernel/declare/actor.ts";
 
 export const nameLengthMax = 200;
 export const emailLengthMax = 254;

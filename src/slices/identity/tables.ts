@@ -1,12 +1,12 @@
 /** The tables of the identity slice: people, their roles, and how they sign in. */
-import type { SchoolRole, SessionScope } from "#kernel/actor.ts";
+import type { SchoolRole, SessionScope } from "#kernel/declare/actor.ts";
+import { jobFor } from "#kernel/declare/job.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
+import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
-import { jobFor } from "#kernel/job.ts";
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
-import { scheduleFor } from "#kernel/slice-schedule.ts";
-import type { ErasureState } from "./erasures.ts";
 import type { ImportOutcome } from "./imports/decisions.ts";
+import type { ErasureState } from "./personal-data/erasures.ts";
 
 export interface SchoolTable {
   /** Always `school`, because each installation is one school. */
@@ -93,7 +93,7 @@ export interface RecoveryCodesTable {
   set_id: string;
   position: number;
   person_id: string;
-  /** Keyed with the master key, like the input of a receipt. */
+  /** Keyed with the master key, like the input of an idempotency record. */
   code_hash: string;
   used_at: number | null;
 }

@@ -4,9 +4,9 @@ import { ManualClock } from "#base/clock.ts";
 import type { TestEngine } from "#engines/store/testing/each-engine.ts";
 import { migrationsOf } from "#kernel/kernel.ts";
 import { openTestKernel, type TestKernel, type TestKernelOptions } from "#kernel/testing.ts";
-import { createAuthenticator } from "./authenticator.ts";
 import { type BuiltSchool, buildSchool } from "./fixtures.ts";
 import type { TaughtCourse } from "./schema.ts";
+import { createAuthenticator } from "./sessions/authenticator.ts";
 import { identitySlice } from "./slice.ts";
 
 /** Who teaches what in these tests, by email address. Courses themselves belong to another slice. */

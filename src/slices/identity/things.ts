@@ -1,7 +1,7 @@
 /** What people are called, for slices that only have their ids. */
 import { tablesOf } from "#engines/store/port.ts";
-import { actsOn, type ThingKind } from "#kernel/things.ts";
-import { getPerson } from "./get-person.ts";
+import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
+import { getPerson } from "./people/get-person.ts";
 import type { IdentityTables } from "./tables.ts";
 
 export const identityThings: readonly ThingKind[] = [

@@ -4,14 +4,14 @@
  */
 
 import { tablesOf } from "#engines/store/port.ts";
-import { courseLifeFor, coursePartFor } from "#kernel/course-life.ts";
-import type { Step } from "#kernel/step.ts";
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { groupSetUses, outlineOf } from "#slices/courses/api.ts";
-import { holderOf } from "./materials.ts";
-import { pageImages } from "./page-images.ts";
-import { releaseDueAt } from "./release.ts";
-import { blobsOf } from "./revise-material.ts";
-import { bytesByCourse } from "./storage.ts";
+import { releaseDueAt } from "./contents/release.ts";
+import { holderOf } from "./material/materials.ts";
+import { bytesByCourse } from "./material/storage.ts";
+import { pageImages } from "./pages/page-images.ts";
+import { blobsOf } from "./revisions/revise-material.ts";
 import type { MaterialsTables } from "./tables.ts";
 
 const part = coursePartFor<MaterialsTables>();
@@ -268,7 +268,7 @@ async function purgeReadings(tx: Tx, courseId: string): Promise<boolean> {
   return rows.length === purgedAtOnce;
 }
 
-/** Deletes a limited number of assignments known from the feed. Returns whether there may be more. */
+/** Deletes a limited number of assignments known from the event log. Returns whether there may be more. */
 async function purgeAssignments(tx: Tx, courseId: string): Promise<boolean> {
   const [assignment] = await tx
     .selectFrom("course_assignments")

@@ -1,7 +1,7 @@
 /** The dates of materials in a period, as someone sees them. For calendars. */
 import { tablesOf } from "#engines/store/port.ts";
 import type { CalendarQuestion, DatedThing } from "#slices/courses/api.ts";
-import { seenOf } from "./open-materials.ts";
+import { seenOf } from "./contents/open-materials.ts";
 import type { MaterialsTable, MaterialsTables } from "./tables.ts";
 
 /** Materials of these courses that open or close between `from` and `to`. Drafts without a date never do. */

@@ -1,5 +1,5 @@
 /** Events about materials. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 type MaterialFacts = { materialId: string; courseId: string };
 export const materialAdded = eventType<MaterialFacts>("material.added");

@@ -1,6 +1,6 @@
 /** Materials for tests: small files made in code and uploaded through the operations. */
 import type { JsonObject } from "#base/json.ts";
-import { actorKey } from "#kernel/actor.ts";
+import { actorKey } from "#kernel/declare/actor.ts";
 import type { BuiltCourse, CoursePerson } from "../courses/fixtures.ts";
 import type { Material } from "./schema.ts";
 

@@ -1,10 +1,17 @@
 /** What search can find of materials: titles, descriptions, and the text of pages and files. */
 import { mediaTypeOfDocument } from "#engines/inspector/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { on } from "#kernel/event.ts";
-import { editionOf, idsOf, plainText, type SourceChange, searchable } from "#kernel/indexed-source.ts";
+import { on } from "#kernel/declare/event.ts";
+import {
+  editionOf,
+  idsOf,
+  plainText,
+  type SourceChange,
+  searchable,
+} from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse } from "#slices/courses/api.ts";
-import { formatOf } from "./documents.ts";
+import { openMaterials } from "./contents/open-materials.ts";
+import { formatOf } from "./documents/documents.ts";
 import {
   materialAdded,
   materialPublished,
@@ -13,7 +20,6 @@ import {
   materialUnpublished,
   materialUpdated,
 } from "./events.ts";
-import { openMaterials } from "./open-materials.ts";
 import { materialSubject } from "./subjects.ts";
 import type { MaterialsTable, MaterialsTables } from "./tables.ts";
 

@@ -1,5 +1,5 @@
 /** Who is notified about materials. */
-import { on } from "#kernel/event.ts";
+import { on } from "#kernel/declare/event.ts";
 import { notification } from "#slices/courses/api.ts";
 import { materialReleased } from "./events.ts";
 import { materialSubject } from "./subjects.ts";

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { test } from "node:test";
 import { runTranscript } from "#base/data-driven.ts";
-import { denyNotFound } from "#kernel/policy.ts";
+import { denyNotFound } from "#kernel/declare/policy.ts";
 import { matrixOf } from "../courses/testing.ts";
 import { decideChange, decideContents, decideOpen, decideSee } from "./policy.ts";
 

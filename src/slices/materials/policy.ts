@@ -4,7 +4,7 @@
  */
 
 import type { Database } from "#engines/store/port.ts";
-import { withFact } from "#kernel/explain-policy.ts";
+import { withFact } from "#kernel/access/explain-policy.ts";
 import {
   allow,
   both,
@@ -14,7 +14,7 @@ import {
   denyNotFound,
   type Policy,
   signedInPolicy,
-} from "#kernel/policy.ts";
+} from "#kernel/declare/policy.ts";
 import {
   belongs,
   type CourseAccess,
@@ -26,11 +26,11 @@ import {
   roleOf,
   teaches,
 } from "#slices/courses/api.ts";
-import { datesOf } from "./materials.ts";
-import { stateAt } from "./release.ts";
+import { stateAt } from "./contents/release.ts";
+import { datesOf } from "./material/materials.ts";
+import { loadLocks, viewerOf } from "./reading/viewing.ts";
 import type { MaterialLock } from "./schema.ts";
 import type { MaterialsTables } from "./tables.ts";
-import { loadLocks, viewerOf } from "./viewing.ts";
 
 /** What the decision depends on. */
 export interface MaterialFacts {

@@ -1,8 +1,8 @@
 /** Release rules, places, captions and names in archives, case by case. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { archivePaths, safeName } from "./archive-paths.ts";
-import { placeBefore } from "./places.ts";
+import { readWebVtt } from "./captions/webvtt.ts";
+import { placeBefore } from "./contents/places.ts";
 import {
   closesCircle,
   contradictionIn,
@@ -11,8 +11,8 @@ import {
   type ReleaseRules,
   releaseDueAt,
   stateAt,
-} from "./release.ts";
-import { readWebVtt } from "./webvtt.ts";
+} from "./contents/release.ts";
+import { archivePaths, safeName } from "./material/archive-paths.ts";
 
 const open: ReleaseRules = {
   published: true,

@@ -1,9 +1,9 @@
 /** The API's types for materials, and all limits. */
 import { z } from "zod";
 import { documentFormats } from "#engines/inspector/port.ts";
-import { FileReference } from "#kernel/held-blobs.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { lineField } from "#kernel/line-field.ts";
 import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const titleLengthMax = 200;

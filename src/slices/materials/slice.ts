@@ -1,54 +1,54 @@
 /** Everything that belongs to the materials slice. */
-import type { Slice } from "#kernel/slice.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { calendarDates, copyChoice, news } from "#slices/courses/api.ts";
-import { addLink } from "./add-link.ts";
-import { addPageImage } from "./add-page-image.ts";
-import { changeLink } from "./change-link.ts";
+import { addCaptions, getCaptions, removeCaptions } from "./captions/material-captions.ts";
+import { getCourseContents } from "./contents/get-course-contents.ts";
+import { listActivities } from "./contents/list-activities.ts";
+import { listPlacedAssignments } from "./contents/list-placed-assignments.ts";
+import { moveMaterial } from "./contents/move-material.ts";
+import { onAssignments } from "./contents/on-assignments.ts";
+import { placeAssignment } from "./contents/place-assignment.ts";
+import { publishMaterials } from "./contents/publish-materials.ts";
+import { releaseDue } from "./contents/release-due.ts";
+import { removeMaterial } from "./contents/remove-material.ts";
+import { replaceMaterialFile } from "./contents/replace-material-file.ts";
+import { setMaterialRelease } from "./contents/set-material-release.ts";
 import { materialsLife, materialsOfGroupSet } from "./course-life.ts";
-import { courseMaterialUpload } from "./course-material-upload.ts";
-import { createPage } from "./create-page.ts";
 import { datedMaterials } from "./dated.ts";
-import { downloadMaterials } from "./download-materials.ts";
-import { getCourseContents } from "./get-course-contents.ts";
-import { getCourseMaterial } from "./get-course-material.ts";
-import { getMaterial } from "./get-material.ts";
-import { getMaterialDocument } from "./get-material-document.ts";
-import { getPage } from "./get-page.ts";
+import { getMaterialDocument } from "./documents/get-material-document.ts";
+import { keepDocuments } from "./documents/keep-documents.ts";
+import { readDocument } from "./documents/read-document.ts";
 import { indexedMaterials } from "./indexed.ts";
-import { keepDocuments } from "./keep-documents.ts";
-import { listActivities } from "./list-activities.ts";
-import { listMaterialRevisions } from "./list-material-revisions.ts";
-import { listPlacedAssignments } from "./list-placed-assignments.ts";
-import { listMaterialReaders, listReaders, listStudentReading } from "./list-readers.ts";
-import { listRecentReading } from "./list-recent-reading.ts";
-import { addCaptions, getCaptions, removeCaptions } from "./material-captions.ts";
+import { addLink } from "./material/add-link.ts";
+import { changeLink } from "./material/change-link.ts";
+import { courseMaterialUpload } from "./material/course-material-upload.ts";
+import { downloadMaterials } from "./material/download-materials.ts";
+import { getCourseMaterial } from "./material/get-course-material.ts";
+import { getMaterial } from "./material/get-material.ts";
+import { restoreMaterial } from "./material/restore-material.ts";
+import { updateMaterial } from "./material/update-material.ts";
 import { materials } from "./migrations/0001-materials.ts";
 import { contents } from "./migrations/0002-contents.ts";
 import { documents } from "./migrations/0003-documents.ts";
 import { shownRevisions } from "./migrations/0004-shown-revisions.ts";
 import { hiddenNames } from "./migrations/0005-hidden-names.ts";
-import { moveMaterial } from "./move-material.ts";
 import { materialsNotifications } from "./notifications.ts";
-import { onAssignments } from "./on-assignments.ts";
-import { discardPageDraft, getPageDraft, savePageDraft } from "./page-drafts.ts";
-import { materialsPerson } from "./person-life.ts";
-import { placeAssignment } from "./place-assignment.ts";
-import { publishMaterials } from "./publish-materials.ts";
-import { readDocument } from "./read-document.ts";
-import { materialsReleasedSince } from "./reading-of-courses.ts";
-import { markMaterialRead, recordReading } from "./readings.ts";
-import { releaseDue } from "./release-due.ts";
-import { removeMaterial } from "./remove-material.ts";
-import { replaceMaterialFile } from "./replace-material-file.ts";
-import { restoreMaterial } from "./restore-material.ts";
-import { restoreMaterialRevision } from "./restore-material-revision.ts";
-import { savePage } from "./save-page.ts";
-import { setMaterialRelease } from "./set-material-release.ts";
+import { addPageImage } from "./pages/add-page-image.ts";
+import { createPage } from "./pages/create-page.ts";
+import { getPage } from "./pages/get-page.ts";
+import { discardPageDraft, getPageDraft, savePageDraft } from "./pages/page-drafts.ts";
+import { savePage } from "./pages/save-page.ts";
+import { materialsPerson } from "./personal-data/person-life.ts";
+import { listMaterialReaders, listReaders, listStudentReading } from "./reading/list-readers.ts";
+import { listRecentReading } from "./reading/list-recent-reading.ts";
+import { materialsReleasedSince } from "./reading/reading-of-courses.ts";
+import { markMaterialRead, recordReading } from "./reading/readings.ts";
+import { listMaterialRevisions } from "./revisions/list-material-revisions.ts";
+import { restoreMaterialRevision } from "./revisions/restore-material-revision.ts";
+import { withdrawMaterialRevision } from "./revisions/withdraw-material-revision.ts";
 import { materialSubject } from "./subjects.ts";
 import { materialsTables } from "./tables.ts";
 import { materialsActs, materialsThings } from "./things.ts";
-import { updateMaterial } from "./update-material.ts";
-import { withdrawMaterialRevision } from "./withdraw-material-revision.ts";
 
 export const materialsSlice = {
   name: "materials",
@@ -96,7 +96,7 @@ export const materialsSlice = {
   migrations: [materials, contents, documents, shownRevisions, hiddenNames],
   tables: materialsTables,
   things: materialsThings,
-  followers: [onAssignments],
+  subscribers: [onAssignments],
   jobs: [readDocument],
   schedules: [releaseDue, keepDocuments],
   course: materialsLife,

@@ -1,6 +1,6 @@
 /** Where materials are shown, and who sees them. */
 import type { Subject } from "#slices/courses/api.ts";
-import { openMaterials } from "./open-materials.ts";
+import { openMaterials } from "./contents/open-materials.ts";
 
 export const materialSubject: Subject = {
   kind: "material",

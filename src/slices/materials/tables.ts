@@ -1,10 +1,10 @@
 /** The tables of the materials slice. */
 import type { DocumentFormat } from "#engines/inspector/port.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
-import { jobFor } from "#kernel/job.ts";
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
-import { scheduleFor } from "#kernel/slice-schedule.ts";
+import { jobFor } from "#kernel/declare/job.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
+import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 
 export type MaterialKindName = "file" | "link" | "page";
 export type PrerequisiteKindName = "material" | "assignment";
@@ -142,9 +142,9 @@ export interface MaterialsTables {
     course_id: string;
   };
   material_groups: { material_id: string; group_id: string; course_id: string };
-  /** Assignments known from the feed, so that they can be placed and required. */
+  /** Assignments known from the event log, so that they can be placed and required. */
   course_assignments: CourseAssignmentsTable;
-  /** Who has submitted what, as known from the feed. */
+  /** Who has submitted what, as known from the event log. */
   assignments_handed_in: {
     person_id: string;
     course_id: string;

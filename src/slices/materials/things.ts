@@ -1,11 +1,11 @@
 /** What materials are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
-import { actsOn, type ThingKind } from "#kernel/things.ts";
-import { getCourseContents } from "./get-course-contents.ts";
-import { getCourseMaterial } from "./get-course-material.ts";
-import { getMaterial } from "./get-material.ts";
+import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
+import { getCourseContents } from "./contents/get-course-contents.ts";
+import { getCourseMaterial } from "./material/get-course-material.ts";
+import { getMaterial } from "./material/get-material.ts";
+import { updateMaterial } from "./material/update-material.ts";
 import type { MaterialsTables } from "./tables.ts";
-import { updateMaterial } from "./update-material.ts";
 
 const ofMaterial = ({ id }: { readonly id: string }) => ({ materialId: id });
 

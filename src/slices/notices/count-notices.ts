@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { personOf, signedIn } from "#kernel/policy.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { operation } from "./tables.ts";
 
 /** We count up to this number. After that, people see "more than". */

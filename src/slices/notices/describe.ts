@@ -1,6 +1,6 @@
 /** Writes a notification from the current state of its subject, which the reader may no longer be allowed to see. */
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { personOf } from "#kernel/policy.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { courseNames, coursesOf, type Subject, type Viewing } from "#slices/courses/api.ts";
 import { kindNamed } from "./kinds.ts";
 import type { Notice } from "./schema.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { personOf, signedIn } from "#kernel/policy.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { preferencesOf } from "./preferences.ts";
 import { NoticePreferences } from "./schema.ts";
 import { operation } from "./tables.ts";
-import { preferencesOf } from "./wishes.ts";
 
 /** Returns your notification settings, with defaults for what you haven't set. */
 export const getNoticePreferences = operation({

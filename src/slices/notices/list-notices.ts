@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { pageById, pageFields, pageOf } from "#kernel/paging.ts";
-import { personOf, signedIn } from "#kernel/policy.ts";
+import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { describe } from "./describe.ts";
 import { kindNames } from "./kinds.ts";
 import { Notice } from "./schema.ts";

@@ -6,7 +6,7 @@ import { Temporal } from "temporal-polyfill";
 import type { MailMode } from "./schema.ts";
 
 /** Someone's email settings. Minutes count from midnight, local time. */
-export interface MailWishes {
+export interface MailPreferences {
   readonly timeZone: string;
   readonly digestMinute: number;
   /** Null if there are no quiet hours. If the end isn't after the start, it is on the next day. */
@@ -14,22 +14,22 @@ export interface MailWishes {
 }
 
 /** The defaults. */
-export const usualWishes = { digestMinute: 17 * 60, quiet: { from: 21 * 60, to: 7 * 60 } } as const;
+export const defaultPreferences = { digestMinute: 17 * 60, quiet: { from: 21 * 60, to: 7 * 60 } } as const;
 
 /** When a notification created at `now` can be emailed. Milliseconds UTC, or null for never. */
-export function mailTime(mode: MailMode, now: number, wishes: MailWishes): number | null {
+export function mailTime(mode: MailMode, now: number, preferences: MailPreferences): number | null {
   switch (mode) {
     case "off":
       return null;
     case "at_once":
-      return afterQuiet(now, wishes);
+      return afterQuiet(now, preferences);
     case "digest":
-      return nextDigest(now, wishes);
+      return nextDigest(now, preferences);
   }
 }
 
 /** `now`, or the end of the quiet hours if it is during them. */
-export function afterQuiet(now: number, { quiet, timeZone }: MailWishes): number {
+export function afterQuiet(now: number, { quiet, timeZone }: MailPreferences): number {
   if (quiet === null || quiet.from === quiet.to) return now;
   const there = onWall(now, timeZone);
   const minute = there.hour * 60 + there.minute;
@@ -43,7 +43,7 @@ export function afterQuiet(now: number, { quiet, timeZone }: MailWishes): number
 }
 
 /** The next digest after `now`. If you choose a time in your quiet hours, it is still sent then. */
-export function nextDigest(now: number, { digestMinute, timeZone }: MailWishes): number {
+export function nextDigest(now: number, { digestMinute, timeZone }: MailPreferences): number {
   const today = onWall(now, timeZone).toPlainDate();
   const at = atMinute(today, digestMinute, timeZone);
   return at > now ? at : atMinute(today.add({ days: 1 }), digestMinute, timeZone);

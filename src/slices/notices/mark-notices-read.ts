@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { kindsMax } from "#kernel/contributions/declared-kinds.ts";
-import { personOf, signedIn } from "#kernel/policy.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { courseIdField, idField } from "#slices/courses/api.ts";
 import { markMax, NoticeKind, noticeIdField, subjectsMax } from "./schema.ts";
 import { operation } from "./tables.ts";

@@ -1,6 +1,6 @@
 /** Merges the notifications of two accounts of one person: what either has read is read. */
-import type { AccountMerge } from "#kernel/person-life.ts";
-import type { Step } from "#kernel/step.ts";
+import type { AccountMerge } from "#kernel/declare/person-life.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import type { NoticesTables } from "./tables.ts";
 
 const rowsPerStep = 100;

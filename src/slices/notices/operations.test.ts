@@ -19,7 +19,7 @@ const hourMs = 3_600_000;
 
 const call = <Output>({ test: kernel, people }: BuiltCourse, who: Persona, name: string, input = {}) =>
   kernel.must<Output>(people[who].token, name, input);
-/** Followers create jobs and so do schedules, so repeat until nothing is left. */
+/** Subscribers create jobs and so do schedules, so repeat until nothing is left. */
 const settle = async ({ test: { kernel } }: BuiltCourse) => {
   for (let round = 0; round < 3; round++) await kernel.settle();
 };

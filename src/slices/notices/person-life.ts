@@ -1,5 +1,5 @@
 /** Deletes notifications with the person's account. */
-import { personLifeFor } from "#kernel/person-life.ts";
+import { personLifeFor } from "#kernel/declare/person-life.ts";
 import { mergeInNotices } from "./merge-person.ts";
 import type { NoticesTables } from "./tables.ts";
 

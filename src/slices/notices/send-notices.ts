@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { lanes } from "#kernel/job.ts";
+import { lanes } from "#kernel/declare/job.ts";
 import { type Person, personById, schoolSettings, sendToPerson, timeZonesOf } from "#slices/identity/api.ts";
 import { describe } from "./describe.ts";
 import { kindNamed } from "./kinds.ts";

@@ -1,5 +1,5 @@
 /** Everything that belongs to the notices slice. */
-import type { Slice } from "#kernel/slice.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { countNotices } from "./count-notices.ts";
 import { noticesLife } from "./course-life.ts";
 import { getNoticePreferences } from "./get-notice-preferences.ts";
@@ -28,7 +28,7 @@ export const noticesSlice = {
     updateNoticePreferences,
     unsubscribe,
   ],
-  followers: [tellOfEvents],
+  subscribers: [tellOfEvents],
   jobs: [spreadNotice, remindStudents, sendNotices, trimNotices],
   schedules: [mailNotices, remindOfDueDates],
   migrations: [notices],

@@ -1,8 +1,8 @@
 /** The tables of the notices slice. */
-import { jobFor } from "#kernel/job.ts";
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
-import { scheduleFor } from "#kernel/slice-schedule.ts";
+import { jobFor } from "#kernel/declare/job.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
+import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { MailMode, NoticeKind } from "./schema.ts";
 
 /** A notification for one person. It has no text. That is written from its subject when it is shown. */

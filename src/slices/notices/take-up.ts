@@ -3,12 +3,12 @@
  * one after a pause, and beyond the daily limit they go into the digest. So no one is flooded, and nothing is sent
  * twice.
  */
-import type { Step } from "#kernel/step.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { nextDigest } from "./mail-time.ts";
+import { preferencesOfPeople } from "./preferences.ts";
 import { mailsPerDayMax } from "./schema.ts";
 import { sendNotices } from "./send-notices.ts";
 import { type NoticesTables, schedule } from "./tables.ts";
-import { wishesOf } from "./wishes.ts";
 
 /** The pause between two emails to one person, except digests. */
 export const pauseMs = 10 * 60_000;
@@ -91,8 +91,8 @@ async function putOff(
   const [last] = recent;
   if (last === undefined) return null;
   if (recent.length === mailsPerDayMax) {
-    const wishes = (await wishesOf(tx, [personId])).get(personId);
-    if (wishes !== undefined) return { mail_at: nextDigest(now, wishes), mail_as: "digest" };
+    const preferences = (await preferencesOfPeople(tx, [personId])).get(personId);
+    if (preferences !== undefined) return { mail_at: nextDigest(now, preferences), mail_as: "digest" };
   }
   return last.made_at > now - pauseMs ? { mail_at: last.made_at + pauseMs, mail_as: "at_once" } : null;
 }

@@ -1,13 +1,13 @@
-/** Turns events from the feed into notifications, once per person, even if it is repeated. */
+/** Turns events from the event log into notifications, once per person, even if it is repeated. */
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import type { ClusterFollower } from "#kernel/follower.ts";
+import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { CourseRole, membersOfCourse, notification } from "#slices/courses/api.ts";
 import { kindNamed, type News, newsOf } from "./kinds.ts";
 import { mailTime } from "./mail-time.ts";
+import { preferencesOfPeople } from "./preferences.ts";
 import { job, type NoticesTable, type NoticesTables } from "./tables.ts";
-import { wishesOf } from "./wishes.ts";
 
 /** People notified in one transaction. */
 const peoplePerStep = 200;
@@ -28,10 +28,10 @@ export async function tell(
 ): Promise<void> {
   if (personIds.length === 0) return;
   const declared = kindNamed(slices, kind);
-  const wishes = await wishesOf(database, personIds);
+  const preferences = await preferencesOfPeople(database, personIds);
   const rows: NoticesTable[] = personIds.map((personId) => {
-    const wish = wishes.get(personId);
-    const mode = wish?.mail(declared) ?? "off";
+    const request = preferences.get(personId);
+    const mode = request?.mail(declared) ?? "off";
     return {
       id: newId(),
       person_id: personId,
@@ -41,7 +41,7 @@ export async function tell(
       subject_id: subjectId,
       created_at: now,
       read_at: null,
-      mail_at: wish === undefined ? null : mailTime(mode, now, wish),
+      mail_at: request === undefined ? null : mailTime(mode, now, request),
       mail_as: mode === "off" ? null : mode,
       mail_id: null,
     };
@@ -90,7 +90,7 @@ function rulesOf(slices: Contributors) {
 }
 
 /** Follows events in courses. */
-export const tellOfEvents: ClusterFollower = {
+export const tellOfEvents: ClusterSubscriber = {
   where: "once",
   name: "notices.tellOfEvents",
   events: (slices) => rulesOf(slices).flatMap(({ when }) => when.events),

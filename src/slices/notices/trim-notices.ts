@@ -1,8 +1,8 @@
 /** Deletes old notifications, emails and reminders, a limited number at a time. */
 
 import { z } from "zod";
-import { lanes } from "#kernel/job.ts";
-import type { Step } from "#kernel/step.ts";
+import { lanes } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { noticeRetentionMs } from "./schema.ts";
 import { job, type NoticesTables } from "./tables.ts";
 

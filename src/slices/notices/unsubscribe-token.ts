@@ -1,6 +1,6 @@
 /** The unsubscribe link in each email. It can only stop emails of the same kind. */
 import { z } from "zod";
-import type { TokenSealer } from "#kernel/services.ts";
+import type { TokenSealer } from "#kernel/declare/services.ts";
 
 const purpose = "notices.unsubscribe";
 /** People find old emails. */

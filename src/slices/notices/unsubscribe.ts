@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { anyone } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { anyone } from "#kernel/declare/policy.ts";
 import { kindNames } from "./kinds.ts";
 import { NoticeKind } from "./schema.ts";
 import { operation } from "./tables.ts";

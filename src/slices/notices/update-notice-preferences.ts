@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { kindsMax } from "#kernel/contributions/declared-kinds.ts";
-import { invalidField, Refusal } from "#kernel/errors.ts";
-import { personOf, signedIn } from "#kernel/policy.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { kindNamed } from "./kinds.ts";
+import { preferencesOf, settingsOf } from "./preferences.ts";
 import { minuteOfDayField, NoticePreference, NoticePreferences } from "./schema.ts";
 import { operation } from "./tables.ts";
-import { preferencesOf, settingsOf } from "./wishes.ts";
 
 /** Changes the given notification settings, for everything that happens from now on. */
 export const updateNoticePreferences = operation({

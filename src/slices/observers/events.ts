@@ -1,5 +1,5 @@
 /** Events about links. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 type LinkFacts = { linkId: string; observerId: string; studentId: string };
 /** The observer can now see how the student is doing. */

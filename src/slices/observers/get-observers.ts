@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { denyNotFound, personOf, refusalOfDecision } from "#kernel/policy.ts";
+import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { personById } from "#slices/identity/api.ts";
 import { nameLinks } from "./links.ts";
 import { seesLinks } from "./policy.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { denyNotFound, personOf, refusalOfDecision } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { type Person, personById } from "#slices/identity/api.ts";
 import { linkRefusals, makeLink } from "./links.ts";
 import { linksOthers } from "./policy.ts";

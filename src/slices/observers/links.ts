@@ -1,8 +1,8 @@
 /** Creates, ends and reads links between observers and students. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { Refusal } from "#kernel/errors.ts";
-import type { Step } from "#kernel/step.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { mailPerson, peopleByIds } from "#slices/identity/api.ts";
 import { observerLinked, observerUnlinked } from "./events.ts";
 import { endedMail, linkedMail, observedMail } from "./mail-texts.ts";
@@ -35,7 +35,7 @@ export async function linkBetween(
 /** Links two people and emails both. If they're already linked, nothing changes. */
 export async function makeLink(
   step: LinkStep,
-  wish: {
+  options: {
     readonly observerId: string;
     readonly studentId: string;
     readonly origin: ObserverLinksTable["origin"];
@@ -43,10 +43,10 @@ export async function makeLink(
   },
 ): Promise<ObserverLink> {
   const { tx, now, newId, emit } = step;
-  const { observerId, studentId, origin, by } = wish;
+  const { observerId, studentId, origin, by } = options;
   if (observerId === studentId)
     throw new Refusal("observes_themselves", "People can't observe themselves. Choose two different people.");
-  const known = await linkBetween(tx, wish);
+  const known = await linkBetween(tx, options);
   if (known !== null) return nameLink(tx, known);
   if ((await countOf(tx, "student_id", studentId)) >= observersMax)
     throw new Refusal(

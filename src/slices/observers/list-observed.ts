@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
-import { personOf } from "#kernel/policy.ts";
+import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { linksOfObserver } from "./links.ts";
 import { seesLinks } from "./policy.ts";
 import { ObserverLink, personIdField } from "./schema.ts";

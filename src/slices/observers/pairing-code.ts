@@ -2,7 +2,7 @@
  * Pairing codes: short enough to read out over the phone. A code is derived from an id and the master key. The store
  * only has a keyed hash to find it.
  */
-import type { TokenSealer } from "#kernel/services.ts";
+import type { TokenSealer } from "#kernel/declare/services.ts";
 
 /** 32 characters, without 0 and O, 1 and I, which look alike. */
 const letters = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";

@@ -1,5 +1,5 @@
 /** Deletes links with either person's account. In an export, each only learns the other's name. */
-import { personLifeFor, personSectionFor } from "#kernel/person-life.ts";
+import { personLifeFor, personSectionFor } from "#kernel/declare/person-life.ts";
 import { nameLinks } from "./links.ts";
 import type { ObserversTables } from "./tables.ts";
 

@@ -2,7 +2,7 @@
  * Who observes whom, and what that allows: seeing how one student is doing in their courses, for as long as the link
  * exists. Other slices use these policies for their own data.
  */
-import { withFact } from "#kernel/explain-policy.ts";
+import { withFact } from "#kernel/access/explain-policy.ts";
 import {
   allow,
   allowIf,
@@ -15,8 +15,8 @@ import {
   type Policy,
   type Question,
   signedInPolicy,
-} from "#kernel/policy.ts";
-import { type Parameter, prepared } from "#kernel/prepared.ts";
+} from "#kernel/declare/policy.ts";
+import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import { studiesAtPresent } from "#slices/courses/api.ts";
 import { signedInThemselves } from "#slices/identity/api.ts";
 import type { ObserversTables } from "./tables.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { personOf } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { linkRefusals, makeLink } from "./links.ts";
 import { pairingCodeHash } from "./pairing-code.ts";
 import { pairsThemselves } from "./policy.ts";

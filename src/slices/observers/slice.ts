@@ -1,5 +1,5 @@
 /** Everything that belongs to the observers slice. */
-import type { Slice } from "#kernel/slice.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { createPairingCode } from "./create-pairing-code.ts";
 import { endLink } from "./end-link.ts";
 import { getObservers } from "./get-observers.ts";

@@ -1,6 +1,6 @@
 /** The tables of the observers slice. */
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
 
 /** A link between an observer and a student. The row is deleted when the link ends. The audit trail still shows it. */
 export interface ObserverLinksTable {

@@ -1,8 +1,8 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { personOf } from "#kernel/policy.ts";
-import { isLookedAs } from "#kernel/view.ts";
+import { isLookedAs } from "#kernel/access/view.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import {
   courseIdField,
   courseName,

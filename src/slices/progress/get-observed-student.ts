@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { personOf } from "#kernel/policy.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { peopleByIds, timeZonesOf } from "#slices/identity/api.ts";
 import { observesStudent } from "#slices/observers/api.ts";
 import { observedNow } from "./observed.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import type { Actor, Person } from "#kernel/actor.ts";
-import { personOf, signedIn } from "#kernel/policy.ts";
-import { isLookedAs } from "#kernel/view.ts";
+import { isLookedAs } from "#kernel/access/view.ts";
+import type { Actor, Person } from "#kernel/declare/actor.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { type AttendedCourse, attendedCourses } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
 import { recentReading } from "#slices/materials/api.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
-import { personOf, signedIn } from "#kernel/policy.ts";
+import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
 import { linksAfter } from "#slices/observers/api.ts";
 import { observedNow } from "./observed.ts";

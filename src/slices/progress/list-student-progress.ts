@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
+import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import {
   courseIdField,
   lastActive,

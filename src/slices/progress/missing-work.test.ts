@@ -5,7 +5,7 @@ import { seededRandom } from "#base/random.ts";
 import { personToken } from "#kernel/testing.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
-import type { MySubmission } from "../assignments/submission-schema.ts";
+import type { MySubmission } from "../assignments/submissions/submission-schema.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import type { GradeCell } from "../grades/schema.ts";

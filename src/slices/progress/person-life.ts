@@ -1,5 +1,5 @@
 /** Deletes someone's visits with their account. */
-import { personLifeFor } from "#kernel/person-life.ts";
+import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { ProgressTables } from "./tables.ts";
 
 export const progressPerson = personLifeFor<ProgressTables>()({

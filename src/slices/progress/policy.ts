@@ -2,7 +2,7 @@
  * Who may see whose progress: students their own, instructors that of everyone in their course, observers their
  * students'.
  */
-import { anyOf, type Policy } from "#kernel/policy.ts";
+import { anyOf, type Policy } from "#kernel/declare/policy.ts";
 import { coursePolicy, decideResults, teachesCourse } from "#slices/courses/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 

@@ -1,6 +1,6 @@
 /** Everything that belongs to the progress slice. */
-import type { Slice } from "#kernel/slice.ts";
-import { actsOn } from "#kernel/things.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { actsOn } from "#kernel/declare/things.ts";
 import { getCourseProgress } from "./get-course-progress.ts";
 import { getObservedStudent } from "./get-observed-student.ts";
 import { getToday } from "./get-today.ts";

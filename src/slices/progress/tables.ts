@@ -1,6 +1,6 @@
 /** The tables of the progress slice. Everything else is calculated from other slices. */
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
 
 /** When someone visited their home page. What came after the previous visit is new to them. */
 export interface TodayVisitsTable {

@@ -10,7 +10,10 @@ import { tablesOf } from "#engines/store/port.ts";
 import { personToken } from "#kernel/testing.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
-import type { MySubmission, ObservedWork as ObservedWorkSchema } from "../assignments/submission-schema.ts";
+import type {
+  MySubmission,
+  ObservedWork as ObservedWorkSchema,
+} from "../assignments/submissions/submission-schema.ts";
 import type { AssignmentsTables } from "../assignments/tables.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
 import type { CoursesTables } from "../courses/tables.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { personOf } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { asksTheSame } from "./policy.ts";
 import { QueryThread, queryIdField, samesMax } from "./schema.ts";
 import { operation } from "./tables.ts";

@@ -1,6 +1,6 @@
 /** Deletes questions and their files with a course. They are never copied, because they belong to people. */
-import { courseLifeFor } from "#kernel/course-life.ts";
-import { queryFiles } from "./attachments.ts";
+import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { queryFiles } from "./attachments/attachments.ts";
 import type { QueriesTables } from "./tables.ts";
 
 const rowsAtOnce = 300;

@@ -1,13 +1,13 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import type { Actor } from "#kernel/actor.ts";
-import { invalidField, Refusal } from "#kernel/errors.ts";
-import { personOf } from "#kernel/policy.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { assignmentIdField, assignmentsSeenBy } from "#slices/assignments/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { materialIdField, openMaterials } from "#slices/materials/api.ts";
-import { queryFiles } from "./attachments.ts";
+import { queryFiles } from "./attachments/attachments.ts";
 import { queryCreated } from "./events.ts";
 import { asksInCourse } from "./policy.ts";
 import { queryOf } from "./queries.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { editRefusals, keepRevision, requireEditable } from "./edits.ts";
 import { queryChanged } from "./events.ts";

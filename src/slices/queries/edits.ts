@@ -1,5 +1,5 @@
 /** Edits questions and answers, and keeps earlier versions. */
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { Db } from "./queries.ts";
 import { editsMax } from "./schema.ts";
 import type { QueryRevisionsTable } from "./tables.ts";

@@ -1,5 +1,5 @@
 /** Events about questions. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
+import { eventType } from "#kernel/declare/event.ts";
 
 type QueryFacts = { queryId: string; courseId: string };
 export const queryCreated = eventType<QueryFacts & { askerId: string }>("query.created");

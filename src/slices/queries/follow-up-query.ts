@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
-import { personOf } from "#kernel/policy.ts";
-import { queryFiles } from "./attachments.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { queryFiles } from "./attachments/attachments.ts";
 import { queryFollowedUp } from "./events.ts";
 import { asksOn } from "./policy.ts";
 import { lifeOf, moveQuery } from "./queries.ts";

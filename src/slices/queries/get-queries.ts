@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import type { Actor } from "#kernel/actor.ts";
-import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { assignmentIdField } from "#slices/assignments/api.ts";
 import { courseIdField, coursesOf, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { materialIdField } from "#slices/materials/api.ts";

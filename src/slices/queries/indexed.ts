@@ -1,7 +1,13 @@
 /** What search can find of questions: the question, and each answer separately. */
 import { tablesOf } from "#engines/store/port.ts";
-import { on } from "#kernel/event.ts";
-import { editionOf, idsOf, plainText, type SourceChange, searchable } from "#kernel/indexed-source.ts";
+import { on } from "#kernel/declare/event.ts";
+import {
+  editionOf,
+  idsOf,
+  plainText,
+  type SourceChange,
+  searchable,
+} from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse, audienceOfPerson, audienceOfStaff } from "#slices/courses/api.ts";
 import { queryAnswered, queryChanged, queryCreated, queryFollowedUp } from "./events.ts";
 import { queriesSeenBy } from "./seen-queries.ts";

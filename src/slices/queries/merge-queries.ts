@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { invalidField, Refusal } from "#kernel/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { queryMerged } from "./events.ts";
 import { teachesQuery } from "./policy.ts";
 import { lifeOf, moveQuery } from "./queries.ts";

@@ -1,5 +1,5 @@
 /** Who is notified about questions and answers. */
-import { on } from "#kernel/event.ts";
+import { on } from "#kernel/declare/event.ts";
 import { notification, staffRoles } from "#slices/courses/api.ts";
 import { queryAnswered, queryCreated, queryFollowedUp, queryMerged } from "./events.ts";
 import { querySubject } from "./subjects.ts";

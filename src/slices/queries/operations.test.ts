@@ -1,7 +1,7 @@
 /** Questions from the users' view: asking, answering, and who never learns of one. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { encodeCursor } from "#kernel/paging.ts";
+import { encodeCursor } from "#kernel/declare/paging.ts";
 import { buildAssignment } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";

@@ -2,8 +2,8 @@
  * Who may ask, see and answer questions. A question is between the student who asked and the instructors. If the
  * student shares it with the class, other students can see and answer it. Observers see none.
  */
-import { withFact } from "#kernel/explain-policy.ts";
-import { allow, type Decision, denyForbidden, denyNotFound, isPerson } from "#kernel/policy.ts";
+import { withFact } from "#kernel/access/explain-policy.ts";
+import { allow, type Decision, denyForbidden, denyNotFound, isPerson } from "#kernel/declare/policy.ts";
 import {
   type CourseAccess,
   coursePolicy,

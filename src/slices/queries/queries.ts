@@ -1,7 +1,7 @@
 /** Reads and changes the rows of questions, for the operations of this slice. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import type { Actor } from "#kernel/actor.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { decideSee } from "./policy.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { present } from "#base/assert.ts";
 import { type Command, runTranscript } from "#base/data-driven.ts";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import {
   answer,
   answerAsClassmate,

@@ -2,7 +2,7 @@
  * The life of a question as a state machine: open until answered, closed when done, and open again if needed. A step
  * returns the next state or throws the refusal that the person sees.
  */
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { QueryState } from "./schema.ts";
 
 export interface QueryLife {

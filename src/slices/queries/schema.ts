@@ -1,7 +1,7 @@
 /** The API's types for questions, and all limits. */
 import { z } from "zod";
-import { FileReference } from "#kernel/held-blobs.ts";
-import { lineField } from "#kernel/line-field.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 
 export const titleLengthMax = 200;

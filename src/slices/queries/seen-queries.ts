@@ -1,7 +1,7 @@
 /** Which questions someone may read in any course, given their ids. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { Actor } from "#kernel/actor.ts";
-import { editionOf } from "#kernel/indexed-source.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { viewerIn } from "./queries.ts";
 import type { QueriesTables } from "./tables.ts";
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { queryChanged } from "./events.ts";
 import { settlesQuery } from "./policy.ts";
 import { anonymousField, QueryThread, queryIdField, Visibility } from "./schema.ts";

@@ -1,7 +1,7 @@
 /** The tables of the queries slice. */
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { operationFor } from "#kernel/operation.ts";
-import type { TableFacts } from "#kernel/slice.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
 import type { AuthorRole, PostKind, QueryState, Visibility } from "./schema.ts";
 
 export interface QueriesTable {

@@ -1,7 +1,7 @@
 /** What questions are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
-import { actsOn, type ThingKind } from "#kernel/things.ts";
-import { answerQuery } from "./answer-query.ts";
+import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
+import { answerQuery } from "./answers/answer-query.ts";
 import { closeQuery } from "./close-query.ts";
 import { getQuery } from "./get-query.ts";
 import type { QueriesTables } from "./tables.ts";

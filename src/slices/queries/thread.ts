@@ -1,7 +1,7 @@
 /** A question with everything below it that the viewer may read. */
-import type { Actor } from "#kernel/actor.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { attachmentOf, queryFiles } from "./attachments.ts";
+import { attachmentOf, queryFiles } from "./attachments/attachments.ts";
 import { type Db, isAskerKnown, queriesOf, type Viewer, viewerIn } from "./queries.ts";
 import { type Answer, answeringMsMax, type QueryThread } from "./schema.ts";
 import type { AnswersTable, QueriesTable } from "./tables.ts";

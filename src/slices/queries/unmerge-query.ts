@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { queryUnmerged } from "./events.ts";
 import { teachesQuery } from "./policy.ts";
 import { moveQuery } from "./queries.ts";

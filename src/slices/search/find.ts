@@ -1,10 +1,10 @@
 /** Finds what the person may see: the index suggests results, and each is checked again on the read's snapshot. */
 import type { Database } from "#engines/store/port.ts";
 import type { IndexHit, Marked, TextIndex, TextQuestion } from "#engines/text-index/port.ts";
-import type { Actor } from "#kernel/actor.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { feedEnd } from "#kernel/feed-ends.ts";
-import { type ReadableSource, searchable } from "#kernel/indexed-source.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { type ReadableSource, searchable } from "#kernel/declare/indexed-source.ts";
+import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import {
   audienceOfCourse,
   audienceOfPerson,
@@ -14,7 +14,14 @@ import {
   loadCourseAccess,
   teaches,
 } from "#slices/courses/api.ts";
-import { hitsMax, type Place, placesMax, type ResultKind, type SearchResult, waitMsMax } from "./schema.ts";
+import {
+  type HitLocation,
+  hitsMax,
+  placesMax,
+  type ResultKind,
+  type SearchResult,
+  waitMsMax,
+} from "./schema.ts";
 
 export interface Search {
   readonly read: <Result>(work: (database: Database) => Promise<Result>) => Promise<Result>;
@@ -37,7 +44,7 @@ export async function progressOf(
   { read, textIndex }: Search,
   { wait }: { readonly wait: boolean },
 ): Promise<{ readonly isCurrent: boolean; readonly isReading: boolean }> {
-  const end = await read(feedEnd);
+  const end = await read(eventLogEnd);
   const isCurrent = textIndex.knownPosition >= end || (wait && (await textIndex.reaches(end, waitMsMax)));
   const { queuedFiles } = await textIndex.status();
   return { isCurrent, isReading: queuedFiles > 0 };
@@ -113,7 +120,7 @@ export async function placed(
   const excerpts = ids.length === 0 ? new Map() : await textIndex.excerpts(ids, words);
   return shown.map(({ kind, sourceId, source, hits }) => ({
     ...{ kind, sourceId, sha256: source.sha256, edition: source.edition },
-    places: hits.flatMap((hit): Place[] => {
+    places: hits.flatMap((hit): HitLocation[] => {
       const excerpt = excerpts.get(hit.entryId);
       return excerpt === undefined ? [] : [placeOf(hit, excerpt)];
     }),
@@ -133,7 +140,7 @@ export interface Placed {
   readonly sourceId: string;
   readonly sha256: string | undefined;
   readonly edition: string | undefined;
-  readonly places: readonly Place[];
+  readonly places: readonly HitLocation[];
 }
 
 /** The results that the person may see on this snapshot, for the API. */
@@ -174,7 +181,7 @@ export async function resultsOf(
 function placeOf(
   { place }: IndexHit,
   { heading, excerpt }: { readonly heading: string; readonly excerpt: Marked },
-): Place {
+): HitLocation {
   const [name = "", value = ""] = place.split("=");
   return {
     page: name === "page" ? Number(value) : null,

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { feedEnd } from "#kernel/feed-ends.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
+import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { operation } from "./tables.ts";
 
 export const getIndexState = operation({
@@ -14,7 +14,7 @@ export const getIndexState = operation({
       position: z
         .int()
         .meta({ description: "The position of the index in the feed. -1 while it's being built." }),
-      feedPosition: z.int().meta({ description: "The latest position in the feed." }),
+      eventPosition: z.int().meta({ description: "The latest position in the feed." }),
       entries: z
         .int()
         .meta({ description: "The number of pages, sections, answers and other texts in the index." }),
@@ -27,5 +27,5 @@ export const getIndexState = operation({
     .meta({ id: "IndexState" }),
   policy: hasRole("admin"),
   prepare: async ({ textIndex }) => ({ position: textIndex.knownPosition, ...(await textIndex.status()) }),
-  handle: async ({ db, facts }) => ({ ...facts, feedPosition: await feedEnd(db) }),
+  handle: async ({ db, facts }) => ({ ...facts, eventPosition: await eventLogEnd(db) }),
 });

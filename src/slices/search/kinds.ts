@@ -1,6 +1,6 @@
 /** Everything that search can find, from the slices that own it. */
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { searchable } from "#kernel/indexed-source.ts";
+import { searchable } from "#kernel/declare/indexed-source.ts";
 
 /** Increase this to rebuild all indexes, for example if texts are split differently or one kind replaces another. */
 const formatChanges = 0;

@@ -8,9 +8,9 @@ import { BlobError } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { documentFormatOf, UnreadableFile } from "#engines/inspector/port.ts";
 import type { QueuedFile } from "#engines/text-index/port.ts";
-import type { IndexEntry } from "#kernel/indexed-source.ts";
-import type { NodeSchedule } from "#kernel/node-schedule.ts";
-import type { Services } from "#kernel/services.ts";
+import type { IndexEntry } from "#kernel/declare/indexed-source.ts";
+import type { NodeSchedule } from "#kernel/declare/node-schedule.ts";
+import type { Services } from "#kernel/declare/services.ts";
 import { sectionsOf } from "./sections.ts";
 
 /** The rest of a text file isn't indexed. */

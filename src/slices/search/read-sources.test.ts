@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Database } from "#engines/store/port.ts";
-import type { IndexedKind } from "#kernel/indexed-source.ts";
+import type { IndexedKind } from "#kernel/declare/indexed-source.ts";
 import { readSources } from "./read-sources.ts";
 
 const database = {} as Database;

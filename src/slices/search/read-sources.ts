@@ -1,7 +1,7 @@
 /** Reads things for the index. One that can't be read is left out and reported, so that it doesn't stop the others. */
 import type { Database } from "#engines/store/port.ts";
-import type { IndexedKind, SourceChange } from "#kernel/indexed-source.ts";
-import type { Log } from "#kernel/kernel.ts";
+import type { IndexedKind, SourceChange } from "#kernel/declare/indexed-source.ts";
+import type { Log } from "#kernel/declare/log.ts";
 
 export async function readSources(
   kind: Pick<IndexedKind, "kind" | "changes">,

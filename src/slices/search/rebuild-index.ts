@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { invalidField } from "#kernel/errors.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { indexRebuildAsked } from "./events.ts";
 import { operation } from "./tables.ts";
 
 /**
- * Rebuilds the search index, if an admin has reason to doubt it. The request goes through the feed, so that each node
+ * Rebuilds the search index, if an admin has reason to doubt it. The request goes through the event log, so that each node
  * gets it, even if it is down now.
  */
 export const rebuildIndex = operation({

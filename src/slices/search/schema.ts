@@ -33,7 +33,7 @@ export const inCourseField = courseIdField
   .meta({ description: "Return only results in this course." });
 
 /** Where the words are in a result, with the lines around them. */
-export const Place = z
+export const HitLocation = z
   .object({
     page: z.int().nullable().meta({ description: "The page of a PDF, starting at 1. Otherwise null." }),
     heading: z.string().nullable().meta({ description: "The heading above the text, if there is one." }),
@@ -50,7 +50,7 @@ export const Place = z
     }),
   })
   .meta({ id: "Place" });
-export type Place = z.output<typeof Place>;
+export type HitLocation = z.output<typeof HitLocation>;
 
 export const SearchResult = z
   .object({
@@ -58,7 +58,7 @@ export const SearchResult = z
     sourceId: z.string().meta({ description: "The id of what was found." }),
     course: CourseName,
     title: z.string(),
-    places: z.array(Place),
+    places: z.array(HitLocation),
     path: pathField,
   })
   .meta({ id: "SearchResult" });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/paging.ts";
+import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { find, placed, progressOf, resultsOf, type Search } from "./find.ts";
 import { searches } from "./policy.ts";
 import { IndexProgress, inCourseField, kindsField, SearchResult, textField } from "./schema.ts";

@@ -1,5 +1,5 @@
 /** Splits texts into places that can be opened: the sections of Markdown. */
-import { type IndexEntry, plainText } from "#kernel/indexed-source.ts";
+import { type IndexEntry, plainText } from "#kernel/declare/indexed-source.ts";
 
 /** How much of a text to read at a time. */
 const portionLettersMax = 16 * 1024;

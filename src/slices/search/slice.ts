@@ -1,9 +1,9 @@
 /** Everything that belongs to the search slice. */
-import { holdsNobody } from "#kernel/person-life.ts";
-import type { Slice } from "#kernel/slice.ts";
+import { holdsNobody } from "#kernel/declare/person-life.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { findSimilar } from "./find-similar.ts";
-import { followFeed } from "./follow-feed.ts";
 import { getIndexState } from "./get-index-state.ts";
+import { indexEvents } from "./index-events.ts";
 import { readFiles } from "./read-files.ts";
 import { rebuildIndex } from "./rebuild-index.ts";
 import { search } from "./search.ts";
@@ -15,7 +15,7 @@ export const searchSlice = {
   operations: [search, findSimilar, getIndexState, rebuildIndex],
   migrations: [],
   tables: {},
-  followers: [followFeed],
+  subscribers: [indexEvents],
   nodeSchedules: [readFiles],
   person: holdsNobody,
 } as const satisfies Slice;

@@ -1,11 +1,11 @@
 /** The API's types for the audit trail. Times are milliseconds UTC. */
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
-import type { AuditEntry as KeptEntry } from "#kernel/audit.ts";
-import { invalidField } from "#kernel/errors.ts";
-import { instantField } from "#kernel/instant-field.ts";
-import type { Slice } from "#kernel/slice.ts";
-import { type NamedThing, nameThings } from "#kernel/things.ts";
+import type { AuditEntry as KeptEntry } from "#kernel/audit/audit.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { type NamedThing, nameThings } from "#kernel/declare/things.ts";
 import { idField } from "./schema.ts";
 
 const nameLengthMax = 200;

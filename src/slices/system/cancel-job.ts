@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { Refusal } from "#kernel/errors.ts";
-import { findJob, withdrawJob } from "#kernel/job-admin.ts";
-import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { findJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
 import { idField, Job, operation, withTitle } from "./schema.ts";
 
 /** Cancels a job. If it is running, it is told to stop and its result is discarded. */

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
-import { hasRole } from "#kernel/policy.ts";
-import { blobsInUse, checkBlob, countBlobsInUse, holdersOf } from "#kernel/scrub.ts";
-import type { Slice } from "#kernel/slice.ts";
-import { nameThings } from "#kernel/things.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { nameThings } from "#kernel/declare/things.ts";
+import { blobsInUse, checkBlob, countBlobsInUse, holdersOf } from "#kernel/files/scrub.ts";
 import { operation } from "./schema.ts";
 
 const count = z.int().nonnegative();

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { auditPage } from "#kernel/audit-search.ts";
-import { csvText } from "#kernel/csv-text.ts";
-import { hasRole } from "#kernel/policy.ts";
-import { TextFile } from "#kernel/text-file.ts";
+import { auditPage } from "#kernel/audit/audit-search.ts";
+import { csvText } from "#kernel/csv/csv-text.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
+import { TextFile } from "#kernel/files/text-file.ts";
 import { type AuditEntry, auditFilterFields, namedEntries, requireRange } from "./audit-schema.ts";
 import { operation } from "./schema.ts";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { countHeldJobs } from "#kernel/job-admin.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
+import { countHeldJobs } from "#kernel/jobs/job-admin.ts";
 import { operation } from "./schema.ts";
 
 export const getRestore = operation({

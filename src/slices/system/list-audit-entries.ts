@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { auditPage } from "#kernel/audit-search.ts";
-import { pageFields, pageOf } from "#kernel/paging.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { auditPage } from "#kernel/audit/audit-search.ts";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { AuditEntry, auditFilterFields, namedEntries, requireRange } from "./audit-schema.ts";
 import { operation } from "./schema.ts";
 

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { jobPage } from "#kernel/job-admin.ts";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
+import { jobPage } from "#kernel/jobs/job-admin.ts";
 import { jobStateField } from "#kernel/jobs/progress.ts";
-import { pageFields, pageOf } from "#kernel/paging.ts";
-import { hasRole } from "#kernel/policy.ts";
 import { Job, operation, withTitle } from "./schema.ts";
 
 /** Lists jobs, newest first. Parked ones have failed and need attention. */

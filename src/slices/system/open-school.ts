@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { hasRole } from "#kernel/policy.ts";
-import { openCopy } from "#kernel/restored-copy.ts";
+import { openCopy } from "#kernel/access/restored-copy.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { operation } from "./schema.ts";
 
 /** Opens a school that was restored from a backup: everyone can use it, and email is sent. It's safe to repeat. */

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { Refusal } from "#kernel/errors.ts";
-import { findJob, requeueJob } from "#kernel/job-admin.ts";
-import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/policy.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { findJob, requeueJob } from "#kernel/jobs/job-admin.ts";
 import { idField, Job, operation, withTitle } from "./schema.ts";
 
 /** Gives a parked job all its attempts again. If it is waiting or running, nothing changes, so it's safe to repeat. */

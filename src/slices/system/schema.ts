@@ -1,9 +1,9 @@
 /** The API's types for the system slice. Times are milliseconds UTC. */
 import { z } from "zod";
-import type { JobEntry } from "#kernel/job-admin.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import type { JobEntry } from "#kernel/jobs/job-admin.ts";
 import { JobProgress, jobStateField } from "#kernel/jobs/progress.ts";
-import { operationFor } from "#kernel/operation.ts";
-import type { Slice } from "#kernel/slice.ts";
 
 /** Operations without tables of their own. Jobs and audit entries belong to the kernel. */
 export const operation = operationFor<Record<never, never>>();

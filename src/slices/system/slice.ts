@@ -1,7 +1,7 @@
 /** Everything that belongs to the system slice. */
 
-import { holdsNobody } from "#kernel/person-life.ts";
-import type { Slice } from "#kernel/slice.ts";
+import { holdsNobody } from "#kernel/declare/person-life.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { cancelJob } from "./cancel-job.ts";
 import { checkFiles } from "./check-files.ts";
 import { exportAuditEntries } from "./export-audit-entries.ts";

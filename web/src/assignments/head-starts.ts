@@ -12,6 +12,6 @@ export const headStarts = [
     }),
     read("assignments.getAssignment", { assignmentId }),
     read("assignments.getRubric", { assignmentId }),
-    import("./get-assignment.tsx"),
+    import("./assignment/get-assignment.tsx"),
   ]),
 ];

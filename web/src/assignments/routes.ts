@@ -6,28 +6,31 @@ export const assignmentsRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "assignments",
-    component: lazyRouteComponent(() => import("./list-assignments.tsx"), "AssignmentsPage"),
+    component: lazyRouteComponent(() => import("./assignment/list-assignments.tsx"), "AssignmentsPage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/assignments/$assignmentId",
-    component: lazyRouteComponent(() => import("./get-assignment.tsx"), "AssignmentPage"),
+    component: lazyRouteComponent(() => import("./assignment/get-assignment.tsx"), "AssignmentPage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/assignments/$assignmentId/submissions",
-    component: lazyRouteComponent(() => import("./get-submitted-assignment.tsx"), "SubmissionsPage"),
+    component: lazyRouteComponent(
+      () => import("./submissions/get-submitted-assignment.tsx"),
+      "SubmissionsPage",
+    ),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/assignments/$assignmentId/rubric",
-    component: lazyRouteComponent(() => import("./edit-rubric.tsx"), "RubricPage"),
+    component: lazyRouteComponent(() => import("./rubrics/edit-rubric.tsx"), "RubricPage"),
   }),
   createRoute({
     getParentRoute: () => frame,
     path: "courses/$courseId/assignments/$assignmentId/grade",
     validateSearch: (search: Readonly<Record<string, unknown>>): { submission?: string } =>
       typeof search.submission === "string" ? { submission: search.submission } : {},
-    component: lazyRouteComponent(() => import("./grade-submission.tsx"), "GradePage"),
+    component: lazyRouteComponent(() => import("./grading/grade-submission.tsx"), "GradePage"),
   }),
 ] as const;

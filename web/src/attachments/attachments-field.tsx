@@ -1,7 +1,7 @@
 /** Files that people add while they write a text. They're kept with the form's draft until it's sent. */
 import { useRef } from "react";
-import { useUploads } from "../materials/upload-queue.ts";
-import { useKeptState } from "../ui/draft.tsx";
+import { useUploads } from "../materials/uploads/upload-queue.ts";
+import { useKeptState } from "../ui/forms/draft.tsx";
 import { useText } from "../ui/text.ts";
 import { type Attached, AttachmentList } from "./attachment-list.tsx";
 import { UploadField } from "./upload-field.tsx";

@@ -1,7 +1,7 @@
 /** An area to drop files on, and the progress of their uploads. */
-import { UploadList } from "../materials/upload-list.tsx";
-import type { Uploads } from "../materials/upload-queue.ts";
-import { FileDrop, type FileDropProps } from "../ui/file-drop.tsx";
+import { UploadList } from "../materials/uploads/upload-list.tsx";
+import type { Uploads } from "../materials/uploads/upload-queue.ts";
+import { FileDrop, type FileDropProps } from "../ui/forms/file-drop.tsx";
 
 export interface UploadFieldProps extends Omit<FileDropProps, "many" | "onFiles"> {
   /** From `useUploads`. */

@@ -3,7 +3,7 @@
  * arrow keys move between days.
  */
 import { type KeyboardEvent, useRef } from "react";
-import { hueOf } from "../courses/spine.tsx";
+import { hueOf } from "../courses/course/spine.tsx";
 import { useText } from "../ui/text.ts";
 import { type Day, daysLater } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";

@@ -1,6 +1,6 @@
 /** The next 7 days on the home page. Due dates are left out, because the page already lists them. */
 import { Link } from "@tanstack/react-router";
-import { zoneName } from "../assignments/local-time.ts";
+import { zoneName } from "../assignments/deadlines/local-time.ts";
 import { useRead } from "../data.ts";
 import { useText } from "../ui/text.ts";
 import { comingWeek } from "./coming-week.ts";

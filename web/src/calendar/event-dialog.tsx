@@ -1,16 +1,16 @@
 /** Creates an event, once or weekly, or edits one. */
 import { useState } from "react";
 import { numberIn } from "../../../src/base/typed-number.ts";
-import { CourseDateField } from "../assignments/course-date-field.tsx";
-import { instantOf } from "../assignments/course-time.ts";
+import { CourseDateField } from "../assignments/deadlines/course-date-field.tsx";
+import { instantOf } from "../assignments/deadlines/course-time.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { Button } from "../ui/button.tsx";
-import { Select } from "../ui/choices.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { TextField } from "../ui/fields.tsx";
-import { Form } from "../ui/form.tsx";
-import { NumberField } from "../ui/number-field.tsx";
+import { Select } from "../ui/forms/choices.tsx";
+import { TextField } from "../ui/forms/fields.tsx";
+import { Form } from "../ui/forms/form.tsx";
+import { NumberField } from "../ui/forms/number-field.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./messages.ts";

@@ -4,11 +4,11 @@
  */
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { zoneName } from "../assignments/local-time.ts";
+import { zoneName } from "../assignments/deadlines/local-time.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { Button, IconButton } from "../ui/button.tsx";
-import { Select } from "../ui/choices.tsx";
+import { Select } from "../ui/forms/choices.tsx";
 import { useMedia } from "../ui/media.ts";
 import { EmptyState, PageHead } from "../ui/pieces.tsx";
 import { Segments } from "../ui/segments.tsx";
@@ -56,8 +56,8 @@ export function CalendarPage() {
   const timeZone = zoneName();
   const today = dayAt(Date.now(), timeZone);
   const day = dayOfAddress(address.day, Date.now(), timeZone);
-  const wished = isView(address.view) ? address.view : "month";
-  const view: View = isNarrow ? "agenda" : wished;
+  const requested = isView(address.view) ? address.view : "month";
+  const view: View = isNarrow ? "agenda" : requested;
   const days = daysShown({ view, day, timeZone, firstWeekday: firstWeekday() });
   const [first, last] = [days[0], days.at(-1)];
   const calendar = useRead("calendar.getCalendar", { from: first?.from ?? 0, to: last?.to ?? 1 });

@@ -5,6 +5,6 @@ export function loadCourseLayout(courseId: string, { read }: Reader): readonly P
   return [
     read("courses.getCourse", { courseId }),
     read("courses.countUnreadAnnouncements", { courseId }),
-    import("./get-course.tsx"),
+    import("./course/get-course.tsx"),
   ];
 }

@@ -1,14 +1,14 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { column, course, frame, root } from "../frame/layouts.tsx";
-import { JoinCoursePage } from "./join-course.tsx";
-import { CoursesPage } from "./list-courses.tsx";
+import { CoursesPage } from "./course/list-courses.tsx";
+import { JoinCoursePage } from "./members/join-course.tsx";
 
 export const coursesRoutes = [
   createRoute({
     getParentRoute: () => root,
     path: "enrol",
-    component: lazyRouteComponent(() => import("./open-course-link.tsx"), "EnrolPage"),
+    component: lazyRouteComponent(() => import("./members/open-course-link.tsx"), "EnrolPage"),
   }),
   createRoute({
     getParentRoute: () => column,
@@ -18,29 +18,29 @@ export const coursesRoutes = [
   createRoute({
     getParentRoute: () => column,
     path: "terms",
-    component: lazyRouteComponent(() => import("./list-terms.tsx"), "TermsPage"),
+    component: lazyRouteComponent(() => import("./terms/list-terms.tsx"), "TermsPage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "trash",
-    component: lazyRouteComponent(() => import("./list-trashed-courses.tsx"), "TrashPage"),
+    component: lazyRouteComponent(() => import("./course/list-trashed-courses.tsx"), "TrashPage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "storage",
-    component: lazyRouteComponent(() => import("./list-course-storage.tsx"), "StoragePage"),
+    component: lazyRouteComponent(() => import("./storage/list-course-storage.tsx"), "StoragePage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/settings",
-    component: lazyRouteComponent(() => import("./course-settings.tsx"), "CourseSettingsPage"),
+    component: lazyRouteComponent(() => import("./course/course-settings.tsx"), "CourseSettingsPage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/copy",
     validateSearch: (search: Readonly<Record<string, unknown>>): { copy?: string } =>
       typeof search.copy === "string" ? { copy: search.copy } : {},
-    component: lazyRouteComponent(() => import("./copy-course.tsx"), "CopyCoursePage"),
+    component: lazyRouteComponent(() => import("./copies/copy-course.tsx"), "CopyCoursePage"),
   }),
   createRoute({
     getParentRoute: () => column,
@@ -52,17 +52,20 @@ export const coursesRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "announcements",
-    component: lazyRouteComponent(() => import("./list-announcements.tsx"), "AnnouncementsPage"),
+    component: lazyRouteComponent(
+      () => import("./announcements/list-announcements.tsx"),
+      "AnnouncementsPage",
+    ),
   }),
   createRoute({
     getParentRoute: () => course,
     path: "announcements/$announcementId",
-    component: lazyRouteComponent(() => import("./get-announcement.tsx"), "AnnouncementPage"),
+    component: lazyRouteComponent(() => import("./announcements/get-announcement.tsx"), "AnnouncementPage"),
   }),
   createRoute({
     getParentRoute: () => course,
     path: "people",
-    component: lazyRouteComponent(() => import("./list-enrolments.tsx"), "CoursePeoplePage"),
+    component: lazyRouteComponent(() => import("./members/list-enrolments.tsx"), "CoursePeoplePage"),
   }),
   createRoute({
     getParentRoute: () => course,
@@ -77,13 +80,13 @@ export const coursesRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "groups",
-    component: lazyRouteComponent(() => import("./list-groups.tsx"), "GroupsPage"),
+    component: lazyRouteComponent(() => import("./groups/list-groups.tsx"), "GroupsPage"),
   }),
   createRoute({
     getParentRoute: () => frame,
     path: "courses/$courseId/qr",
     validateSearch: (search: Readonly<Record<string, unknown>>): { link?: string } =>
       typeof search.link === "string" ? { link: search.link } : {},
-    component: lazyRouteComponent(() => import("./join-qr.tsx"), "JoinQrPage"),
+    component: lazyRouteComponent(() => import("./members/join-qr.tsx"), "JoinQrPage"),
   }),
 ] as const;

@@ -4,8 +4,8 @@ import { Link, Outlet } from "@tanstack/react-router";
 import { Fragment, useEffect, useState, useSyncExternalStore } from "react";
 import { command } from "../client.ts";
 import { connection, onConnection } from "../connection.ts";
+import { hueOf } from "../courses/course/spine.tsx";
 import { ArchivedBanner } from "../courses/if-open.tsx";
-import { hueOf } from "../courses/spine.tsx";
 import { usePages, useRead } from "../data.ts";
 import { openDraftsOf } from "../drafts.ts";
 import { useReadNotices } from "../notices/use-read-notices.ts";
@@ -111,7 +111,7 @@ function FrameOf({ me }: { readonly me: Me }) {
   );
 }
 
-function PlaceLinks(props: { readonly places: readonly Place[]; readonly className: string }) {
+function PlaceLinks(props: { readonly places: readonly NavigationItem[]; readonly className: string }) {
   const text = useText();
   const { places, className } = props;
   return places.map(({ to, icon, label }) => (
@@ -123,14 +123,14 @@ function PlaceLinks(props: { readonly places: readonly Place[]; readonly classNa
   ));
 }
 
-interface Place {
+interface NavigationItem {
   readonly to: "/" | "/courses" | "/calendar" | "/queries" | "/notices" | "/people" | "/school";
   readonly icon: IconName;
   readonly label: MessageKey;
 }
 
-function placesOf(me: Me): readonly Place[] {
-  const places: Place[] = [
+function placesOf(me: Me): readonly NavigationItem[] {
+  const places: NavigationItem[] = [
     { to: "/", icon: "home", label: "nav.home" },
     { to: "/courses", icon: "book", label: "nav.courses" },
     { to: "/calendar", icon: "calendar", label: "nav.calendar" },
@@ -146,12 +146,12 @@ function placesOf(me: Me): readonly Place[] {
 }
 
 /** The menu lists the person's courses by name, so only admins need the page with all courses. */
-function placesOnRail(me: Me): readonly Place[] {
+function placesOnRail(me: Me): readonly NavigationItem[] {
   return placesOf(me).filter(({ to }) => to !== "/courses" || me.roles.includes("admin"));
 }
 
 /** A phone only has room for 6 items. Admins have 7, and can open the calendar from their home page. */
-function placesOnPhone(me: Me): readonly Place[] {
+function placesOnPhone(me: Me): readonly NavigationItem[] {
   const places = placesOf(me);
   return places.length <= phonePlacesMax ? places : places.filter(({ to }) => to !== "/calendar");
 }

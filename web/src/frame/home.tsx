@@ -2,9 +2,9 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { ComingUp } from "../calendar/coming-up.tsx";
-import { CreateCourseDialog } from "../courses/create-course.tsx";
-import { JoinCourseDialog } from "../courses/join-course.tsx";
-import { CourseCard } from "../courses/list-courses.tsx";
+import { CreateCourseDialog } from "../courses/course/create-course.tsx";
+import { CourseCard } from "../courses/course/list-courses.tsx";
+import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { type Today, TodayLists } from "../progress/get-today.tsx";

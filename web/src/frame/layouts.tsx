@@ -18,7 +18,7 @@ export const column = createRoute({ getParentRoute: () => frame, id: "column", c
 export const course = createRoute({
   getParentRoute: () => column,
   path: "courses/$courseId",
-  component: lazyRouteComponent(() => import("../courses/get-course.tsx"), "CoursePage"),
+  component: lazyRouteComponent(() => import("../courses/course/get-course.tsx"), "CoursePage"),
 });
 
 function Column() {

@@ -11,7 +11,7 @@ import { askHereWhenSignedOut } from "../session.ts";
 import { useText } from "../ui/text.ts";
 import { useMe } from "./me.ts";
 
-const SignIn = lazyPart(async () => (await import("../identity/sign-in.tsx")).SignIn);
+const SignIn = lazyPart(async () => (await import("../identity/sessions/sign-in.tsx")).SignIn);
 
 export function SignInAgain() {
   const text = useText();

@@ -9,7 +9,7 @@ import { Loaded, Paged } from "../frame/loaded.tsx";
 import { everyGroup, GroupFilter } from "../progress/group-filter.tsx";
 import "../progress/progress.css";
 import { Button } from "../ui/button.tsx";
-import { TextField } from "../ui/fields.tsx";
+import { TextField } from "../ui/forms/fields.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { EmptyState } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
@@ -162,9 +162,9 @@ function ConflictNotice({
       rows.flatMap((row) => row.cells.map((cell) => [`${cell.columnId} ${row.student.personId}`, cell])),
     );
     void saver.save(
-      conflict.wishes.map((wish) => ({
-        ...wish,
-        cell: seen.get(`${wish.column.columnId} ${wish.student.personId}`) ?? wish.cell,
+      conflict.cellChanges.map((cellChange) => ({
+        ...cellChange,
+        cell: seen.get(`${cellChange.column.columnId} ${cellChange.student.personId}`) ?? cellChange.cell,
       })),
     );
   }

@@ -2,7 +2,7 @@
 import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { PlaceLink } from "../materials/place-link.tsx";
+import { PlaceLink } from "../materials/material/place-link.tsx";
 import { Badge, EmptyState } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
 import { useText } from "../ui/text.ts";

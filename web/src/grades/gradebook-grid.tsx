@@ -12,8 +12,8 @@ import { toast } from "../ui/toast.tsx";
 import { beginsTyping, moveBy, readPasted, type Spot } from "./cell-text.ts";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
 import { percentText, pointsText } from "./numbers.ts";
-import { readPaste, skippedText, wishFor } from "./paste.ts";
-import type { CellSaver, CellWish } from "./use-cells.ts";
+import { changeFor, readPaste, skippedText } from "./paste.ts";
+import type { CellChange, CellSaver } from "./use-cells.ts";
 
 /** Tells screen readers that the arrow keys move between cells. The rows and cells need no role of their own. */
 const asGrid = { role: "grid" } as const;
@@ -63,12 +63,12 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
 
   function save(at: Spot, value: string): boolean {
     if (onColumn === undefined) return false;
-    const wish = wishFor({ columns: book.columns, rows }, at, value);
-    if (typeof wish === "string") {
-      toast(text(`grid.problem.${wish}`));
+    const cellChange = changeFor({ columns: book.columns, rows }, at, value);
+    if (typeof cellChange === "string") {
+      toast(text(`grid.problem.${cellChange}`));
       return false;
     }
-    if (wish !== null) void saver.save([wish]);
+    if (cellChange !== null) void saver.save([cellChange]);
     return true;
   }
 
@@ -105,9 +105,9 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
     const lines = readPasted(event.clipboardData.getData("text/plain"));
     const reached = await loadRows(at.row + lines.length).catch(() => null);
     if (reached === null) return toast(text("grid.notPasted"), undefined, { stays: true });
-    const { wishes, skipped } = readPaste({ columns: book.columns, rows: reached }, at, lines);
+    const { cellChanges, skipped } = readPaste({ columns: book.columns, rows: reached }, at, lines);
     const left = skippedText(skipped, text);
-    if (wishes.length > 0) void saver.save(wishes, left);
+    if (cellChanges.length > 0) void saver.save(cellChanges, left);
     else toast(left === "" ? text("grid.same") : left, undefined, { stays: left !== "" });
   }
 
@@ -206,7 +206,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
 /** The text of a cell. Values appear before they're saved. */
 export function wordsOf(
   cell: Row["cells"][number] | undefined,
-  pending: CellWish | undefined,
+  pending: CellChange | undefined,
   text: Text,
 ): string {
   if (pending !== undefined)

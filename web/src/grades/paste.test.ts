@@ -27,9 +27,9 @@ const said: Text = (key, values) => [key, ...Object.values(values ?? {})].join("
 
 test("an empty line in a pasted column leaves the grade that is there", () => {
   const table = { columns: [column], rows: [row(0, 5), row(1, 10), row(2, null)] };
-  const { wishes, skipped } = readPaste(table, top, readPasted("7\n\n8\n"));
+  const { cellChanges, skipped } = readPaste(table, top, readPasted("7\n\n8\n"));
   assert.deepEqual(
-    wishes.map(({ student, points }) => [student.personId, points]),
+    cellChanges.map(({ student, points }) => [student.personId, points]),
     [
       ["student-0", 7],
       ["student-2", 8],
@@ -40,8 +40,8 @@ test("an empty line in a pasted column leaves the grade that is there", () => {
 
 test("what can't be saved is named with its reason and its student", () => {
   const table = { columns: [column], rows: [row(0, 5), row(1, null), row(2, null)] };
-  const { wishes, skipped } = readPaste(table, top, readPasted("1,250\nabc\n9\n8\n"));
-  assert.equal(wishes.length, 1);
+  const { cellChanges, skipped } = readPaste(table, top, readPasted("1,250\nabc\n9\n8\n"));
+  assert.equal(cellChanges.length, 1);
   const words = skippedText(skipped, said);
   for (const part of [
     "grid.notSaved 3",

@@ -2,7 +2,7 @@
 import type { ReadOutput } from "../contract.ts";
 import type { Text } from "../ui/text.ts";
 import { readTyped, type Spot } from "./cell-text.ts";
-import type { CellWish } from "./use-cells.ts";
+import type { CellChange } from "./use-cells.ts";
 
 type Column = ReadOutput<"grades.getGradebook">["columns"][number];
 type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
@@ -29,7 +29,7 @@ export function ownPoints(cell: Row["cells"][number], column: Pick<Column, "assi
 }
 
 /** What `value` would change in a cell. Null if it is already there. */
-export function wishFor({ columns, rows }: Table, at: Spot, value: string): CellWish | Problem | null {
+export function changeFor({ columns, rows }: Table, at: Spot, value: string): CellChange | Problem | null {
   const [line, column] = [rows[at.row], columns[at.column]];
   const cell = line?.cells.find(({ columnId }) => columnId === column?.columnId);
   if (line === undefined || column === undefined || cell === undefined) return "outside";
@@ -49,23 +49,23 @@ export function readPaste(
   table: Table,
   at: Spot,
   lines: readonly (readonly string[])[],
-): { readonly wishes: readonly CellWish[]; readonly skipped: readonly Skipped[] } {
-  const wishes: CellWish[] = [];
+): { readonly cellChanges: readonly CellChange[]; readonly skipped: readonly Skipped[] } {
+  const cellChanges: CellChange[] = [];
   const skipped: Skipped[] = [];
   for (const [down, line] of lines.entries())
     for (const [right, value] of line.entries()) {
       if (isEmpty(value)) continue;
       const row = at.row + down;
-      const wish = wishFor(table, { row, column: at.column + right }, value);
-      if (typeof wish === "string")
+      const cellChange = changeFor(table, { row, column: at.column + right }, value);
+      if (typeof cellChange === "string")
         skipped.push({
-          problem: wish,
+          problem: cellChange,
           value: value.trim(),
-          student: wish === "outside" ? null : (table.rows[row]?.student.name ?? null),
+          student: cellChange === "outside" ? null : (table.rows[row]?.student.name ?? null),
         });
-      else if (wish !== null) wishes.push(wish);
+      else if (cellChange !== null) cellChanges.push(cellChange);
     }
-  return { wishes, skipped };
+  return { cellChanges, skipped };
 }
 
 function isEmpty(value: string): boolean {

@@ -5,13 +5,13 @@ import type { ReadOutput } from "../contract.ts";
 import { IfOpen } from "../courses/if-open.tsx";
 import { useCommand, usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
-import { PlaceLink } from "../materials/place-link.tsx";
+import { PlaceLink } from "../materials/material/place-link.tsx";
 import { Button } from "../ui/button.tsx";
-import { Checkbox } from "../ui/choices.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { TextField } from "../ui/fields.tsx";
-import { Form } from "../ui/form.tsx";
-import { NumberField } from "../ui/number-field.tsx";
+import { Checkbox } from "../ui/forms/choices.tsx";
+import { TextField } from "../ui/forms/fields.tsx";
+import { Form } from "../ui/forms/form.tsx";
+import { NumberField } from "../ui/forms/number-field.tsx";
 import { DateTime } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
@@ -45,14 +45,14 @@ export function SetGradeCellDialog({
   const own = isAssignment && !cell.isOverride ? null : cell.points;
 
   async function save({ points = "", reason = "" }: Readonly<Record<string, string>>, key: string) {
-    const wish = {
+    const cellChange = {
       columnId: column.columnId,
       studentId: student.personId,
       version: cell.version,
       points: points.trim() === "" ? null : numberIn(points),
       excused,
     };
-    await run({ courseId, cells: [wish], reason }, key);
+    await run({ courseId, cells: [cellChange], reason }, key);
     onClose();
     toast(text("cell.saved"));
   }

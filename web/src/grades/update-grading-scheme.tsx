@@ -8,11 +8,11 @@ import { useIsOpen } from "../courses/if-open.tsx";
 import { useCommand, useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { Button, IconButton } from "../ui/button.tsx";
-import { Checkbox, Select } from "../ui/choices.tsx";
-import { Draft, textRows, useKeptState } from "../ui/draft.tsx";
-import { TextField } from "../ui/fields.tsx";
-import { Form } from "../ui/form.tsx";
-import { NumberField } from "../ui/number-field.tsx";
+import { Checkbox, Select } from "../ui/forms/choices.tsx";
+import { Draft, textRows, useKeptState } from "../ui/forms/draft.tsx";
+import { TextField } from "../ui/forms/fields.tsx";
+import { Form } from "../ui/forms/form.tsx";
+import { NumberField } from "../ui/forms/number-field.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./grades.css";
@@ -20,7 +20,7 @@ import "./messages.ts";
 import { pointsText } from "./numbers.ts";
 
 type Scheme = ReadOutput<"grades.getGradebook">["scheme"];
-type Wish = CommandInput<"grades.updateGradingScheme">;
+type Input = CommandInput<"grades.updateGradingScheme">;
 
 interface CategoryLine {
   readonly key: string;
@@ -80,7 +80,7 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
   });
 
   async function save(_fields: Readonly<Record<string, string>>, key: string) {
-    const wish: Wish = {
+    const cellChange: Input = {
       courseId,
       version,
       method,
@@ -94,7 +94,7 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
       })),
       letters: letters.map(({ letter, from }) => ({ letter, from: numberIn(from) })),
     };
-    await run(wish, key);
+    await run(cellChange, key);
     toast(text("scheme.saved"));
   }
 

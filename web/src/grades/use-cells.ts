@@ -15,7 +15,7 @@ type Column = ReadOutput<"grades.getGradebook">["columns"][number];
 type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
 export type Cell = Row["cells"][number];
 
-export interface CellWish {
+export interface CellChange {
   readonly column: Column;
   readonly student: Row["student"];
   readonly cell: Cell;
@@ -24,16 +24,16 @@ export interface CellWish {
 }
 
 export interface Conflict {
-  readonly wishes: readonly CellWish[];
+  readonly cellChanges: readonly CellChange[];
   /** The server's message about who changed what. */
   readonly message: string;
 }
 
 export interface CellSaver {
   /** `left` says what else was pasted and can't be saved. It joins the message about what was saved. */
-  readonly save: (wishes: readonly CellWish[], left?: string) => Promise<void>;
+  readonly save: (cellChanges: readonly CellChange[], left?: string) => Promise<void>;
   /** The value that's being saved, or undefined. */
-  readonly pendingOf: (columnId: string, studentId: string) => CellWish | undefined;
+  readonly pendingOf: (columnId: string, studentId: string) => CellChange | undefined;
   readonly conflict: Conflict | null;
   readonly drop: () => void;
   readonly error: unknown;
@@ -46,20 +46,27 @@ export function useCellSaver(courseId: string): CellSaver {
   const text = useText();
   const client = useQueryClient();
   const { run } = useCommand("grades.setGradeCells");
-  const [pending, setPending] = useState<ReadonlyMap<string, CellWish>>(new Map());
+  const [pending, setPending] = useState<ReadonlyMap<string, CellChange>>(new Map());
   const [conflict, setConflict] = useState<Conflict | null>(null);
   const [error, setError] = useState<unknown>(null);
 
-  async function save(wishes: readonly CellWish[], left = ""): Promise<void> {
+  async function save(cellChanges: readonly CellChange[], left = ""): Promise<void> {
     setError(null);
     setConflict(null);
-    setPending(new Map(wishes.map((wish) => [keyOf(wish.column.columnId, wish.student.personId), wish])));
-    const undone: CellWish[] = [];
+    setPending(
+      new Map(
+        cellChanges.map((cellChange) => [
+          keyOf(cellChange.column.columnId, cellChange.student.personId),
+          cellChange,
+        ]),
+      ),
+    );
+    const undone: CellChange[] = [];
     const say = (said: string) =>
       toast(`${said}${left === "" ? "" : `. ${left}`}`, () => void save(undone), { stays: left !== "" });
     try {
-      for (let start = 0; start < wishes.length; start += cellsPerCallMax) {
-        const some = wishes.slice(start, start + cellsPerCallMax);
+      for (let start = 0; start < cellChanges.length; start += cellsPerCallMax) {
+        const some = cellChanges.slice(start, start + cellsPerCallMax);
         const { cells } = await run({
           courseId,
           reason: "",
@@ -68,29 +75,29 @@ export function useCellSaver(courseId: string): CellSaver {
             ...{ points, excused },
           })),
         });
-        for (const [at, wish] of some.entries()) {
+        for (const [at, cellChange] of some.entries()) {
           const now = cells[at];
           if (now !== undefined)
             undone.push({
-              ...wish,
+              ...cellChange,
               cell: now,
-              points: ownPoints(wish.cell, wish.column),
-              excused: wish.cell.isExcused,
+              points: ownPoints(cellChange.cell, cellChange.column),
+              excused: cellChange.cell.isExcused,
             });
         }
       }
-      const [only] = wishes;
+      const [only] = cellChanges;
       say(
-        wishes.length === 1 && only !== undefined
+        cellChanges.length === 1 && only !== undefined
           ? text("grid.savedOne", { student: only.student.name, column: only.column.title })
-          : text("grid.saved", { count: wishes.length }),
+          : text("grid.saved", { count: cellChanges.length }),
       );
     } catch (failure) {
       // Earlier calls have saved their grades.
       if (undone.length > 0) say(text("grid.saved", { count: undone.length }));
       else if (left !== "") toast(left, undefined, { stays: true });
       if (failure instanceof CallError && failure.code === "stale_version") {
-        setConflict({ wishes: wishes.slice(undone.length), message: failure.message });
+        setConflict({ cellChanges: cellChanges.slice(undone.length), message: failure.message });
         // Load the other person's value and version before people decide.
         await client.invalidateQueries({ queryKey: ["grades.listGradebookRows"] });
       } else setError(failure);

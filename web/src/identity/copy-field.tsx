@@ -1,7 +1,7 @@
 /** A link or token with a button to copy it. */
 import { useRef, useState } from "react";
 import { Button } from "../ui/button.tsx";
-import { TextField } from "../ui/fields.tsx";
+import { TextField } from "../ui/forms/fields.tsx";
 import { useText } from "../ui/text.ts";
 
 export interface CopyFieldProps {

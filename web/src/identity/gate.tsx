@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { read } from "../client.ts";
 import { Mark } from "../ui/mark.tsx";
 import { useText } from "../ui/text.ts";
-import "./sign-in.css";
+import "./sessions/sign-in.css";
 
 export interface GateProps {
   /** The school's name, if the page knows it. Empty until then. Without this, it is loaded. */

@@ -1,34 +1,34 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { column, root } from "../frame/layouts.tsx";
-import { readMergeAddress } from "./merge-address.ts";
-import { readPeopleAddress } from "./people-address.ts";
+import { readPeopleAddress } from "./people/people-address.ts";
+import { readMergeAddress } from "./personal-data/merge-address.ts";
 
 export const identityRoutes = [
   createRoute({
     getParentRoute: () => root,
     path: "set-up",
-    component: lazyRouteComponent(() => import("./set-up-school.tsx"), "SetUpPage"),
+    component: lazyRouteComponent(() => import("./school/set-up-school.tsx"), "SetUpPage"),
   }),
   createRoute({
     getParentRoute: () => root,
     path: "invitation",
-    component: lazyRouteComponent(() => import("./accept-invitation.tsx"), "InvitationPage"),
+    component: lazyRouteComponent(() => import("./invitations/accept-invitation.tsx"), "InvitationPage"),
   }),
   createRoute({
     getParentRoute: () => root,
     path: "forgot-password",
-    component: lazyRouteComponent(() => import("./forgot-password.tsx"), "ForgotPasswordPage"),
+    component: lazyRouteComponent(() => import("./passwords/forgot-password.tsx"), "ForgotPasswordPage"),
   }),
   createRoute({
     getParentRoute: () => root,
     path: "reset-password",
-    component: lazyRouteComponent(() => import("./reset-password.tsx"), "ResetPasswordPage"),
+    component: lazyRouteComponent(() => import("./passwords/reset-password.tsx"), "ResetPasswordPage"),
   }),
   createRoute({
     getParentRoute: () => root,
     path: "confirm-address",
-    component: lazyRouteComponent(() => import("./confirm-email.tsx"), "ConfirmEmailPage"),
+    component: lazyRouteComponent(() => import("./people/confirm-email.tsx"), "ConfirmEmailPage"),
   }),
   createRoute({
     getParentRoute: () => column,
@@ -39,7 +39,7 @@ export const identityRoutes = [
     getParentRoute: () => column,
     path: "people",
     validateSearch: readPeopleAddress,
-    component: lazyRouteComponent(() => import("./list-people.tsx"), "PeoplePage"),
+    component: lazyRouteComponent(() => import("./people/list-people.tsx"), "PeoplePage"),
   }),
   createRoute({
     getParentRoute: () => column,
@@ -54,17 +54,17 @@ export const identityRoutes = [
   createRoute({
     getParentRoute: () => column,
     path: "people/$personId",
-    component: lazyRouteComponent(() => import("./get-person.tsx"), "PersonPage"),
+    component: lazyRouteComponent(() => import("./people/get-person.tsx"), "PersonPage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "people/$personId/merge",
     validateSearch: readMergeAddress,
-    component: lazyRouteComponent(() => import("./merge-people.tsx"), "MergePeoplePage"),
+    component: lazyRouteComponent(() => import("./personal-data/merge-people.tsx"), "MergePeoplePage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "school",
-    component: lazyRouteComponent(() => import("./update-school.tsx"), "SchoolPage"),
+    component: lazyRouteComponent(() => import("./school/update-school.tsx"), "SchoolPage"),
   }),
 ] as const;

@@ -1,6 +1,6 @@
 /** The lines of an import in which each line is a person, with a filter by outcome. */
 import { Paged, type PagedProps } from "../frame/loaded.tsx";
-import { Select } from "../ui/choices.tsx";
+import { Select } from "../ui/forms/choices.tsx";
 import { Badge, EmptyState } from "../ui/pieces.tsx";
 import { type Column, Table } from "../ui/table.tsx";
 import "./imports.css";

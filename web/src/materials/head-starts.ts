@@ -13,6 +13,6 @@ export const headStarts = [
     read("courses.getCourse", { courseId }).then(({ mayTeach }) =>
       mayTeach ? null : read("materials.listRecentReading", { courseId, limit: 1 }),
     ),
-    import("./get-course-contents.tsx"),
+    import("./contents/get-course-contents.tsx"),
   ]),
 ];

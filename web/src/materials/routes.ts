@@ -6,21 +6,21 @@ export const materialsRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "/",
-    component: lazyRouteComponent(() => import("./get-course-contents.tsx"), "ContentsPage"),
+    component: lazyRouteComponent(() => import("./contents/get-course-contents.tsx"), "ContentsPage"),
   }),
   createRoute({
     getParentRoute: () => course,
     path: "reading",
-    component: lazyRouteComponent(() => import("./readers.tsx"), "ReadersPage"),
+    component: lazyRouteComponent(() => import("./reading/readers.tsx"), "ReadersPage"),
   }),
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/materials/$materialId/edit",
-    component: lazyRouteComponent(() => import("./edit-page.tsx"), "EditPagePage"),
+    component: lazyRouteComponent(() => import("./pages/edit-page.tsx"), "EditPagePage"),
   }),
   createRoute({
     getParentRoute: () => frame,
     path: "courses/$courseId/materials/$materialId",
-    component: lazyRouteComponent(() => import("./get-course-material.tsx"), "MaterialPage"),
+    component: lazyRouteComponent(() => import("./material/get-course-material.tsx"), "MaterialPage"),
   }),
 ] as const;

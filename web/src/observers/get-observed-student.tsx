@@ -1,6 +1,6 @@
 /** A student's page for observers: what's due, what's new, and their courses. */
 import { Link, useParams } from "@tanstack/react-router";
-import { dateTimeIn } from "../assignments/course-dates.ts";
+import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";

@@ -1,12 +1,12 @@
 /** A student's assignments and grades, for observers. */
-import { dateTimeIn } from "../assignments/course-dates.ts";
-import { pointsText } from "../assignments/points-text.ts";
-import { RubricResult } from "../assignments/rubric-result.tsx";
+import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
+import { pointsText } from "../assignments/grading/points-text.ts";
+import { RubricResult } from "../assignments/rubrics/rubric-result.tsx";
 import type { ReadOutput } from "../contract.ts";
 import { usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { useOverrides } from "../grades/overrides.ts";
-import { Markdown } from "../materials/markdown.tsx";
+import { Markdown } from "../materials/pages/markdown.tsx";
 import "../progress/messages.ts";
 import { stateTones } from "../progress/state-tones.ts";
 import { Badge, EmptyState } from "../ui/pieces.tsx";

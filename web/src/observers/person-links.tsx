@@ -4,7 +4,7 @@ import { useCommand, usePages, useRead } from "../data.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { TextField } from "../ui/fields.tsx";
+import { TextField } from "../ui/forms/fields.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { useSettled } from "../ui/settled.ts";
 import { useText } from "../ui/text.ts";

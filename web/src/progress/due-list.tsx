@@ -1,6 +1,6 @@
 /** What's due, grouped by day in the reader's time zone. */
-import { dateTimeIn } from "../assignments/course-dates.ts";
-import { PlaceLink } from "../materials/place-link.tsx";
+import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
+import { PlaceLink } from "../materials/material/place-link.tsx";
 import { Badge, relativeText } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import type { Today } from "./get-today.tsx";

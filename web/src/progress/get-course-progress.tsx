@@ -1,13 +1,13 @@
 /** A student's progress in a course. */
 import { Link, useParams } from "@tanstack/react-router";
-import { dateTimeIn } from "../assignments/course-dates.ts";
+import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useCourse } from "../courses/course-context.ts";
 import { useRead } from "../data.ts";
 import { iconOf } from "../features.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { LockReasons } from "../materials/lock-reasons.tsx";
-import { PlaceLink } from "../materials/place-link.tsx";
+import { LockReasons } from "../materials/contents/lock-reasons.tsx";
+import { PlaceLink } from "../materials/material/place-link.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { Badge, EmptyState } from "../ui/pieces.tsx";

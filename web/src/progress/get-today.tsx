@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { command } from "../client.ts";
 import type { ReadOutput } from "../contract.ts";
 import { newsKinds } from "../features.ts";
-import { PlaceLink, places } from "../materials/place-link.tsx";
+import { PlaceLink, places } from "../materials/material/place-link.tsx";
 import { Button } from "../ui/button.tsx";
 import { Badge, dateTimeText, relativeText } from "../ui/pieces.tsx";
 import { labelOf, useText } from "../ui/text.ts";

@@ -1,8 +1,8 @@
 /** Lets people edit their own question or answer in place. */
 import { useState } from "react";
 import { Button } from "../ui/button.tsx";
-import { TextField } from "../ui/fields.tsx";
-import { Form } from "../ui/form.tsx";
+import { TextField } from "../ui/forms/fields.tsx";
+import { Form } from "../ui/forms/form.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
 

@@ -5,7 +5,7 @@ import { CallError } from "../client.ts";
 import type { Course, QueryThread } from "../contract.ts";
 import { isOpen } from "../courses/course-context.ts";
 import { useCommand, useRead } from "../data.ts";
-import { Markdown } from "../materials/markdown.tsx";
+import { Markdown } from "../materials/pages/markdown.tsx";
 import { useArrival } from "../ui/arrival.ts";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";

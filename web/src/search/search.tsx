@@ -6,7 +6,7 @@ import { usePages } from "../data.ts";
 import { searchKinds } from "../features.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { Button } from "../ui/button.tsx";
-import { Select } from "../ui/choices.tsx";
+import { Select } from "../ui/forms/choices.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { EmptyState, PageHead } from "../ui/pieces.tsx";

@@ -2,7 +2,7 @@
 import type { Key } from "react-aria-components";
 import { ToggleButton } from "react-aria-components/ToggleButton";
 import { ToggleButtonGroup } from "react-aria-components/ToggleButtonGroup";
-import { useKeptField } from "./kept-field.tsx";
+import { useKeptField } from "./forms/kept-field.tsx";
 
 export interface SegmentsProps<Value extends string> {
   /** For screen readers. */

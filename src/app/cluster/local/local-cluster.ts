@@ -8,11 +8,11 @@ import { mkdir, readFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { openNode } from "../../compose.ts";
-import { ConfigError } from "../../config.ts";
 import { beginDemo, makeDemo } from "../../demo/first-start.ts";
 import { people } from "../../demo/school.ts";
 import { createLog } from "../../log.ts";
-import { placesOf } from "../../places.ts";
+import { ConfigError } from "../../settings/config.ts";
+import { dataPathsOf } from "../../settings/data-paths.ts";
 import { initCluster } from "../init.ts";
 import { joinCluster } from "../join.ts";
 import { type SchoolClient, schoolClient } from "../school-client.ts";
@@ -30,7 +30,7 @@ export interface LocalCluster {
   readonly password: string;
 }
 
-export interface LocalClusterWish {
+export interface LocalClusterOptions {
   readonly parent: string;
   readonly count: number;
   readonly shared: SharedSettings;
@@ -43,8 +43,8 @@ export interface LocalClusterWish {
 }
 
 /** Starts `count` nodes. Returns them once all of them vote and accept requests. */
-export async function startLocalCluster(wish: LocalClusterWish): Promise<LocalCluster> {
-  const { parent, count, shared, say, signal } = wish;
+export async function startLocalCluster(options: LocalClusterOptions): Promise<LocalCluster> {
+  const { parent, count, shared, say, signal } = options;
   await mkdir(parent, { recursive: true, mode: 0o700 });
   if (existsSync(join(parent, `node-${count + 1}`)))
     throw new ConfigError(
@@ -55,19 +55,19 @@ export async function startLocalCluster(wish: LocalClusterWish): Promise<LocalCl
   const [first, ...others] = folders as [NodeFolder, ...NodeFolder[]];
 
   await Promise.all(folders.map(refuseRunning));
-  await makeFirst(first, wish);
+  await makeFirst(first, options);
   const start = (folder: NodeFolder): ChildNode => {
     signal.throwIfAborted();
     say(`Starting ${folder.name}…`);
     const child = startChildNode(folder);
-    wish.onStarted(child);
+    options.onStarted(child);
     return child;
   };
-  const isMember = ({ config }: NodeFolder) => existsSync(placesOf(config).clusterNote);
+  const isMember = ({ config }: NodeFolder) => existsSync(dataPathsOf(config).clusterNote);
   const children = [start(first), ...others.filter(isMember).map(start)];
   await Promise.all(children.map((child) => child.ready()));
 
-  const password = (await readFile(placesOf(first.config).demoPassword, "utf8")).trim();
+  const password = (await readFile(dataPathsOf(first.config).demoPassword, "utf8")).trim();
   const urls = children.map(({ url }) => url) as [string, ...string[]];
   const { email } = people.rowan;
   const signedIn = await schoolClient(urls, null)("identity.signIn", { email, password });
@@ -110,10 +110,10 @@ async function refuseRunning({ name, config }: NodeFolder): Promise<void> {
 }
 
 /** Creates the cluster's first node, with the demo school. */
-async function makeFirst({ config, name }: NodeFolder, wish: LocalClusterWish): Promise<void> {
-  const { say, signal } = wish;
+async function makeFirst({ config, name }: NodeFolder, options: LocalClusterOptions): Promise<void> {
+  const { say, signal } = options;
   signal.throwIfAborted();
-  const password = await beginDemo({ ...config, demoPassword: wish.demoPassword });
+  const password = await beginDemo({ ...config, demoPassword: options.demoPassword });
   if (password !== null) {
     const node = await openNode({ config, log: createLog("warn"), webRoot: null });
     try {
@@ -123,7 +123,7 @@ async function makeFirst({ config, name }: NodeFolder, wish: LocalClusterWish): 
     }
   }
   signal.throwIfAborted();
-  if (existsSync(placesOf(config).clusterNote)) return;
+  if (existsSync(dataPathsOf(config).clusterNote)) return;
   say(`${name} is creating the cluster…`);
   await initCluster(config);
 }

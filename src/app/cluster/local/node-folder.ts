@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { freePorts } from "#base/free-ports.ts";
-import { type Config, folderFileName, readConfig, settings } from "../../config.ts";
+import { type Config, folderFileName, readConfig, settings } from "../../settings/config.ts";
 import { keepSettings } from "../folder-settings.ts";
 
 /** Settings that all nodes on this machine share, by name. */

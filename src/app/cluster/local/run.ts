@@ -4,9 +4,11 @@
  * doesn't restart nodes, so that you can see what happens when one fails.
  */
 import { resolve } from "node:path";
-import { CliFailure } from "#doors/cli/failure.ts";
+import { CliFailure } from "#api/cli/failure.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
 import { readCommandLine } from "../../command-line.ts";
+import { exits } from "../../lifecycle/run-node.ts";
+import { onStopSignals } from "../../lifecycle/stop-signals.ts";
 import {
   type Config,
   ConfigError,
@@ -14,9 +16,7 @@ import {
   readConfig,
   type SettingKey,
   settings,
-} from "../../config.ts";
-import { exits } from "../../run-node.ts";
-import { onStopSignals } from "../../stop-signals.ts";
+} from "../../settings/config.ts";
 import { builtWeb } from "../../web-build.ts";
 import type { ChildNode } from "./child-node.ts";
 import { type LocalCluster, nodesMax, startLocalCluster } from "./local-cluster.ts";

@@ -29,23 +29,23 @@ interface Told {
 }
 
 async function everything(blobs: BlobStore, told: Told): Promise<void> {
-  const wish = { owner: "person:ada", fileName: "a.bin" };
-  const first = await blobs.beginUpload({ ...wish, bytesExpected: file.byteLength });
+  const input = { owner: "person:ada", fileName: "a.bin" };
+  const first = await blobs.beginUpload({ ...input, bytesExpected: file.byteLength });
   told.received.set(first.id, 0);
   await blobs.appendToUpload(first.id, 0, piecesOf(file.subarray(0, 4_000)));
   told.received.set(first.id, 4_000);
   await blobs.appendToUpload(first.id, 4_000, piecesOf(file.subarray(4_000)));
   told.finished.set(first.id, shaOf(file));
-  const again = await blobs.beginUpload({ ...wish, bytesExpected: null });
+  const again = await blobs.beginUpload({ ...input, bytesExpected: null });
   told.received.set(again.id, 0);
   await blobs.appendToUpload(again.id, 0, piecesOf(file));
   told.received.set(again.id, file.byteLength);
   await blobs.finishUpload(again.id);
   told.finished.set(again.id, shaOf(file));
-  const unwanted = await blobs.beginUpload({ ...wish, bytesExpected: 50 });
+  const unwanted = await blobs.beginUpload({ ...input, bytesExpected: 50 });
   await blobs.abandonUpload(unwanted.id);
   told.givenUp.add(unwanted.id);
-  const last = await blobs.beginUpload({ ...wish, bytesExpected: other.byteLength });
+  const last = await blobs.beginUpload({ ...input, bytesExpected: other.byteLength });
   told.received.set(last.id, 0);
   await blobs.appendToUpload(last.id, 0, piecesOf(other.subarray(0, 1_000)));
   told.received.set(last.id, 1_000);
@@ -125,9 +125,9 @@ test("a full disk at any write is said as such, and the upload goes on once ther
       random: seededRandom(7),
       files,
     });
-    const wish = { owner: "person:ada", fileName: "a.bin", bytesExpected: file.byteLength };
+    const input = { owner: "person:ada", fileName: "a.bin", bytesExpected: file.byteLength };
     const isFull = (error: unknown) => error instanceof Unavailable && /disk is full/.test(error.message);
-    const { id } = await blobs.beginUpload(wish);
+    const { id } = await blobs.beginUpload(input);
     files.room = room;
     const full = await blobs.appendToUpload(id, 0, piecesOf(file)).then(() => false, isFull);
     files.room = null;

@@ -146,19 +146,19 @@ test("a silent sender is given up, and what it sent is kept", async (t) => {
 
 test("too much is refused: over the limit, over what was announced, too many at once, no room", async (t) => {
   const { blobs } = await setUp(t, { fileBytesMax: 10, unfinishedPerOwnerMax: 2 });
-  const wish = { owner: "person:ada", fileName: "a" };
-  await assert.rejects(blobs.beginUpload({ ...wish, bytesExpected: 11 }), isBlobError("too_large"));
-  const open = await blobs.beginUpload({ ...wish, bytesExpected: null });
+  const input = { owner: "person:ada", fileName: "a" };
+  await assert.rejects(blobs.beginUpload({ ...input, bytesExpected: 11 }), isBlobError("too_large"));
+  const open = await blobs.beginUpload({ ...input, bytesExpected: null });
   await assert.rejects(
     blobs.appendToUpload(open.id, 0, Readable.from([Buffer.alloc(11)])),
     isBlobError("too_large"),
   );
-  const announced = await blobs.beginUpload({ ...wish, bytesExpected: 3 });
+  const announced = await blobs.beginUpload({ ...input, bytesExpected: 3 });
   const source = Readable.from([Buffer.alloc(2), Buffer.alloc(2)]);
   await assert.rejects(blobs.appendToUpload(announced.id, 0, source), isBlobError("too_large"));
   assert.equal((await blobs.upload(announced.id))?.bytesReceived, 2);
   const { blobs: crowded } = await setUp(t, { diskReserveBytes: Number.MAX_SAFE_INTEGER });
-  await assert.rejects(crowded.beginUpload({ ...wish, bytesExpected: 1 }), Unavailable);
+  await assert.rejects(crowded.beginUpload({ ...input, bytesExpected: 1 }), Unavailable);
 });
 
 test("uploads that broke off never keep their owner from sending: the oldest makes room", async (t) => {

@@ -36,7 +36,7 @@ import {
 } from "./options.ts";
 import type { UsedBlobs } from "./owner-share.ts";
 import { countEveryBytes, demandFairShare } from "./owner-share.ts";
-import { type Places, placeBlob, placesIn } from "./places.ts";
+import { type BlobPaths, blobPathsIn, placeBlob } from "./paths.ts";
 import { readBlob } from "./read-blob.ts";
 import { recoverUploads } from "./recover.ts";
 import { takeBlob } from "./take-blob.ts";
@@ -57,11 +57,11 @@ export interface LocalBlobs extends BlobStore {
 /** Opens the folder, creates it if needed, and repairs what a crash has left. Only one process may use it at a time. */
 export async function openLocalBlobStore(options: LocalBlobStoreOptions): Promise<LocalBlobs> {
   const files = options.files ?? nodeFiles;
-  const places = placesIn(options.folder);
-  await files.makeFolder(places.uploads);
-  await files.makeFolder(places.blobs);
-  const records = await recoverUploads(files, places, (each) => options.report?.(each));
-  return new LocalBlobStore(options, files, places, records);
+  const paths = blobPathsIn(options.folder);
+  await files.makeFolder(paths.uploads);
+  await files.makeFolder(paths.blobs);
+  const records = await recoverUploads(files, paths, (each) => options.report?.(each));
+  return new LocalBlobStore(options, files, paths, records);
 }
 
 interface UploadState {
@@ -84,7 +84,7 @@ class LocalBlobStore implements LocalBlobs {
   readonly #limits: BlobLimits;
   readonly #usedBlobs: UsedBlobs | undefined;
   readonly #files: FilePort;
-  readonly #places: Places;
+  readonly #paths: BlobPaths;
   readonly #uploads = new Map<string, UploadState>();
   readonly #running = new Set<Promise<unknown>>();
   /** Blobs that are arriving from other nodes. */
@@ -96,7 +96,7 @@ class LocalBlobStore implements LocalBlobs {
   constructor(
     options: LocalBlobStoreOptions,
     files: FilePort,
-    places: Places,
+    paths: BlobPaths,
     records: readonly UploadRecord[],
   ) {
     this.#clock = options.clock;
@@ -105,17 +105,17 @@ class LocalBlobStore implements LocalBlobs {
     this.#limits = { ...defaultBlobLimits, ...options.limits };
     this.#usedBlobs = options.usedBlobs;
     this.#files = files;
-    this.#places = places;
+    this.#paths = paths;
     for (const record of records)
       this.#uploads.set(record.id, { record, hash: null, bytesCounted: 0, work: null });
   }
 
-  async beginUpload(wish: {
+  async beginUpload(request: {
     readonly owner: string;
     readonly fileName: string;
     readonly bytesExpected: number | null;
   }): Promise<Upload> {
-    const { owner, bytesExpected } = wish;
+    const { owner, bytesExpected } = request;
     this.#demandOpen();
     this.#demandFits(bytesExpected ?? 0, null);
     await this.#makeRoomFor(owner);
@@ -124,7 +124,7 @@ class LocalBlobStore implements LocalBlobs {
       record: {
         id: uuidv7(now, this.#random),
         owner,
-        fileName: cleanFileName(wish.fileName),
+        fileName: cleanFileName(request.fileName),
         bytesExpected,
         bytesDurable: 0,
         finished: null,
@@ -194,16 +194,16 @@ class LocalBlobStore implements LocalBlobs {
         return this.#save(state, { isAbandoned: true, fileName: "" });
       // Delete the record first. Bytes without a record are cleaned up at the next start, but a record without bytes
       // would look like damage.
-      await this.#files.unlink(this.#places.record(id));
-      await this.#files.syncFolder(this.#places.uploads);
-      await this.#files.unlink(this.#places.part(id));
+      await this.#files.unlink(this.#paths.record(id));
+      await this.#files.syncFolder(this.#paths.uploads);
+      await this.#files.unlink(this.#paths.part(id));
       this.#uploads.delete(id);
     });
   }
 
   async stat(sha256: string): Promise<BlobStat | null> {
     if (!sha256Pattern.test(sha256)) return null;
-    const facts = await this.#files.stat(this.#places.blob(sha256));
+    const facts = await this.#files.stat(this.#paths.blob(sha256));
     return facts === null ? null : { sha256, bytes: facts.bytes };
   }
 
@@ -240,8 +240,8 @@ class LocalBlobStore implements LocalBlobs {
   async touch(sha256: string): Promise<boolean> {
     if (!sha256Pattern.test(sha256)) return false;
     return this.#inTurn(sha256, async () => {
-      if ((await this.#files.stat(this.#places.blob(sha256))) === null) return false;
-      const file = await this.#files.open(this.#places.blob(sha256), "update");
+      if ((await this.#files.stat(this.#paths.blob(sha256))) === null) return false;
+      const file = await this.#files.open(this.#paths.blob(sha256), "update");
       try {
         await file.setChangedAt(this.#clock.now());
       } finally {
@@ -253,16 +253,16 @@ class LocalBlobStore implements LocalBlobs {
 
   async localPath(sha256: string): Promise<string> {
     if ((await this.stat(sha256)) === null) throw blobNotFound();
-    return this.#places.blob(sha256);
+    return this.#paths.blob(sha256);
   }
 
   async *list(): AsyncIterable<BlobStat & { readonly storedAt: number }> {
-    const { blobs } = this.#places;
+    const { blobs } = this.#paths;
     for (const first of await this.#files.list(blobs))
       for (const second of await this.#files.list(join(blobs, first)))
         for (const sha256 of await this.#files.list(join(blobs, first, second))) {
           if (!sha256Pattern.test(sha256)) continue;
-          const facts = await this.#files.stat(this.#places.blob(sha256));
+          const facts = await this.#files.stat(this.#paths.blob(sha256));
           if (facts !== null) yield { sha256, bytes: facts.bytes, storedAt: facts.changedAt };
         }
   }
@@ -270,7 +270,7 @@ class LocalBlobStore implements LocalBlobs {
   async remove(sha256: string, only?: { readonly storedBefore: number }): Promise<boolean> {
     if (!sha256Pattern.test(sha256)) return false;
     return this.#inTurn(sha256, async () => {
-      const path = this.#places.blob(sha256);
+      const path = this.#paths.blob(sha256);
       const facts = await this.#files.stat(path);
       if (facts === null || (only !== undefined && facts.changedAt >= only.storedBefore)) return false;
       await this.#files.unlink(path);
@@ -308,7 +308,7 @@ class LocalBlobStore implements LocalBlobs {
     try {
       await takeBlob({
         files: this.#files,
-        places: this.#places,
+        paths: this.#paths,
         id,
         blob,
         source,
@@ -317,9 +317,9 @@ class LocalBlobStore implements LocalBlobs {
         demandRoom: () => this.#demandRoom(0),
         now: this.#clock.now(),
       });
-      await this.#inTurn(sha256, () => placeBlob(this.#files, this.#places, id, sha256));
+      await this.#inTurn(sha256, () => placeBlob(this.#files, this.#paths, id, sha256));
     } catch (error) {
-      await this.#files.unlink(this.#places.part(id));
+      await this.#files.unlink(this.#paths.part(id));
       throw error;
     } finally {
       silence.stop();
@@ -384,24 +384,24 @@ class LocalBlobStore implements LocalBlobs {
     await part.setChangedAt(this.#clock.now());
     await part.sync();
     await this.#inTurn(finished.sha256, async () => {
-      await saveRecord(this.#files, this.#places.uploads, this.#places.record(id), {
+      await saveRecord(this.#files, this.#paths.uploads, this.#paths.record(id), {
         ...state.record,
         finished,
         expiresAt: this.#newExpiry(),
       });
-      await placeBlob(this.#files, this.#places, id, finished.sha256);
+      await placeBlob(this.#files, this.#paths, id, finished.sha256);
       state.record = { ...state.record, finished, expiresAt: this.#newExpiry() };
     });
   }
 
   async #save(state: UploadState, change: Partial<UploadRecord>): Promise<void> {
     const record = { ...state.record, ...change };
-    await saveRecord(this.#files, this.#places.uploads, this.#places.record(record.id), record);
+    await saveRecord(this.#files, this.#paths.uploads, this.#paths.record(record.id), record);
     state.record = record;
   }
 
   async #withPart<T>(state: UploadState, use: (part: PortFile) => Promise<T>): Promise<T> {
-    const part = await this.#files.open(this.#places.part(state.record.id), "create");
+    const part = await this.#files.open(this.#paths.part(state.record.id), "create");
     try {
       return await use(part);
     } finally {
@@ -463,7 +463,7 @@ class LocalBlobStore implements LocalBlobs {
   async #openBlob(sha256: string): Promise<PortFile> {
     if (!sha256Pattern.test(sha256)) throw blobNotFound();
     try {
-      return await this.#files.open(this.#places.blob(sha256), "read");
+      return await this.#files.open(this.#paths.blob(sha256), "read");
     } catch (error) {
       throw isCode(error, "ENOENT") ? blobNotFound() : error;
     }
@@ -521,12 +521,12 @@ class LocalBlobStore implements LocalBlobs {
     const own = [...this.#uploads.values()].filter(
       ({ record }) => record.owner === owner && record.expiresAt > now,
     );
-    const freeBytes = (await this.#files.freeBytes(this.#places.uploads)) - diskReserveBytes;
+    const freeBytes = (await this.#files.freeBytes(this.#paths.uploads)) - diskReserveBytes;
     await demandFairShare(own, { bytesMax, freeBytes, usedBlobs });
   }
 
   async #demandRoom(bytes: number): Promise<void> {
-    const free = await this.#files.freeBytes(this.#places.uploads);
+    const free = await this.#files.freeBytes(this.#paths.uploads);
     if (free >= bytes + this.#limits.diskReserveBytes) return;
     throw new Unavailable(
       "There isn't enough disk space on the server for this file. Try again once there is.",

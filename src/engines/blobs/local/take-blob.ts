@@ -5,12 +5,12 @@
 import { createHash } from "node:crypto";
 import { BlobError, type BlobStat } from "../port.ts";
 import type { FilePort } from "./file-port.ts";
-import type { Places } from "./places.ts";
+import type { BlobPaths } from "./paths.ts";
 import { type Interruption, takeBytes } from "./take-bytes.ts";
 
 export interface BlobTaking {
   readonly files: FilePort;
-  readonly places: Places;
+  readonly paths: BlobPaths;
   /** A temporary name. Leftovers are deleted when the store starts. */
   readonly id: string;
   readonly blob: BlobStat;
@@ -24,11 +24,11 @@ export interface BlobTaking {
 }
 
 /**
- * Resolves when the bytes are durable at `places.part(id)`. Throws `BlobError` `damaged` if they don't match the blob.
+ * Resolves when the bytes are durable at `paths.part(id)`. Throws `BlobError` `damaged` if they don't match the blob.
  */
 export async function takeBlob(taking: BlobTaking): Promise<void> {
-  const { files, places, id, blob, source, interruption, heard, demandRoom, now } = taking;
-  const part = await files.open(places.part(id), "create");
+  const { files, paths, id, blob, source, interruption, heard, demandRoom, now } = taking;
+  const part = await files.open(paths.part(id), "create");
   try {
     const hash = createHash("sha256");
     const demandFits = async (bytes: number) => {

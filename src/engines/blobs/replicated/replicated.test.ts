@@ -53,8 +53,8 @@ async function setUp(
 
 async function put({ blobs }: TestNode, content: Buffer | string): Promise<BlobStat & { uploadId: string }> {
   const bytes = Buffer.from(content);
-  const wish = { owner: "person:ada", fileName: "a.txt", bytesExpected: bytes.length };
-  const { id } = await blobs.store.beginUpload(wish);
+  const input = { owner: "person:ada", fileName: "a.txt", bytesExpected: bytes.length };
+  const { id } = await blobs.store.beginUpload(input);
   const { finished } = await blobs.store.appendToUpload(id, 0, Readable.from([bytes]));
   assert.ok(finished !== null);
   return { sha256: finished.sha256, bytes: finished.bytes, uploadId: id };
@@ -199,8 +199,8 @@ test("mending says whether there was anybody to mend from", async (t) => {
 
 test("an upload goes on through any node, and is listed and given up there", async (t) => {
   const { peers, first, second, third } = await setUp(t);
-  const wish = { owner: "person:ada", fileName: "a.txt", bytesExpected: 10 };
-  const { id } = await first.blobs.store.beginUpload(wish);
+  const input = { owner: "person:ada", fileName: "a.txt", bytesExpected: 10 };
+  const { id } = await first.blobs.store.beginUpload(input);
   const broken = async function* () {
     yield Buffer.from("hel");
     yield Buffer.from("lo");
@@ -228,8 +228,8 @@ test("an upload goes on through any node, and is listed and given up there", asy
 test("another node's line that hangs is cut off, and what it brought is kept", async (t) => {
   const { folder, first, second, third } = await setUp(t);
   const bytes = 1024 * 1024;
-  const wish = { owner: "person:ada", fileName: "a.txt", bytesExpected: 2 * bytes };
-  const { id } = await first.blobs.store.beginUpload(wish);
+  const input = { owner: "person:ada", fileName: "a.txt", bytesExpected: 2 * bytes };
+  const { id } = await first.blobs.store.beginUpload(input);
   const hangs = async function* () {
     yield Buffer.alloc(bytes);
     await new Promise(() => {});

@@ -144,7 +144,7 @@ export function uploadsOfGroup(options: {
   return {
     passing: (name) => passing.get(name) ?? null,
     store: {
-      beginUpload: (wish) => local.beginUpload(wish),
+      beginUpload: (input) => local.beginUpload(input),
       upload: async (id) => (await local.upload(id)) ?? (await find(id))?.upload ?? null,
 
       async unfinishedUploads(owner) {

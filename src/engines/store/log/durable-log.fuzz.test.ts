@@ -76,9 +76,9 @@ class Fuzz {
     return lost === 0 ? "whole" : "cut";
   }
 
-  async #attemptPlainly(wished: Held): Promise<void> {
-    await this.#opened.save(this.#changeTo(wished));
-    this.#held = wished;
+  async #attemptPlainly(requested: Held): Promise<void> {
+    await this.#opened.save(this.#changeTo(requested));
+    this.#held = requested;
   }
 
   async #round(): Promise<void> {
@@ -163,15 +163,15 @@ class Fuzz {
   }
 
   /** Does it, sometimes with a fault or a crash, and checks the result. */
-  async #attempt(wished: Held, act: (log: DurableLog, held: Held) => Promise<void>): Promise<void> {
+  async #attempt(requested: Held, act: (log: DurableLog, held: Held) => Promise<void>): Promise<void> {
     const fate = this.#draw(10);
-    if (fate >= 8) return this.#crashDuring(wished, act);
+    if (fate >= 8) return this.#crashDuring(requested, act);
     if (fate === 0) this.#disk.full = true;
     if (fate === 1) this.#disk.failWrites = true;
     if (fate === 2) this.#disk.failSyncs = true;
     if (fate === 3) this.#disk.failFolderSyncs = true;
     const before = this.#held;
-    const outcome = await act(this.#opened, wished).then(
+    const outcome = await act(this.#opened, requested).then(
       () => null,
       (error: unknown) => error,
     );
@@ -180,16 +180,16 @@ class Fuzz {
     this.#disk.failSyncs = false;
     this.#disk.failFolderSyncs = false;
     if (outcome === null) {
-      this.#held = wished;
+      this.#held = requested;
       return;
     }
     assert.match(String(outcome), /ENOSPC|EIO/);
     this.counts.faults++;
     await this.#opened.mend();
-    this.#held = this.#settled(before, wished);
+    this.#held = this.#settled(before, requested);
   }
 
-  async #crashDuring(wished: Held, act: (log: DurableLog, held: Held) => Promise<void>): Promise<void> {
+  async #crashDuring(requested: Held, act: (log: DurableLog, held: Held) => Promise<void>): Promise<void> {
     const before = this.#held;
     const isPowerCut = this.#draw(3) > 0;
     const crashed = new Promise<void>((resolve) => {
@@ -199,25 +199,25 @@ class Fuzz {
         resolve();
       });
     });
-    const done = act(this.#opened, wished).then(
+    const done = act(this.#opened, requested).then(
       () => true,
       () => false,
     );
     const finished = await Promise.race([done, crashed.then(() => false)]);
-    if (finished) this.#held = wished;
+    if (finished) this.#held = requested;
     this.counts.crashes++;
     // If the power failure did not come during the call, it comes now.
     if (finished) this.#disk.cutPower();
     await this.#open();
-    if (!finished) this.#held = this.#settled(before, wished);
+    if (!finished) this.#held = this.#settled(before, requested);
   }
 
   /** The log must now have what it had before, what was asked, or a beginning of that. */
-  #settled(before: Held, wished: Held): Held {
+  #settled(before: Held, requested: Held): Held {
     const log = this.#opened;
     const { hardState } = log;
     const isNew =
-      hardState.term === wished.hardState.term && hardState.votedFor === wished.hardState.votedFor;
+      hardState.term === requested.hardState.term && hardState.votedFor === requested.hardState.votedFor;
     const found: Held = { hardState, start: log.start, entries: [...log.entriesAfter(0)] };
     if (!isNew) assert.deepEqual(hardState, before.hardState);
     const holds = (held: Held, count: number) =>
@@ -225,20 +225,20 @@ class Fuzz {
       sameEntries(found.entries, held.entries.slice(0, count), held);
     if (holds(before, before.entries.length)) return { ...before, hardState };
     assert.ok(isNew, "entries are not durable before the hard state that came with them");
-    if (wished.start.index !== before.start.index) {
-      assert.deepEqual(log.last, wished.start);
-      return { ...wished, hardState };
+    if (requested.start.index !== before.start.index) {
+      assert.deepEqual(log.last, requested.start);
+      return { ...requested, hardState };
     }
-    const count = log.last.index - wished.start.index;
+    const count = log.last.index - requested.start.index;
     const isAppend =
-      wished.entries.length > before.entries.length &&
-      wished.entries[before.entries.length - 1] === before.entries.at(-1);
+      requested.entries.length > before.entries.length &&
+      requested.entries[before.entries.length - 1] === before.entries.at(-1);
     assert.ok(
-      count === wished.entries.length || (isAppend && count > before.entries.length),
+      count === requested.entries.length || (isAppend && count > before.entries.length),
       "nothing held is lost",
     );
-    assert.ok(holds(wished, count));
-    return { hardState, start: wished.start, entries: wished.entries.slice(0, count) };
+    assert.ok(holds(requested, count));
+    return { hardState, start: requested.start, entries: requested.entries.slice(0, count) };
   }
 
   async #crash(how: () => void): Promise<void> {

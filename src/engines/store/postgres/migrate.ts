@@ -10,7 +10,7 @@ import { clientDatabase } from "./dialect.ts";
 /** Advisory locks have two numbers: ours, and what is locked. */
 export const lockSpace = 0x4c594345; // "LYCE"
 export const migrationLock = 1;
-export const feedLock = 2;
+export const eventLogLock = 2;
 
 /** These tables belong to the store. All others belong to a slice or to the kernel. */
 const bootstrap = `

@@ -1,4 +1,4 @@
-/** What only PostgreSQL does: commands in parallel, the order of the feed, connections that break. */
+/** What only PostgreSQL does: commands in parallel, the order of the event log, connections that break. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
@@ -65,7 +65,7 @@ test("a commit that comes late cannot slip in behind a position that a reader ha
   const firstMayEnd = gate();
   const mark = (each: Store, name: string, beforeEnd: () => Promise<void>) =>
     each.write(async (tx) => {
-      const position = await tx.takeFeedPositions(1);
+      const position = await tx.takeEventPositions(1);
       await marks(tx.database).insertInto("marks").values({ name, position }).execute();
       await beforeEnd();
       return position;
@@ -80,7 +80,7 @@ test("a commit that comes late cannot slip in behind a position that a reader ha
     fastIsDone = true;
     return answer;
   });
-  // Wait until the second one waits for the feed, or has wrongly passed it.
+  // Wait until the second one waits for the event log, or has wrongly passed it.
   for (;;) {
     const { rows } = await database.query("select count(*) as waiting from pg_locks where not granted");
     if (Number(rows[0]?.waiting) > 0 || fastIsDone) break;
@@ -97,11 +97,11 @@ test("positions of a command that failed are not given out again", async (t) => 
   let lost = 0;
   await assert.rejects(
     store.write(async (tx) => {
-      lost = await tx.takeFeedPositions(5);
+      lost = await tx.takeEventPositions(5);
       throw new Error("no");
     }),
   );
-  const { value } = await store.write((tx) => tx.takeFeedPositions(1));
+  const { value } = await store.write((tx) => tx.takeEventPositions(1));
   assert.ok(value > lost + 4);
 });
 
@@ -182,7 +182,7 @@ test("a node hears of what another has committed", async (t) => {
   const { store: other } = await openStore(t, database);
   const heard = Promise.withResolvers<number>();
   store.onCommit(heard.resolve);
-  const { value } = await other.write((tx) => tx.takeFeedPositions(1));
+  const { value } = await other.write((tx) => tx.takeEventPositions(1));
   clock.advance(pollMs);
   assert.equal(await heard.promise, value);
 });

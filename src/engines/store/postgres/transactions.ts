@@ -5,7 +5,7 @@ import { Unavailable } from "#engines/errors.ts";
 import type { Database, WriteTransaction } from "../port.ts";
 import { clientDatabase } from "./dialect.ts";
 import { isConflict, isConnectionLoss } from "./failures.ts";
-import { feedLock, lockSpace } from "./migrate.ts";
+import { eventLogLock, lockSpace } from "./migrate.ts";
 
 /** Limits on what one command or read may ask of the database. */
 export const commandStatementMsMax = 10_000;
@@ -27,7 +27,7 @@ const beginRead = `begin isolation level repeatable read read only; set local st
 
 export interface CommandOutcome<T> {
   readonly value: T;
-  /** The last position of the feed that the command took, or null. */
+  /** The last position of the event log that the command took, or null. */
   readonly lastPosition: number | null;
 }
 
@@ -64,7 +64,7 @@ export async function runCommand<T>(
         throw error;
       }
     },
-    async takeFeedPositions(count) {
+    async takeEventPositions(count) {
       assert(
         Number.isSafeInteger(count) && count >= 1,
         "the count of feed positions is a whole number from 1 on",
@@ -74,7 +74,7 @@ export async function runCommand<T>(
       // last commit. Positions of a rollback are skipped.
       const results = await queryEach(
         query,
-        `select pg_advisory_xact_lock(${lockSpace}, ${feedLock});
+        `select pg_advisory_xact_lock(${lockSpace}, ${eventLogLock});
          select nextval('store_feed_positions') as position from generate_series(1, ${count})`,
       );
       const positions = (results[1]?.rows ?? []).map((row: { position: number }) => row.position);

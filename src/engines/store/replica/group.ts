@@ -179,14 +179,14 @@ export class Group {
 
   /** Resolves with the entry's place once it is committed. `term`: only if this node has led since then. */
   propose(proposal: Proposal, term: number): Promise<EntryId> {
-    return this.#wish(() => {
+    return this.#input(() => {
       if (this.#raft.status.term !== term) throw new NotLeader(null, { retryAfterMs: 50 });
       return this.#raft.propose(proposal);
     });
   }
 
   changeMembership(change: MembershipChange): Promise<EntryId> {
-    return this.#wish(() => this.#raft.changeMembership(change));
+    return this.#input(() => this.#raft.changeMembership(change));
   }
 
   /** Asks a voter to take over. `onLeadership` shows whether it did. */
@@ -288,7 +288,7 @@ export class Group {
     });
   }
 
-  async #wish(act: () => EntryId): Promise<EntryId> {
+  async #input(act: () => EntryId): Promise<EntryId> {
     const id = this.#refusing(act);
     const committed = this.#proposals.add(id);
     this.#pump();

@@ -68,14 +68,14 @@ export class Retention {
    * have the log.
    */
   trimIndex(durable: number, lagging: readonly number[]): number {
-    const wished = Math.min(
+    const requested = Math.min(
       durable,
       this.#indexBefore(this.#limits.logKeepBytes),
       ...lagging,
       ...this.#pins.values(),
     );
     const bounded = Math.min(durable, this.#indexBefore(this.#limits.logKeepBytesMax));
-    return Math.max(wished, bounded);
+    return Math.max(requested, bounded);
   }
 
   /** The newest marked entry that has at least `bytes` after it. */

@@ -10,7 +10,7 @@ import { z } from "zod";
 import { assert } from "#base/assert.ts";
 import { Unavailable } from "../../errors.ts";
 import { diskFiles, type LogFile, type LogFiles } from "../log/files.ts";
-import type { SnapshotFacts, SnapshotWorker } from "../sqlite/snapshot-tasks.ts";
+import type { SnapshotFacts, SnapshotWorker } from "../sqlite/snapshots/snapshot-tasks.ts";
 import {
   isSameSnapshot,
   type NamedSnapshot,

@@ -10,7 +10,7 @@ import { z } from "zod";
 import type { Clock } from "#base/clock.ts";
 import { Unavailable } from "../../errors.ts";
 import { diskFiles, type LogFiles } from "../log/files.ts";
-import type { SnapshotFacts, SnapshotWorker } from "../sqlite/snapshot-tasks.ts";
+import type { SnapshotFacts, SnapshotWorker } from "../sqlite/snapshots/snapshot-tasks.ts";
 import { isStorageFault } from "../sqlite/storage-fault.ts";
 import {
   type NamedSnapshot,

@@ -12,9 +12,13 @@ import { FaultFiles } from "../log/fault-files.ts";
 import { diskFiles } from "../log/files.ts";
 import { currentGeneration, pathsOf, setCurrentGeneration } from "../sqlite/folder.ts";
 import { createMeta, readConfiguration, readMeta } from "../sqlite/meta.ts";
-import { installedSnapshot, installGeneration, removeStaleGenerations } from "../sqlite/snapshot-install.ts";
-import { snapshotInPlace } from "../sqlite/snapshot-tasks.ts";
-import { snapshotThread } from "../sqlite/snapshot-thread.ts";
+import {
+  installedSnapshot,
+  installGeneration,
+  removeStaleGenerations,
+} from "../sqlite/snapshots/snapshot-install.ts";
+import { snapshotInPlace } from "../sqlite/snapshots/snapshot-tasks.ts";
+import { snapshotThread } from "../sqlite/snapshots/snapshot-thread.ts";
 import { SnapshotInbox } from "./snapshot-inbox.ts";
 import type { NamedSnapshot } from "./snapshot-record.ts";
 import { SnapshotShelf } from "./snapshot-shelf.ts";

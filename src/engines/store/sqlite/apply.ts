@@ -7,10 +7,10 @@ import { AssertionError, present } from "#base/assert.ts";
 import { decodeConfiguration } from "#raft/configuration-codec.ts";
 import type { Entry } from "#raft/entry.ts";
 import type { PlacedConfiguration } from "../replica/configurations.ts";
-import type { Place } from "./batch.ts";
+import type { AppliedEntry } from "./batch.ts";
 import type { Connection } from "./connection.ts";
 import { type Meta, readMeta, writeConfiguration } from "./meta.ts";
-import { type CompiledMigration, decodeMigration, runMigration } from "./migration.ts";
+import { type CompiledMigration, decodeMigration, runMigration } from "./schema/migration.ts";
 import { isStorageFault } from "./storage-fault.ts";
 
 /** An entry does not fit the database: this copy has diverged and must be replaced. */
@@ -86,7 +86,7 @@ export class Applier {
   }
 
   /** Commits the open transaction of a migration, at `place`. */
-  commit({ index, term, configuration }: Place): void {
+  commit({ index, term, configuration }: AppliedEntry): void {
     const { database } = this.#connection;
     database.prepare("UPDATE _meta SET applied = ?, term = ?").run(index, term);
     if (configuration !== null) writeConfiguration(database, configuration);

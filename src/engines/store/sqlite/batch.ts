@@ -42,7 +42,7 @@ export function commandTask<T>(work: (tx: WriteTransaction) => Promise<T>): {
 }
 
 /** What a transaction contains: its entry, and the membership that was decided just before. */
-export interface Place extends EntryId {
+export interface AppliedEntry extends EntryId {
   readonly configuration: PlacedConfiguration | null;
 }
 
@@ -101,7 +101,7 @@ export class Batches {
   }
 
   /** Commits the open transaction. `place` is null if nothing was changed. */
-  commit(place: Place | null): void {
+  commit(place: AppliedEntry | null): void {
     if (place !== null) {
       this.#setMeta.run(place.index, place.term);
       if (place.configuration !== null)

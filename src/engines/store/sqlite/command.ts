@@ -141,7 +141,7 @@ class CommandTransaction implements WriteTransaction {
     }
   }
 
-  async takeFeedPositions(count: number): Promise<number> {
+  async takeEventPositions(count: number): Promise<number> {
     this.#requireOpen();
     assert(Number.isSafeInteger(count) && count > 0, "at least one position is taken");
     const { rows } = this.#connection.run(takePositions, [count]);

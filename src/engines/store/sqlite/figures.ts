@@ -3,7 +3,7 @@ import fs from "node:fs";
 import type { RaftDisk } from "../log/disk-port.ts";
 import type { Group } from "../replica/group.ts";
 import type { HashRounds } from "./hash-rounds.ts";
-import type { Transfers } from "./transfers.ts";
+import type { Transfers } from "./snapshots/transfers.ts";
 import type { Writer } from "./writer.ts";
 
 export interface FigureSources {

@@ -8,9 +8,9 @@ import { crc32 } from "node:zlib";
 import type { Entry } from "#raft/entry.ts";
 import { encodeFrames, segmentHeaderBytes } from "../log/frame.ts";
 import { createMeta } from "./meta.ts";
-import { compileMigration, encodeMigration, runMigration } from "./migration.ts";
 import { openSqliteStore } from "./open.ts";
-import { installSnapshot } from "./restore.ts";
+import { installSnapshot } from "./restore/restore.ts";
+import { compileMigration, encodeMigration, runMigration } from "./schema/migration.ts";
 import { addNote, noteIds, notesMigration, temporaryFolder } from "./test-store.ts";
 import { verifyDataFolder } from "./verify.ts";
 

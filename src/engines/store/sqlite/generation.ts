@@ -6,7 +6,7 @@ import fs from "node:fs";
 import type { Clock } from "#base/clock.ts";
 import { Applier } from "./apply.ts";
 import { Batches } from "./batch.ts";
-import { Checkpointer, type CheckpointWorker } from "./checkpointer.ts";
+import { Checkpointer, type CheckpointWorker } from "./checkpoints/checkpointer.ts";
 import { Connection } from "./connection.ts";
 import type { FolderPaths } from "./folder.ts";
 import type { SqliteLimits } from "./limits.ts";

@@ -12,7 +12,7 @@ test("what was written is read back, also after the store is closed and opened a
   await store.migrate([notesMigration]);
   const written = await store.write(async (tx) => {
     await addNote(tx.database, "a");
-    return tx.takeFeedPositions(2);
+    return tx.takeEventPositions(2);
   });
   assert.deepEqual(written, { value: 1, position: 3 });
   assert.deepEqual(await store.read(noteIds), { value: ["a"], position: 3 });
@@ -22,7 +22,7 @@ test("what was written is read back, also after the store is closed and opened a
   await again.migrate([notesMigration]);
   // The first entry after each start begins a new term.
   assert.equal(again.status().position, 4);
-  assert.equal((await again.write((tx) => tx.takeFeedPositions(1))).value, 3);
+  assert.equal((await again.write((tx) => tx.takeEventPositions(1))).value, 3);
   await again.close();
 });
 

@@ -19,9 +19,9 @@ import { type GroupTiming, groupTiming } from "../replica/group.ts";
 import type { StateHasher } from "../replica/state-hash.ts";
 import { stateHashThread } from "../replica/state-hash-thread.ts";
 import type { Transport } from "../replica/transport.ts";
-import { startCheckpointThread } from "./checkpoint-thread.ts";
-import type { CheckpointWorker } from "./checkpointer.ts";
-import { compactIfWished } from "./compaction.ts";
+import { startCheckpointThread } from "./checkpoints/checkpoint-thread.ts";
+import type { CheckpointWorker } from "./checkpoints/checkpointer.ts";
+import { compactIfRequested } from "./checkpoints/compaction.ts";
 import {
   clearUnfinishedStart,
   type FolderPaths,
@@ -35,9 +35,9 @@ import { type SqliteLimits, sqliteLimits } from "./limits.ts";
 import { createMeta, type Meta, type Origin, readOrigin } from "./meta.ts";
 import { recover } from "./recover.ts";
 import type { Report } from "./report.ts";
-import { installedSnapshot, removeStaleGenerations } from "./snapshot-install.ts";
-import type { SnapshotWorker } from "./snapshot-tasks.ts";
-import { snapshotThread } from "./snapshot-thread.ts";
+import { installedSnapshot, removeStaleGenerations } from "./snapshots/snapshot-install.ts";
+import type { SnapshotWorker } from "./snapshots/snapshot-tasks.ts";
+import { snapshotThread } from "./snapshots/snapshot-thread.ts";
 import { SqliteStore, type SqliteStoreParts } from "./store.ts";
 import { TurnWatch } from "./turn-watch.ts";
 
@@ -108,7 +108,7 @@ export async function openSqliteStore(options: SqliteStoreOptions): Promise<Stor
       ...{ storeId, disk, clock, random, report },
       keepMs: options.logArchiveKeepMs ?? null,
     });
-    await compactIfWished({ paths, disk, now: clock.now(), report }, async () => {
+    await compactIfRequested({ paths, disk, now: clock.now(), report }, async () => {
       const origin = originIn(paths);
       await openArchiver?.({ position: () => disk.last.index, origin: () => origin }).close();
     });

@@ -43,7 +43,7 @@ for (let seed = 1; seed <= seeds; seed++) {
             }
           }
           if (dice.below(6) === 0) throw new Error("this command changes its mind");
-          await tx.takeFeedPositions(1 + dice.below(3));
+          await tx.takeEventPositions(1 + dice.below(3));
         }),
       );
       await Promise.allSettled(commands);

@@ -23,23 +23,23 @@ import { Retention } from "../replica/retention.ts";
 import type { StoredSnapshot } from "../replica/snapshot-shelf.ts";
 import type { StateHasher } from "../replica/state-hash.ts";
 import { changedRows } from "./changed-rows.ts";
-import { wishCompaction } from "./compaction.ts";
+import { requestCompaction } from "./checkpoints/compaction.ts";
 import { figuresOf } from "./figures.ts";
 import type { FolderPaths } from "./folder.ts";
 import type { Generation, GenerationEvents } from "./generation.ts";
 import { HashRounds } from "./hash-rounds.ts";
 import type { SqliteLimits } from "./limits.ts";
 import { type Origin, readOrigin } from "./meta.ts";
-import { compileMigration } from "./migration.ts";
 import type { MemberOptions } from "./open.ts";
 import { Readers } from "./readers.ts";
 import { Rebuild, snapshotQuestion } from "./rebuild.ts";
 import type { Report } from "./report.ts";
-import { Schema } from "./schema.ts";
-import { takeSnapshot } from "./snapshot.ts";
-import type { SnapshotWorker } from "./snapshot-tasks.ts";
+import { compileMigration } from "./schema/migration.ts";
+import { Schema } from "./schema/schema.ts";
+import { takeSnapshot } from "./snapshots/snapshot.ts";
+import type { SnapshotWorker } from "./snapshots/snapshot-tasks.ts";
+import { Transfers } from "./snapshots/transfers.ts";
 import { confirmedPosition } from "./strong-reads.ts";
-import { Transfers } from "./transfers.ts";
 import { Trouble } from "./trouble.ts";
 import type { TurnWatch } from "./turn-watch.ts";
 import { Writer, type WriterOptions } from "./writer.ts";
@@ -195,7 +195,7 @@ export class SqliteStore implements Store {
       lastSnapshot: () => lastSnapshotOf(this.#transfers.newest),
       rebuilding: () => this.#rebuild.reason,
     });
-    member?.peers?.answer(snapshotQuestion, (body, from) => this.#transfers.answerWish(body, from));
+    member?.peers?.answer(snapshotQuestion, (body, from) => this.#transfers.answerRequest(body, from));
   }
 
   /** When this resolves, a group of one accepts commands. */
@@ -268,7 +268,7 @@ export class SqliteStore implements Store {
   }
 
   leaveNoTraceOf(deletedAt: number): void {
-    wishCompaction(this.#parts.paths.folder, deletedAt);
+    requestCompaction(this.#parts.paths.folder, deletedAt);
   }
 
   status(): StoreStatus {

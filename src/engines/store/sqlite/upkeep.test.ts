@@ -10,14 +10,14 @@ import { Worker } from "node:worker_threads";
 import { ManualClock } from "#base/clock.ts";
 import { Unavailable } from "../../errors.ts";
 import type { Store } from "../port.ts";
-import { Checkpointer } from "./checkpointer.ts";
+import { Checkpointer } from "./checkpoints/checkpointer.ts";
 import { Connection } from "./connection.ts";
 import type { SqliteLimits } from "./limits.ts";
 import { sqliteLimits } from "./limits.ts";
 import { openSqliteStore } from "./open.ts";
 import { openSqliteReader } from "./reader.ts";
-import { installSnapshot, restoredPositionGap } from "./restore.ts";
-import { installGeneration, removeStaleGenerations } from "./snapshot-install.ts";
+import { installSnapshot, restoredPositionGap } from "./restore/restore.ts";
+import { installGeneration, removeStaleGenerations } from "./snapshots/snapshot-install.ts";
 import {
   addNote,
   smallLimits as limits,

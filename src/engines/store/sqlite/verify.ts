@@ -5,9 +5,9 @@ import { diskFiles } from "../log/files.ts";
 import { examineFolder } from "../log/open-folder.ts";
 import { Connection } from "./connection.ts";
 import { currentGeneration, type FolderPaths, pathsOf } from "./folder.ts";
-import { schemaFindings } from "./lint.ts";
 import { type Meta, readMeta, requireKnownFormat } from "./meta.ts";
-import { installedSnapshot } from "./snapshot-install.ts";
+import { schemaFindings } from "./schema/lint.ts";
+import { installedSnapshot } from "./snapshots/snapshot-install.ts";
 
 export interface StoreFinding {
   readonly level: "ok" | "warn" | "error";

@@ -10,14 +10,14 @@ import type { Answer, WriteTransaction } from "../port.ts";
 import type { PlacedConfiguration } from "../replica/configurations.ts";
 import type { Group } from "../replica/group.ts";
 import { type Applied, Diverged, placed, SchemaUnknown } from "./apply.ts";
-import { type CommandTask, commandTask, type Place } from "./batch.ts";
+import { type AppliedEntry, type CommandTask, commandTask } from "./batch.ts";
 import type { Generation } from "./generation.ts";
 import type { SqliteLimits } from "./limits.ts";
 import { readConfiguration, readMeta } from "./meta.ts";
 import { Replies } from "./replies.ts";
 import type { Report } from "./report.ts";
-import type { Schema } from "./schema.ts";
-import { SchemaChanges } from "./schema-changes.ts";
+import type { Schema } from "./schema/schema.ts";
+import { SchemaChanges } from "./schema/schema-changes.ts";
 import type { Step, Trouble } from "./trouble.ts";
 import type { TurnWatch } from "./turn-watch.ts";
 
@@ -303,7 +303,7 @@ export class Writer {
   }
 
   /** Between our last entry and this one, there can only be entries of the group itself: new terms and memberships. */
-  #placeOf(id: EntryId): Place {
+  #placeOf(id: EntryId): AppliedEntry {
     let configuration: PlacedConfiguration | null = null;
     let next = this.#position + 1;
     while (next < id.index) {
@@ -317,7 +317,7 @@ export class Writer {
     return { ...id, configuration };
   }
 
-  #arrivedAt({ index, configuration }: Place): void {
+  #arrivedAt({ index, configuration }: AppliedEntry): void {
     this.#position = index;
     this.#configuration = configuration ?? this.#configuration;
   }

@@ -133,7 +133,7 @@ eachEngine("store", (engine) => {
     assert.equal(value[0]?.amount, 50);
   });
 
-  test("positions of the feed grow, and a read at a command's position sees it", async (t) => {
+  test("positions of the event log grow, and a read at a command's position sees it", async (t) => {
     const store = await engine.open(t, { migrations });
     const taken: number[] = [];
     const heard: number[] = [];
@@ -141,7 +141,7 @@ eachEngine("store", (engine) => {
     for (const count of [1, 3, 1]) {
       const { value, position } = await store.write(async (tx) => {
         await add(tx.database, `at-${taken.length}`);
-        return tx.takeFeedPositions(count);
+        return tx.takeEventPositions(count);
       });
       taken.push(value);
       const seen = await store.read((db) => things(db).selectFrom("things").selectAll().execute(), {

@@ -1,6 +1,6 @@
 /** The dates that a slice puts on the calendar. They are read when someone looks, and never stored twice. */
 import { contributionPoint } from "#kernel/contributions/point.ts";
-import type { AttendedCourse } from "../attended.ts";
+import type { AttendedCourse } from "../members/attended.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
 /** What a date can mean, for any subject. The last two mean `available` and `until`, and stay for existing clients. */

@@ -1,8 +1,8 @@
 /** What a slice lists on a student's home page as new since the last visit. */
 
-import type { Person } from "#kernel/actor.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
-import type { AttendedCourse } from "../attended.ts";
+import type { Person } from "#kernel/declare/actor.ts";
+import type { AttendedCourse } from "../members/attended.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
 export interface NewsQuestion extends Viewing {

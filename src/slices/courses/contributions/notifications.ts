@@ -2,7 +2,7 @@
 
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
-import type { EventRule } from "#kernel/event.ts";
+import type { EventRule } from "#kernel/declare/event.ts";
 import type { CourseRole } from "../schema.ts";
 import type { Subject } from "./subject.ts";
 

@@ -1,7 +1,7 @@
 /** What contributions are about: a kind of thing in a course that has a title and a page, such as an assignment. */
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
-import type { Actor } from "#kernel/actor.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 
 /** Who is looking, and when. */
 export interface Viewing {

@@ -1,14 +1,14 @@
 /** Applies the lines of an import of members. A line that would now differ from the preview is skipped and reported. */
 import type { Kysely } from "kysely";
+import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
-import type { Step } from "#kernel/step.ts";
 import { inviteNewcomer } from "#slices/identity/api.ts";
-import { endNow, enrol, findEnrolment, memberCount } from "../enrolments.ts";
+import { foldKey } from "../course/keys.ts";
 import { membersImported } from "../events.ts";
-import { membershipIn, placeInGroup } from "../group-members.ts";
-import { groupMembersMax, groupsMax } from "../group-schema.ts";
-import { insertGroups } from "../groups.ts";
-import { foldKey } from "../keys.ts";
+import { membershipIn, placeInGroup } from "../groups/group-members.ts";
+import { groupMembersMax, groupsMax } from "../groups/group-schema.ts";
+import { insertGroups } from "../groups/groups.ts";
+import { endNow, enrol, findEnrolment, memberCount } from "../members/enrolments.ts";
 import { enrolmentsMax } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { decideMember } from "./decisions.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { applyRefusals } from "#kernel/imports/importer.ts";
 import { mailsInvitation, needsConfirmation } from "#slices/identity/api.ts";
-import { managesCourseOfImport } from "../member-policy.ts";
+import { managesCourseOfImport } from "../members/member-policy.ts";
 import { operation } from "../tables.ts";
 import { invites, memberImporter } from "./importer.ts";
 import { MemberImport, memberImportIdField } from "./schema.ts";

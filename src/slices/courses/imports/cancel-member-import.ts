@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { cancelRefusals } from "#kernel/imports/importer.ts";
-import { managesCourseOfImport } from "../member-policy.ts";
+import { managesCourseOfImport } from "../members/member-policy.ts";
 import { operation } from "../tables.ts";
 import { memberImporter } from "./importer.ts";
 import { MemberImport, memberImportIdField } from "./schema.ts";

@@ -3,8 +3,8 @@
  * Changes made by hand since then are kept, unless the file has changed too.
  */
 import { cleanLine } from "#base/folding.ts";
-import { foldTitle } from "#kernel/csv-file.ts";
-import type { TableRow } from "#kernel/csv-table.ts";
+import { foldTitle } from "#kernel/csv/csv-file.ts";
+import type { TableRow } from "#kernel/csv/csv-table.ts";
 import {
   emailField,
   foldEmail,
@@ -14,8 +14,8 @@ import {
   roleColumn,
   settle,
 } from "#slices/identity/api.ts";
-import { groupNameLengthMax } from "../group-schema.ts";
-import { foldKey } from "../keys.ts";
+import { foldKey } from "../course/keys.ts";
+import { groupNameLengthMax } from "../groups/group-schema.ts";
 import type { CourseRole } from "../schema.ts";
 import type { MemberImportOutcome } from "./schema.ts";
 

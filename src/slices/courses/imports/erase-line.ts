@@ -1,5 +1,5 @@
 /** Clears the row of an import when its person is erased. The row stays, so that the report adds up. */
-import { rowErasureFor } from "#kernel/person-life.ts";
+import { rowErasureFor } from "#kernel/declare/person-life.ts";
 import { erasedLineReason } from "#slices/identity/api.ts";
 import type { CoursesTables } from "../tables.ts";
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { managesCourseOfImport } from "../member-policy.ts";
+import { managesCourseOfImport } from "../members/member-policy.ts";
 import { operation } from "../tables.ts";
 import { memberImporter } from "./importer.ts";
 import { MemberImport, memberImportIdField } from "./schema.ts";

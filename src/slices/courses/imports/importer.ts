@@ -1,10 +1,10 @@
 /** Imports the members of a course from a CSV file. The API, the tables and the stored jobs call this a roster. */
 import type { Kysely } from "kysely";
-import type { Actor } from "#kernel/actor.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { importer, importFields } from "#kernel/imports/importer.ts";
 import { importRetentionMs, importRowsMax, needsConfirmation } from "#slices/identity/api.ts";
-import { seesDrafts } from "../course-access.ts";
-import { groupSetById } from "../groups-of-people.ts";
+import { seesDrafts } from "../access/course-access.ts";
+import { groupSetById } from "../groups/groups-of-people.ts";
 import type { CoursesTables } from "../tables.ts";
 import { memberApplier } from "./apply-lines.ts";
 import { previewMembers } from "./preview.ts";

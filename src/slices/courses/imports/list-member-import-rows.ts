@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { pageFields, pageOf } from "#kernel/paging.ts";
-import { managesCourseOfImport } from "../member-policy.ts";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { managesCourseOfImport } from "../members/member-policy.ts";
 import { operation } from "../tables.ts";
 import { memberImporter } from "./importer.ts";
 import { MemberImportRow, memberImportIdField, memberImportOutcomeField } from "./schema.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { pageFields, pageOf } from "#kernel/paging.ts";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { managesCourse } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -204,8 +204,8 @@ eachCourse("imports of a course's members", [], (built) => {
     const one = await preview(file);
     assert.deepEqual([one.unknown, one.mayInvite], [2, false]);
     const { importId } = one;
-    const wish = { importId, inviteUnknown: true };
-    assert.equal(await refused("instructor", "courses.applyRoster", wish), "only_admins_invite");
+    const request = { importId, inviteUnknown: true };
+    assert.equal(await refused("instructor", "courses.applyRoster", request), "only_admins_invite");
     const { csv } = await kernel.must<{ csv: string }>(as("instructor"), "courses.getRosterReport", {
       importId,
       outcome: "unknown",

@@ -3,12 +3,12 @@
  * changes.
  */
 import type { Kysely } from "kysely";
-import { openCsvTable, type TableRow } from "#kernel/csv-table.ts";
+import { openCsvTable, type TableRow } from "#kernel/csv/csv-table.ts";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { memberCount } from "../enrolments.ts";
-import { groupsMax } from "../group-schema.ts";
-import { foldKey } from "../keys.ts";
+import { foldKey } from "../course/keys.ts";
+import { groupsMax } from "../groups/group-schema.ts";
+import { memberCount } from "../members/enrolments.ts";
 import { enrolmentsMax } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { decideMember, type MemberColumn, memberColumns, readMemberRow } from "./decisions.ts";

@@ -1,6 +1,7 @@
 /** The tables of imports of members. */
+
+import type { TableFacts } from "#kernel/declare/slice.ts";
 import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
-import type { TableFacts } from "#kernel/slice.ts";
 import type { CourseRole } from "../schema.ts";
 import type { MemberImportOutcome } from "./schema.ts";
 

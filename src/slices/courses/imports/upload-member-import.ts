@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { invalidField } from "#kernel/errors.ts";
-import { fileRefusals } from "#kernel/file-kinds.ts";
-import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { fileRefusals } from "#kernel/files/file-kinds.ts";
+import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireTableFile } from "#kernel/imports/csv.ts";
 import { importBytesMax } from "#slices/identity/api.ts";
-import { groupSetById } from "../groups-of-people.ts";
+import { groupSetById } from "../groups/groups-of-people.ts";
 import { managesCourse } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

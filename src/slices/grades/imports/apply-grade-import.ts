@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { applyRefusals } from "#kernel/imports/importer.ts";
 import { idField } from "#slices/courses/api.ts";
 import { keepsGradebookOfImport } from "../policy.ts";

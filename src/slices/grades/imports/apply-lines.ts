@@ -4,8 +4,8 @@
  */
 
 import type { Contributors } from "#kernel/contributions/point.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import type { Applier, LineQuery } from "#kernel/imports/spec.ts";
-import type { Step } from "#kernel/step.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import { type Line, loadBook, loadLines } from "../gradebook.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";

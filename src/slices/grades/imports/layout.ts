@@ -1,6 +1,6 @@
 /** Finds the students and the gradebook's columns in the first line of a file. */
-import { foldTitle } from "#kernel/csv-file.ts";
-import { columnsOf } from "#kernel/csv-table.ts";
+import { foldTitle } from "#kernel/csv/csv-file.ts";
+import { columnsOf } from "#kernel/csv/csv-table.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
 import { personColumns } from "#slices/identity/api.ts";
 import type { Book } from "../gradebook.ts";

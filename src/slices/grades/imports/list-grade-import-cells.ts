@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { pageFields, pageOf } from "#kernel/paging.ts";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { idField } from "#slices/courses/api.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import { operation } from "../tables.ts";

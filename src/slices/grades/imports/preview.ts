@@ -1,7 +1,7 @@
 /** Reads a file of grades and prepares the preview: what would happen to each cell. Nothing else changes. */
 import type { Kysely } from "kysely";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { type CsvRow, openCsvFile } from "#kernel/csv-file.ts";
+import { type CsvRow, openCsvFile } from "#kernel/csv/csv-file.ts";
 import { type NewLine, type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
 import { markKey, studentIdsOf } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
@@ -157,7 +157,7 @@ interface Here {
   readonly at: number | null;
 }
 
-interface Place {
+interface CellSource {
   readonly line: CsvRow;
   readonly label: string;
   readonly column: GradeColumn;
@@ -168,7 +168,7 @@ interface Place {
 /** What happens to one cell, or null if it hasn't changed. */
 function cellOf(
   text: string,
-  { line, label, column, base, studentId }: Place,
+  { line, label, column, base, studentId }: CellSource,
   hereOf: ReadonlyMap<string, Here>,
 ): NewCell | null {
   const here = hereOf.get(markKey(column.columnId, studentId)) ?? nothingHere;

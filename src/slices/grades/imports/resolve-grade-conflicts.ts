@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { invalidField, Refusal } from "#kernel/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { idField } from "#slices/courses/api.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import { operation } from "../tables.ts";

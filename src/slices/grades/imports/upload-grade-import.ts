@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { fileRefusals } from "#kernel/file-kinds.ts";
-import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
+import { fileRefusals } from "#kernel/files/file-kinds.ts";
+import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireTableFile } from "#kernel/imports/csv.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { keepsGradebook } from "../policy.ts";

@@ -1,14 +1,15 @@
 /** Applies the lines of an import of people. People who have changed since the preview are skipped and reported. */
+
+import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
-import type { Step } from "#kernel/step.ts";
-import { revokeAccessTokensOf } from "../access-tokens.ts";
-import { renewLinksOfNewAdmin } from "../admins-by-token.ts";
-import { closeLinks } from "../close-account.ts";
+import { revokeAccessTokensOf } from "../access-tokens/access-tokens.ts";
+import { renewLinksOfNewAdmin } from "../access-tokens/admins-by-token.ts";
 import { personActivated, personAdded, personDeactivated, personUpdated } from "../events.ts";
-import { insertInvitation, mailInvitation } from "../invitations.ts";
-import { nameKey, searchKey } from "../names.ts";
-import { isAdmin, personIdOfEmail, setRoles, tryInsertPerson } from "../people.ts";
-import { revokeSessionsOf } from "../sessions.ts";
+import { insertInvitation, mailInvitation } from "../invitations/invitations.ts";
+import { nameKey, searchKey } from "../people/names.ts";
+import { isAdmin, personIdOfEmail, setRoles, tryInsertPerson } from "../people/people.ts";
+import { closeLinks } from "../personal-data/close-account.ts";
+import { revokeSessionsOf } from "../sessions/sessions.ts";
 import type { IdentityTables, PeopleImportRowsTable, PeopleImportsTable } from "../tables.ts";
 import { rolesOfText } from "./schema.ts";
 

@@ -1,10 +1,10 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { Refusal } from "#kernel/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { applyRefusals } from "#kernel/imports/importer.ts";
-import { hasRole } from "#kernel/policy.ts";
-import { demandSignInForAdmins } from "../admins-by-token.ts";
-import { mailsInvitation } from "../invitations-by-mail.ts";
+import { demandSignInForAdmins } from "../access-tokens/admins-by-token.ts";
+import { mailsInvitation } from "../invitations/invitations-by-mail.ts";
 import { byMailField, idField } from "../schema.ts";
 import { type IdentityTables, operation } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";

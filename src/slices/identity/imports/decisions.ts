@@ -3,8 +3,8 @@
  * Changes made by hand since then are kept, unless the file has changed too.
  */
 import { cleanLine } from "#base/folding.ts";
-import { type SchoolRole, schoolRoles } from "#kernel/actor.ts";
-import { foldEmail } from "../names.ts";
+import { type SchoolRole, schoolRoles } from "#kernel/declare/actor.ts";
+import { foldEmail } from "../people/names.ts";
 import { emailField, nameField } from "../schema.ts";
 import type { FileRow } from "./import-file.ts";
 
@@ -67,14 +67,14 @@ export function readRow(row: FileRow): { readonly wanted: Wanted } | { readonly 
   if (row.name === "") return { problem: "The name is missing." };
   const name = nameField.safeParse(row.name);
   if (!name.success) return { problem: "The name is too long, or contains control characters." };
-  const wishes = row.roles
+  const requests = row.roles
     .toLowerCase()
     .split(/[\s,;|/+]+/)
     .filter(Boolean);
-  const unknown = wishes.find((wish) => roleNames[wish] === undefined);
+  const unknown = requests.find((input) => roleNames[input] === undefined);
   if (unknown !== undefined)
     return { problem: `"${unknown.slice(0, 50)}" is not a role. Use student, instructor or admin.` };
-  const roles = wishes.length === 0 ? null : sorted(wishes.map((wish) => roleNames[wish] ?? "student"));
+  const roles = requests.length === 0 ? null : sorted(requests.map((input) => roleNames[input] ?? "student"));
   return { wanted: { name: cleanLine(name.data), email: foldEmail(email.data), roles } };
 }
 
@@ -91,20 +91,20 @@ export function decide(wanted: Wanted, present: Present | null, base: Base | nul
     return kept("This account was deactivated by an admin. An import doesn't reactivate it.");
 
   const name = settle(wanted.name, present.name, base?.name ?? null);
-  const wishedRoles = wanted.roles ?? present.roles;
+  const requestedRoles = wanted.roles ?? present.roles;
   const key = (roles: readonly SchoolRole[]) => roles.join(" ");
   const roles = settle(
-    key(wishedRoles),
+    key(requestedRoles),
     key(sorted(present.roles)),
     base === null ? null : key(sorted(base.roles)),
   );
-  const takesAdmin = present.roles.includes("admin") && !wishedRoles.includes("admin") && roles.takes;
-  const finalRoles = takesAdmin || !roles.takes ? present.roles : wishedRoles;
+  const takesAdmin = present.roles.includes("admin") && !requestedRoles.includes("admin") && roles.takes;
+  const finalRoles = takesAdmin || !roles.takes ? present.roles : requestedRoles;
 
   const changes = [
     ...(present.active ? [] : ["reactivated"]),
     ...(name.takes ? [`name: ${present.name} → ${wanted.name}`] : []),
-    ...(roles.takes && !takesAdmin ? [`roles: ${key(present.roles)} → ${key(wishedRoles)}`] : []),
+    ...(roles.takes && !takesAdmin ? [`roles: ${key(present.roles)} → ${key(requestedRoles)}`] : []),
   ];
   if (changes.length > 0)
     return {

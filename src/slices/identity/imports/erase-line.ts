@@ -1,5 +1,5 @@
 /** Clears the row of an import when its person is erased. The row stays, so that the report adds up. */
-import { rowErasureFor } from "#kernel/person-life.ts";
+import { rowErasureFor } from "#kernel/declare/person-life.ts";
 import type { IdentityTables } from "../tables.ts";
 
 /** The reason in a cleared row. It may have been about someone with the same name. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { reportLinesMax, reportPiece } from "#kernel/imports/csv.ts";
-import { hasRole } from "#kernel/policy.ts";
 import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";

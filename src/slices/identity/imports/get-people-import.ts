@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { hasRole } from "#kernel/policy.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";

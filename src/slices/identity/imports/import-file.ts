@@ -1,6 +1,6 @@
 /** Reads a file of people: its columns, and the content of each row. */
 import type { Readable } from "node:stream";
-import { openCsvTable, type TableRow } from "#kernel/csv-table.ts";
+import { openCsvTable, type TableRow } from "#kernel/csv/csv-table.ts";
 import { personColumns, roleColumn } from "./column-names.ts";
 
 /** A row of the file, by the meaning of its columns. Missing fields and lists are empty. */

@@ -1,12 +1,12 @@
 /** Invitations for many people as links to hand over, for schools that don't send email. */
 import { z } from "zod";
-import type { Actor } from "#kernel/actor.ts";
-import { csvText } from "#kernel/csv-text.ts";
-import type { Services } from "#kernel/services.ts";
-import type { Step } from "#kernel/step.ts";
-import { demandSignInForAdmins } from "../admins-by-token.ts";
-import { insertInvitation, invitationLink } from "../invitations.ts";
-import { withRoles } from "../people.ts";
+import { csvText } from "#kernel/csv/csv-text.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import type { Services } from "#kernel/declare/services.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { demandSignInForAdmins } from "../access-tokens/admins-by-token.ts";
+import { insertInvitation, invitationLink } from "../invitations/invitations.ts";
+import { withRoles } from "../people/people.ts";
 import type { IdentityTables, PeopleTable } from "../tables.ts";
 
 /** Invitations per command. Each takes two rows. */

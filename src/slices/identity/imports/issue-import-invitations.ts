@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { decodeCursor, encodeCursor } from "#kernel/paging.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { decodeCursor, encodeCursor } from "#kernel/declare/paging.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { pageFields, pageOf } from "#kernel/paging.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { idField } from "../schema.ts";
 import { operation, type PeopleImportRowsTable } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { pageFields, pageOf } from "#kernel/paging.ts";
-import { hasRole } from "#kernel/policy.ts";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
 import { operation } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";
 import { PeopleImport } from "./schema.ts";

@@ -4,7 +4,7 @@
  */
 import type { Kysely } from "kysely";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
-import { withRoles } from "../people.ts";
+import { withRoles } from "../people/people.ts";
 import type { IdentityTables, PeopleImportRowsTable, PeopleImportsTable } from "../tables.ts";
 import { type Base, decide, type Present, readRow } from "./decisions.ts";
 import { type FileRow, openPeopleFile } from "./import-file.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { fileRefusals } from "#kernel/file-kinds.ts";
-import { uploadIdField, uploadOf } from "#kernel/held-blobs.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
+import { fileRefusals } from "#kernel/files/file-kinds.ts";
+import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireTableFile } from "#kernel/imports/csv.ts";
-import { hasRole } from "#kernel/policy.ts";
 import { operation } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";
 import { importBytesMax } from "./limits.ts";

@@ -9,7 +9,7 @@ import { ImportPreview } from "../../imports/import-preview.tsx";
 import { type ImportDownload, ImportState, ImportView, inPieces } from "../../imports/import-view.tsx";
 import { PersonLines } from "../../imports/person-lines.tsx";
 import { useJob } from "../../job.tsx";
-import { Checkbox } from "../../ui/choices.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { useIsOpen } from "../if-open.tsx";

@@ -9,14 +9,14 @@ import { ImportPreview } from "../../imports/import-preview.tsx";
 import { type ImportDownload, ImportState, ImportView, inPieces } from "../../imports/import-view.tsx";
 import { PersonLines } from "../../imports/person-lines.tsx";
 import { useJob } from "../../job.tsx";
-import { Checkbox } from "../../ui/choices.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import "../messages.ts";
-import "../people-messages.ts";
-import "../people.css";
-import { PeoplePath } from "../people-path.tsx";
+import "../people/people-messages.ts";
+import "../people/people.css";
+import { PeoplePath } from "../people/people-path.tsx";
 
 type PeopleImport = ReadOutput<"identity.getPeopleImport">;
 type Row = ReadOutput<"identity.listPeopleImportRows">["items"][number];

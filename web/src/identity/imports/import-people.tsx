@@ -4,13 +4,13 @@ import { useState } from "react";
 import { command } from "../../client.ts";
 import { usePages } from "../../data.ts";
 import { csvTypes, EarlierImports, ImportUpload } from "../../imports/start-import.tsx";
-import { Checkbox } from "../../ui/choices.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import "../messages.ts";
-import "../people-messages.ts";
-import "../people.css";
-import { PeoplePath } from "../people-path.tsx";
+import "../people/people-messages.ts";
+import "../people/people.css";
+import { PeoplePath } from "../people/people-path.tsx";
 
 export function ImportPeoplePage() {
   const text = useText();

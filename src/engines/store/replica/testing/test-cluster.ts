@@ -13,7 +13,7 @@ import type { Migration, Store } from "../../port.ts";
 import type { SqliteLimits } from "../../sqlite/limits.ts";
 import { openSqliteStore } from "../../sqlite/open.ts";
 import type { StoreReport } from "../../sqlite/report.ts";
-import { snapshotInPlace } from "../../sqlite/snapshot-tasks.ts";
+import { snapshotInPlace } from "../../sqlite/snapshots/snapshot-tasks.ts";
 import { notesMigration } from "../../sqlite/test-store.ts";
 import { stateHashInPlace } from "../state-hash.ts";
 import { MemoryNetwork, type MemoryTransport } from "./memory-network.ts";

@@ -1,4 +1,0 @@
-/** Events about talks. They contain ids only. */
-import { eventType } from "#kernel/event.ts";
-
-export const talkAdded = eventType<{ talkId: string; courseId: string }>("talk.added");

@@ -1,0 +1,114 @@
+/**
+ * Commands that combine several operations, ask questions, or prepare the result for people. The composition root lists
+ * them. Like everything here, they only use operations.
+ */
+import { randomUUID } from "node:crypto";
+import { createInterface } from "node:readline/promises";
+import type { Command } from "commander";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import type { Registry } from "#kernel/run/registry.ts";
+import { callOperation } from "./client.ts";
+import { usage } from "./failure.ts";
+import { render } from "./render.ts";
+import { type CommonOptions, openRun, type RunParts } from "./run-operation.ts";
+import { columnsOf, type Terminal } from "./terminal.ts";
+
+export interface ComposedCommand {
+  /** `lyceum cluster status` is `["cluster", "status"]`. The first word is the name of a slice. */
+  readonly words: readonly [group: string, name: string];
+  readonly summary: string;
+  /** The command's argument: its name and description. */
+  readonly takes?: { readonly name: string; readonly about: string; readonly optional?: true };
+  readonly options: readonly { readonly flags: string; readonly about: string }[];
+  /** Asks for confirmation, unless `--yes` is given. */
+  readonly asks?: true;
+  /** Returns the exit status. Throws `CliFailure`. */
+  readonly run: (hands: Hands, given: Given) => Promise<number>;
+}
+
+export interface Given {
+  readonly operand: string | undefined;
+  readonly options: Readonly<Record<string, unknown>>;
+}
+
+/** What a composed command can use. */
+export interface Hands {
+  /** Calls an operation as the signed-in person. */
+  call(operation: string, input: JsonObject): Promise<JsonValue>;
+  /** Prints the result: `value` for programs, `text` (or a card of `value`) for people. */
+  show(value: JsonValue, text?: string): void;
+  /** Tells people about the progress. Programs don't see this. */
+  say(text: string): void;
+  /** Asks a yes or no question. Ends the command if the answer is no. */
+  confirm(question: string): Promise<void>;
+  wait(durationMs: number): Promise<void>;
+  now(): number;
+}
+
+/** Adds `composed` to the group of its slice. */
+export function addComposed(
+  parts: RunParts & { readonly registry: Registry },
+  group: Command,
+  composed: ComposedCommand,
+  onStatus: (status: number) => void,
+): void {
+  const command = group.command(composed.words[1]).description(composed.summary);
+  const { takes } = composed;
+  if (takes !== undefined)
+    command.argument(takes.optional === true ? `[${takes.name}]` : `<${takes.name}>`, takes.about);
+  for (const { flags, about } of composed.options) command.option(flags, about);
+  if (composed.asks === true) command.option("--yes", "don't ask for confirmation");
+  command
+    .option("--json", "print the result as JSON")
+    .option("--profile <name>", "use the server of this profile")
+    .option("--server <address>", "use this server")
+    .action(async (...given: unknown[]) => {
+      const operand = takes === undefined ? undefined : (given[0] as string | undefined);
+      const options = given[takes === undefined ? 0 : 1] as Record<string, unknown> & CommonOptions;
+      onStatus(await composed.run(await handsFor(parts, options), { operand, options }));
+    });
+}
+
+async function handsFor(
+  parts: RunParts & { readonly registry: Registry },
+  options: Record<string, unknown> & CommonOptions,
+): Promise<Hands> {
+  const { terminal } = parts;
+  const { client, session } = await openRun(parts, options);
+  return {
+    async call(name, input) {
+      const operation = parts.registry.byName(name);
+      if (operation === undefined) throw new Error(`there is no operation ${name}`);
+      const { output } = await callOperation(client, session, operation, {
+        input,
+        idempotencyKey: randomUUID(),
+      });
+      return output;
+    },
+    show(value, text) {
+      terminal.stdout.write(
+        options.json === true
+          ? `${JSON.stringify(value, null, 2)}\n`
+          : (text ?? render(value, columnsOf(terminal))),
+      );
+    },
+    say(text) {
+      if (options.json !== true) terminal.stderr.write(text);
+    },
+    confirm: (question) => (options.yes === true ? Promise.resolve() : confirm(terminal, question)),
+    wait: terminal.wait,
+    now: terminal.now,
+  };
+}
+
+/** Asks on the terminal. Without one, it tells the user about `--yes`. */
+export async function confirm(terminal: Pick<Terminal, "stdin" | "stderr">, question: string): Promise<void> {
+  if (terminal.stdin.isTTY !== true) throw usage(question, "Nothing was done. To confirm, add --yes.");
+  const lines = createInterface({ input: terminal.stdin, output: terminal.stderr });
+  try {
+    const answer = await lines.question(`${question} [y/N] `);
+    if (!/^y(es)?$/i.test(answer.trim())) throw usage("Nothing was done.");
+  } finally {
+    lines.close();
+  }
+}

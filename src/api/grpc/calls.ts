@@ -1,0 +1,102 @@
+/** Answers the calls that reach the gRPC door: operations, health checks and reflection. */
+import { randomUUID } from "node:crypto";
+import { constants, Http2ServerRequest, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
+import type { DescService } from "@bufbuild/protobuf";
+import {
+  type ConnectRouter,
+  createContextKey,
+  createContextValues,
+  type HandlerContext,
+} from "@connectrpc/connect";
+import { connectNodeAdapter } from "@connectrpc/connect-node";
+import { present } from "#base/assert.ts";
+import type { Clock } from "#base/clock.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { buildContract } from "./contract.ts";
+import { type FieldNumbers, readFieldNumbers } from "./field-numbers.ts";
+import { createHealthService } from "./health.ts";
+import { messageBytesMaxOf, pieceBytesMax } from "./message-size.ts";
+import { createMethods } from "./methods.ts";
+import { reflectionRoutes } from "./reflection.ts";
+import { GrpcResponse } from "./status-message.ts";
+import { createUnaryCalls } from "./unary-calls.ts";
+import { packageName } from "./wire-model.ts";
+
+export interface GrpcCallsOptions {
+  readonly kernel: Kernel;
+  readonly log: Log;
+  readonly clock: Clock;
+  /** Default: the committed numbers. */
+  readonly fieldNumbers?: FieldNumbers;
+}
+
+export interface GrpcCalls {
+  answer(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, rawHeaders: string[]): void;
+  /** Tells clients that the node is stopping. */
+  drain(): void;
+}
+
+const remoteAddress = createContextKey<string | null>(null);
+
+/** Builds the contract and a method for each operation. */
+export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
+  const { kernel, log, clock } = options;
+  const contract = buildContract(kernel.registry, options.fieldNumbers ?? readFieldNumbers());
+  const service = (name: string): DescService =>
+    present(contract.linked.getService(name), `descriptor of ${name}`);
+  const names = contract.wire.services.map(({ name }) => `${packageName}.${name}`);
+  const health = createHealthService(
+    service("grpc.health.v1.Health"),
+    names,
+    () => kernel.unready() === null,
+  );
+  const implementations = createMethods({
+    kernel,
+    contract,
+    log,
+    clock,
+    addressOf: (context: HandlerContext) => context.values.get(remoteAddress),
+    newRequestId: randomUUID,
+  });
+  const unaryCalls = createUnaryCalls({
+    kernel,
+    contract,
+    log,
+    clock,
+    newRequestId: randomUUID,
+  });
+  const handler = connectNodeAdapter({
+    connect: false,
+    grpcWeb: false,
+    readMaxBytes: pieceBytesMax,
+    contextValues: (request) =>
+      createContextValues().set(remoteAddress, request.socket.remoteAddress ?? null),
+    routes(router: ConnectRouter) {
+      for (const { name, methods } of contract.wire.services) {
+        const implementation = present(implementations.get(name), name);
+        for (const method of methods) {
+          const { methods: described } = service(`${packageName}.${name}`);
+          const descriptor = present(
+            described.find((each) => each.name === method.name),
+            method.name,
+          );
+          router.rpc(descriptor, implementation[descriptor.localName] as never, {
+            readMaxBytes: messageBytesMaxOf(kernel.registry, method),
+          });
+        }
+      }
+      health.routes(router);
+      reflectionRoutes(router, service("grpc.reflection.v1.ServerReflection"), contract.linked);
+    },
+  });
+  return {
+    answer(stream, headers, rawHeaders) {
+      if (unaryCalls(stream, headers)) return;
+      handler(new Http2ServerRequest(stream, headers, {}, rawHeaders), new GrpcResponse(stream));
+      // After the response, the client's remaining data isn't read. Without a reset, the stream would stay open.
+      stream.once("wantTrailers", () => setImmediate(() => stream.close(constants.NGHTTP2_NO_ERROR)));
+    },
+    drain: () => health.drain(),
+  };
+}

@@ -1,0 +1,13 @@
+/** The maximum size of each method's messages, so that larger ones aren't parsed. */
+import { present } from "#base/assert.ts";
+import type { Registry } from "#kernel/run/registry.ts";
+import type { WireMethod } from "./wire-model.ts";
+
+/** 4 MiB of a file, which is the default limit of gRPC libraries, and some space for the rest. */
+export const pieceBytesMax = 4 * 1024 * 1024 + 1024;
+
+/** Input in proto is never larger than in JSON, so the operation's limits apply. */
+export function messageBytesMaxOf(registry: Registry, { operation, shape }: WireMethod): number {
+  if (shape === "upload") return pieceBytesMax;
+  return present(registry.byName(operation), operation).inputLimits.bytesMax;
+}

@@ -1,0 +1,44 @@
+/**
+ * Serves archives at addresses that work as long as those of files. The read is repeated with the same person's rights,
+ * and the ZIP archive is created while it's sent. Interrupted downloads start again.
+ */
+import type { FastifyInstance } from "fastify";
+import { zipStream } from "#engines/blobs/zip-stream.ts";
+import type { Archive } from "#kernel/files/archive.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { sealTicket, type TicketedRead, type TicketParts } from "#kernel/run/read-tickets.ts";
+import { contentDisposition } from "./content-disposition.ts";
+
+/** The path of the archive for `read`. */
+export async function archiveUrl(parts: TicketParts, read: TicketedRead, now: number): Promise<string> {
+  return `/archives/${await sealTicket(parts, read, now)}`;
+}
+
+export function addArchives(app: FastifyInstance, kernel: Kernel): void {
+  app.route<{ Params: { ticket: string } }>({
+    method: ["GET", "HEAD"],
+    url: "/archives/:ticket",
+    compress: false,
+    handler: async (request, reply) => {
+      const agent = request.headers["user-agent"]?.slice(0, 200) ?? null;
+      const { output } = await kernel.redeem(request.params.ticket, {
+        requestId: request.id,
+        origin: { door: "http", address: request.ip, agent },
+      });
+      const { fileName, entries } = output as unknown as Archive;
+      const zip = zipStream(kernel.services.blobs, entries);
+      reply
+        .header("content-type", "application/zip")
+        .header("content-length", String(zip.bytes))
+        .header("content-disposition", contentDisposition("attachment", fileName))
+        .header("cache-control", "private, no-store")
+        .header("content-security-policy", "default-src 'none'; sandbox")
+        .header("x-content-type-options", "nosniff");
+      if (request.method === "HEAD") {
+        zip.stream.destroy();
+        return reply.send();
+      }
+      return reply.send(zip.stream);
+    },
+  });
+}

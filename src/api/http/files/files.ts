@@ -1,0 +1,169 @@
+/**
+ * Serves files at signed addresses, which people get from an operation. The address works without a cookie, so that
+ * files can't use the session. Each request checks again whether the session is valid and can still get this file. Browsers only show safe types and save all others.
+ */
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { LRUCache } from "lru-cache";
+import type { Clock } from "#base/clock.ts";
+import type { JsonObject } from "#base/json.ts";
+import type { BlobStore } from "#engines/blobs/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { TokenSealer } from "#kernel/declare/services.ts";
+import { kindOf } from "#kernel/files/file-kinds.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import {
+  type GivenFile,
+  linkExpired,
+  linkMs,
+  openedRead,
+  sealedRead,
+  type TicketedRead,
+  type TicketParts,
+} from "#kernel/run/read-tickets.ts";
+import { HttpRefusal } from "../problem.ts";
+import { type ByteRange, rangeOf } from "./byte-range.ts";
+import { contentDisposition } from "./content-disposition.ts";
+
+const purpose = "file";
+
+/** The maximum length of a signed address, which contains the file's name and the read. */
+export const signedAddressMax = 8_000;
+
+const addressesKnownMax = 10_000;
+
+/** Types that browsers show without running anything. */
+const inlineTypes = ["application/pdf", "image/png", "image/jpeg", "image/webp", "image/gif", "text/plain"];
+const headers = {
+  "accept-ranges": "bytes",
+  "content-security-policy": "default-src 'none'; sandbox",
+  "cross-origin-resource-policy": "same-origin",
+  "x-content-type-options": "nosniff",
+};
+
+/**
+ * The path of a `file` from `read`. It works while the read is allowed, for at most `linkMs`. Add `?download` to make
+ * browsers save the file.
+ */
+export async function fileUrl(
+  parts: TicketParts,
+  file: Pick<FileReference, "sha256" | "fileName" | "mediaType">,
+  read: TicketedRead,
+  now: number,
+): Promise<string> {
+  const { sha256, fileName, mediaType } = file;
+  const claims = { sha256, fileName, mediaType, read: sealedRead(parts, read) };
+  return `/files/${await parts.tokens.seal(purpose, claims, now + linkMs)}`;
+}
+
+export function addFiles(
+  app: FastifyInstance,
+  parts: {
+    readonly blobs: BlobStore;
+    readonly tokens: TokenSealer;
+    readonly store: TicketParts["store"];
+    readonly clock: Clock;
+    readonly demandStillGiven: Kernel["demandStillGiven"];
+  },
+): void {
+  // Browsers load a PDF or a recording in many parts.
+  const knownAt = new LRUCache<string, number>({ max: addressesKnownMax });
+  app.route<{ Params: { token: string }; Querystring: { download?: string } }>({
+    method: ["GET", "HEAD"],
+    url: "/files/:token",
+    // Compressed files would have no ranges and no length.
+    compress: false,
+    handler: async (request, reply) => {
+      const { token } = request.params;
+      const { read, ...file } = await openToken(parts, token, parts.clock.now());
+      const given = { read, sha256: file.sha256, knownAt: knownAt.get(token) ?? null };
+      knownAt.set(token, await demandGiven(parts, given));
+      const stat = await parts.blobs.stat(file.sha256);
+      if (stat === null) throw new Refusal("not_found", "This file no longer exists.");
+      const etag = `"${file.sha256}"`;
+      reply.headers(headers);
+      reply.header("etag", etag);
+      // Browsers can keep the file, but must ask here before they show it, so that it isn't available after signing out
+      // on a shared computer.
+      reply.header("cache-control", "private, no-cache");
+      if (isKnown(request.headers["if-none-match"], etag)) return reply.code(304).send();
+      const inline = inlineTypes.includes(file.mediaType) && request.query.download === undefined;
+      reply.header(
+        "content-disposition",
+        contentDisposition(inline ? "inline" : "attachment", file.fileName),
+      );
+      reply.header("content-type", servedType(file.mediaType));
+      return send(request, reply, parts.blobs, { ...stat, etag });
+    },
+  });
+}
+
+/** A type that browsers never run. Web pages, SVG and unknown types are served as plain bytes. */
+function servedType(mediaType: string): string {
+  const isMedia = mediaType.startsWith("audio/") || mediaType.startsWith("video/");
+  if (kindOf(mediaType) === null && !isMedia) return "application/octet-stream";
+  return mediaType.startsWith("text/") ? `${mediaType}; charset=utf-8` : mediaType;
+}
+
+/** The message is the same for every reason and reveals nothing about the file. */
+async function demandGiven(
+  { demandStillGiven }: Pick<Kernel, "demandStillGiven">,
+  file: GivenFile,
+): Promise<number> {
+  try {
+    return await demandStillGiven(file);
+  } catch (error) {
+    throw error instanceof Refusal ? linkExpired() : error;
+  }
+}
+
+async function send(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  blobs: BlobStore,
+  file: { readonly sha256: string; readonly bytes: number; readonly etag: string },
+): Promise<FastifyReply> {
+  const range = wantedRange(request, file);
+  const length = range === null ? file.bytes : range.end - range.start + 1;
+  reply.header("content-length", String(length));
+  if (range !== null)
+    reply.code(206).header("content-range", `bytes ${range.start}-${range.end}/${file.bytes}`);
+  if (request.method === "HEAD") return reply.send();
+  return reply.send(await blobs.open(file.sha256, range ?? undefined));
+}
+
+/** The requested range, or null for the whole file. Clients with another version get the whole file. */
+function wantedRange(
+  request: FastifyRequest,
+  file: { readonly bytes: number; readonly etag: string },
+): ByteRange | null {
+  const ifRange = request.headers["if-range"];
+  if (ifRange !== undefined && ifRange !== file.etag) return null;
+  const range = rangeOf(request.headers.range, file.bytes);
+  if (range !== "unsatisfiable") return range;
+  throw new HttpRefusal(416, {
+    code: "range_not_satisfiable",
+    message: `This file has only ${file.bytes} bytes, so the requested range doesn't exist.`,
+    headers: { "content-range": `bytes */${file.bytes}` },
+  });
+}
+
+function isKnown(ifNoneMatch: string | undefined, etag: string): boolean {
+  if (ifNoneMatch === undefined) return false;
+  return ifNoneMatch.split(",").some((each) => ["*", etag, `W/${etag}`].includes(each.trim()));
+}
+
+async function openToken(
+  parts: TicketParts,
+  token: string,
+  now: number,
+): Promise<{ sha256: string; fileName: string; mediaType: string; read: TicketedRead }> {
+  const claims = await parts.tokens.open(purpose, token, now);
+  if (claims === null) throw linkExpired();
+  return {
+    read: openedRead(parts, claims.read as JsonObject),
+    sha256: String(claims.sha256),
+    fileName: String(claims.fileName),
+    mediaType: String(claims.mediaType),
+  };
+}

@@ -1,0 +1,121 @@
+/** This process's live clients. Limits their number and memory, and sends them away before it stops. */
+import { existsSync, readFileSync } from "node:fs";
+import type { Writable } from "node:stream";
+import type { Clock } from "#base/clock.ts";
+import { Unavailable } from "#kernel/declare/errors.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import type { Caller, LiveConnection, Wire } from "#kernel/live/connection.ts";
+
+/** Less than the time after which clients and load balancers close idle connections. */
+export const beatMs = 15_000;
+/** Clients get their beats in this many groups, one after the other. */
+const groupCount = 100;
+/** What can wait for a client, in addition to the system's own buffer. */
+const unsentBytesMax = 256 * 1_024;
+const goodbyeMsMax = 1_000;
+/** Clients that are sent away come back at about this rate. */
+const reconnectsPerMs = 2;
+
+/** A WebSocket or a stream of server-sent events. */
+export interface Transport {
+  readonly stream: Writable;
+  write(json: string): void;
+  /** Asks for a sign of life. Returns false if the last one never came. */
+  ping(): boolean;
+  end(): void;
+}
+
+class Client implements Wire {
+  readonly transport: Transport;
+  readonly #clock: Clock;
+
+  constructor(transport: Transport, clock: Clock) {
+    this.transport = transport;
+    this.#clock = clock;
+  }
+
+  send(json: string): void {
+    const { stream } = this.transport;
+    // A slow client loses nothing: it connects again and continues where it was.
+    if (stream.writableLength > unsentBytesMax) stream.destroy();
+    else if (stream.writable) this.transport.write(json);
+  }
+
+  close(): void {
+    const { stream } = this.transport;
+    stream.once(
+      "close",
+      this.#clock.after(goodbyeMsMax, () => stream.destroy()),
+    );
+    this.transport.end();
+  }
+}
+
+export class Clients {
+  readonly #kernel: Kernel;
+  readonly #clock: Clock;
+  readonly #groups = Array.from({ length: groupCount }, () => new Map<LiveConnection, Transport>());
+  readonly #countMax = clientsMax();
+  #count = 0;
+  #added = 0;
+  #beats = 0;
+  #cancelBeat: (() => void) | null = null;
+  #isClosed = false;
+
+  constructor(kernel: Kernel, clock: Clock) {
+    this.#kernel = kernel;
+    this.#clock = clock;
+  }
+
+  /** Throws if clients should use another node. */
+  demandRoom(): void {
+    if (this.#isClosed) throw new Unavailable(stopping);
+    if (this.#count >= this.#countMax) throw new Unavailable("This node has too many live connections.");
+  }
+
+  add(caller: Caller, transport: Transport): LiveConnection {
+    const connection = this.#kernel.live.connect(caller, new Client(transport, this.#clock));
+    const group = this.#groups[this.#added++ % groupCount];
+    group?.set(connection, transport);
+    this.#count++;
+    transport.stream.on("close", () => {
+      group?.delete(connection);
+      this.#count--;
+      connection.closed();
+    });
+    connection.tell({ type: "beat" });
+    this.#cancelBeat ??= this.#nextBeat();
+    return connection;
+  }
+
+  /** Sends everyone away, each with another time to come back, so that the other nodes aren't overrun. */
+  drain(): void {
+    this.#isClosed = true;
+    this.#cancelBeat?.();
+    const connections = this.#groups.flatMap((group) => [...group.keys()]);
+    for (const [place, connection] of connections.entries())
+      connection.failed(new Unavailable(stopping, { retryAfterMs: Math.ceil(place / reconnectsPerMs) }));
+  }
+
+  #nextBeat(): () => void {
+    return this.#clock.after(beatMs / groupCount, () => {
+      // A node that is cut off hears of no changes. The load balancer finds a better one.
+      const reason = this.#kernel.unready();
+      for (const [connection, transport] of this.#groups[this.#beats++ % groupCount] ?? []) {
+        if (reason !== null) connection.failed(new Unavailable(reason));
+        else if (transport.ping()) connection.tell({ type: "beat" });
+        else transport.stream.destroy();
+      }
+      this.#cancelBeat = this.#count === 0 ? null : this.#nextBeat();
+    });
+  }
+}
+
+const stopping = "This node is stopping. Use another one.";
+
+/** Leaves some of the process's file descriptors for requests and files. Only Linux tells us how many there are. */
+function clientsMax(): number {
+  const file = "/proc/self/limits";
+  const limit = existsSync(file) ? /Max open files\s+(\d+)/.exec(readFileSync(file, "utf8"))?.[1] : undefined;
+  return Math.min(100_000, Math.floor(Number(limit ?? 10_240) * 0.85));
+}

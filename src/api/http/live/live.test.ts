@@ -1,0 +1,351 @@
+/** Live updates through a real door, on both engines. */
+import assert from "node:assert/strict";
+import { on, once } from "node:events";
+import { type TestContext, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { WebSocket } from "ws";
+import { z } from "zod";
+import { ManualClock } from "#base/clock.ts";
+import { seededRandom } from "#base/random.ts";
+import { eventsOf } from "#base/stream-events.ts";
+import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
+import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { eventType } from "#kernel/declare/event.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import { holdsNobody } from "#kernel/declare/person-life.ts";
+import { denyForbidden, type Policy, signedIn } from "#kernel/declare/policy.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { topic } from "#kernel/declare/topic.ts";
+import { restMsMin } from "#kernel/live/checks.ts";
+import { sessionConnectionsMax } from "#kernel/live/live.ts";
+import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
+import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
+import { createHttpDoor } from "../server.ts";
+import { sendRaw } from "../test-door.ts";
+import { beatMs } from "./clients.ts";
+import { livePath } from "./routes.ts";
+
+type Tables = { lines: { id: string; room_id: string; text: string } };
+const operation = operationFor<Tables>();
+const said = eventType<{ roomId: string; text: string }>("line.said");
+const hasLine = async (database: Database, id: string) =>
+  (await tablesOf<Tables>(database).selectFrom("lines").select("id").where("id", "=", id).execute()).length >
+  0;
+const unlessLocked: Policy<unknown> = {
+  claim: "anyone, unless there is a line with the id locked",
+  decide: async (question) =>
+    (await hasLine(question.database, "locked")) ? denyForbidden("Locked.") : signedIn.decide(question),
+};
+const list = operation({
+  name: "chat.list",
+  summary: "Lists the lines that aren't secret.",
+  kind: "read",
+  input: z.strictObject({ roomId: z.string() }),
+  output: z.object({ texts: z.array(z.string()) }),
+  policy: unlessLocked,
+  async handle({ db, input }) {
+    const rows = await db
+      .selectFrom("lines")
+      .select("text")
+      .where("room_id", "=", input.roomId)
+      .orderBy("id")
+      .execute();
+    return { texts: rows.map(({ text }) => text).filter((text) => text !== "secret") };
+  },
+});
+const say = operation({
+  name: "chat.say",
+  summary: "Adds, changes or moves a line.",
+  kind: "command",
+  input: z.strictObject({ id: z.string(), roomId: z.string(), text: z.string() }),
+  output: z.object({}),
+  policy: signedIn,
+  async handle({ tx, emit, input: { id, roomId, text } }) {
+    const row = { id, room_id: roomId, text };
+    await tx
+      .insertInto("lines")
+      .values(row)
+      .onConflict((conflict) => conflict.column("id").doUpdateSet(row))
+      .execute();
+    emit(said, { roomId, text });
+    return {};
+  },
+});
+const chat: Slice = {
+  name: "chat",
+  grpcService: "ChatService",
+  summary: "Lines in rooms.",
+  operations: [list, say],
+  topics: [topic({ name: "chat.room", key: "roomId", events: [said], read: list })],
+  tables: { lines: { personal: [] } },
+  person: holdsNobody,
+  migrations: [
+    {
+      name: "chat/0001-lines",
+      up: (schema) => [
+        schema
+          .createTable("lines")
+          .addColumn("id", "text", (column) => column.notNull().primaryKey())
+          .addColumn("room_id", "text")
+          .addColumn("text", "text"),
+      ],
+    },
+  ],
+};
+const ada = { authorization: "Bearer ada" };
+const room = "chat.room/a";
+
+async function openChat(t: TestContext, store?: Store) {
+  const kernel = await openTestKernel({
+    slices: [chat],
+    ...(store && { store }),
+    authenticator: () => ({
+      // "ada", "ada+" and "ada++" are sessions of one person.
+      verify: (token, now) =>
+        actorAuthenticator.verify(
+          token.replace(/\w+/, (name) => personToken(name)).replaceAll("+", " "),
+          now,
+        ),
+      async actorOf(database, claims, now) {
+        if (await hasLine(database, "signed out")) throw new Refusal("unauthenticated", "Signed out.");
+        return actorAuthenticator.actorOf(database, claims, now);
+      },
+    }),
+  });
+  const clock = new ManualClock();
+  const door = await createHttpDoor({
+    kernel: kernel.kernel,
+    clock,
+    log: () => {},
+    random: seededRandom(1),
+    webRoot: null,
+    version: "0",
+    sessions: { opens: [], ends: [], anonymous: [] },
+    settings: { host: "127.0.0.1", port: 0, publicUrl: null, tls: null, trustedProxies: [] },
+  });
+  const { url } = await door.listen();
+  // Checks rest after each run. This ends their rest without the wait.
+  const hurry = setInterval(() => kernel.clock.advance(restMsMin), 10);
+  t.after(async () => {
+    clearInterval(hurry);
+    const ticking = setInterval(() => clock.advance(1_000), 10);
+    await door.close();
+    clearInterval(ticking);
+    await kernel.close();
+  });
+  return {
+    url,
+    door,
+    clock,
+    figures: kernel.kernel.live.figures,
+    say: (id: string, roomId: string, text = id) => kernel.must("bob", "chat.say", { id, roomId, text }),
+    async watch(roomId: string) {
+      const { headers } = await fetch(`${url}/api/v1/chat/list?roomId=${roomId}`, {
+        method: "HEAD",
+        headers: ada,
+      });
+      return { id: roomId, read: "chat.list", input: { roomId }, digest: headers.get("lyceum-digest") ?? "" };
+    },
+    async connect(first: LiveRequest, headers: Record<string, string> = ada) {
+      const socket = new WebSocket(url + livePath, { headers });
+      const messages = on(socket, "message", { signal: AbortSignal.timeout(10_000) });
+      await once(socket, "open");
+      const send = (request: object) => socket.send(JSON.stringify(request));
+      send(first);
+      /** Checks the next message, apart from beats. */
+      async function gets<const Part extends Partial<LiveMessage>>(part: Part): Promise<LiveMessage & Part> {
+        const message = JSON.parse(String((await messages.next()).value?.[0]));
+        if (message.type === "beat") return gets(part);
+        assert.partialDeepStrictEqual(message, part);
+        return message;
+      }
+      return { socket, send, gets };
+    },
+  };
+}
+
+eachEngine("live updates", (engine) => {
+  test("a watch reports what this person can see: new, changed and moved rows, then the loss of rights", async (t) => {
+    const { connect, watch, say } = await openChat(t, await engine.open(t));
+    const page = await connect({ watch: [await watch("a")], sync: 1 });
+    await page.gets({ type: "synced" });
+    await say("0", "a", "secret");
+    page.send({ sync: 2 });
+    await page.gets({ type: "synced", sync: 2 });
+    for (const [roomId, text] of [
+      ["a", "new"],
+      ["a", "long ".repeat(99)],
+      ["b", "gone"],
+      ["a", "back"],
+    ] as const) {
+      await say("1", roomId, text);
+      await page.gets({ type: "changed", id: "a", digest: (await watch("a")).digest });
+    }
+    await say("locked", "b");
+    await page.gets({ type: "changed", digest: null });
+    await say("signed out", "b");
+    await page.gets({ type: "end", code: "unauthenticated" });
+  });
+
+  test("a client that comes back gets what it missed, once and in order", async (t) => {
+    const { connect, watch, say } = await openChat(t, await engine.open(t));
+    const watches = [await watch("a"), await watch("c")];
+    const first = await connect({ listen: [{ topic: room }] });
+    await first.gets({ type: "listening", gap: false });
+    await say("1", "a");
+    const { seq } = await first.gets({ type: "message", topic: room });
+    first.socket.terminate();
+    await say("2", "a");
+    await say("elsewhere", "b");
+    await say("3", "a");
+    const second = await connect({ listen: [{ topic: room, after: seq }] });
+    for (const text of ["2", "3"]) await second.gets({ type: "message", data: { text } });
+    await second.gets({ type: "listening", gap: false });
+    const text = "é".repeat(40_000);
+    await say("4", "a", text);
+    await second.gets({ type: "message", data: { text } });
+    second.send({ watch: watches, sync: 1 });
+    await second.gets({ type: "changed", id: "a" });
+    await second.gets({ type: "synced" });
+    second.send({ drop: ["a", "c"], listen: [{ topic: room, after: "1.0badc0de" }] });
+    await second.gets({ type: "listening", gap: true });
+    // The commit that takes the right away has a message too.
+    await say("locked", "a");
+    await second.gets({ type: "refused", id: room, code: "forbidden" });
+  });
+});
+
+test("a commit only repeats the reads of its own rows", async (t) => {
+  const { connect, watch, say, figures } = await openChat(t);
+  const page = await connect({ watch: await Promise.all(["a", "b", "c"].map(watch)), sync: 1 });
+  await page.gets({ type: "synced" });
+  const before = figures().live_checks_total ?? 0;
+  await say("1", "c");
+  await page.gets({ type: "changed", id: "c" });
+  assert.equal(figures().live_checks_total, before + 1);
+});
+
+test("strangers, other sites and bad requests are refused", async (t) => {
+  const { connect, watch, url } = await openChat(t);
+  const cookie = "lyceum-session=ada";
+  await assert.rejects(connect({}, {}), /401/);
+  await assert.rejects(connect({}, { cookie }), /403/);
+  await assert.rejects(connect({}, { cookie, origin: "https://evil.example" }), /403/);
+  assert.equal((await sendRaw(url + livePath, { method: "POST", headers: { cookie } })).status, 403);
+  assert.equal((await sendRaw(url + livePath, { method: "GET", headers: ada })).status, 426);
+  const good = await watch("a");
+  const page = await connect(
+    {
+      watch: [
+        { ...good, read: "chat.say" },
+        { ...good, input: {} },
+      ],
+      listen: [{ topic: "nothing/a" }],
+    },
+    { cookie, origin: url },
+  );
+  for (const code of ["not_found", "invalid_input", "not_found"]) await page.gets({ type: "refused", code });
+  page.socket.send("{");
+  await page.gets({ type: "end", code: "invalid_input" });
+  for (let count = 0; count < sessionConnectionsMax; count++) await connect({});
+  await (await connect({})).gets({ type: "end", code: "rate_limited" });
+});
+
+test("a command that offers HTTP/2 is still a command", async (t) => {
+  const { url } = await openChat(t);
+  const headers = { ...ada, connection: "upgrade", upgrade: "h2c", "content-type": "application/json" };
+  const body = JSON.stringify({ id: "1", roomId: "a", text: "" });
+  assert.equal((await sendRaw(`${url}/api/v1/chat/say`, { method: "POST", headers, body })).status, 200);
+});
+
+test("clients that stop reading are dropped: when too much waits, or when they miss a ping", async (t) => {
+  const { connect, say, figures, clock } = await openChat(t);
+  const [flooded, quiet] = [await connect({ listen: [{ topic: room }] }), await connect({})];
+  await flooded.gets({ type: "listening" });
+  for (const { socket } of [flooded, quiet]) {
+    socket.pause();
+    t.after(() => socket.terminate());
+  }
+  for (let sent = 0; sent < 200 && figures().live_connections === 2; sent++)
+    await say("1", "a", "x".repeat(200_000));
+  assert.equal(figures().live_connections, 1);
+  clock.advance(2 * beatMs);
+  for (let waits = 0; waits < 100 && figures().live_connections !== 0; waits++) await sleep(10);
+  assert.equal(figures().live_connections, 0);
+});
+
+test("server-sent events carry the same messages, and a stopping node sends everyone away", async (t) => {
+  const { url, connect, watch, say, door } = await openChat(t);
+  const page = await connect({});
+  const body = JSON.stringify({ watch: [await watch("a")], sync: 1 });
+  const response = await fetch(url + livePath, {
+    method: "POST",
+    headers: { ...ada, "content-type": "application/json" },
+    body,
+  });
+  const types: string[] = [];
+  for await (const { event, data } of eventsOf<LiveMessage>(response)) {
+    assert(event === "piece");
+    types.push(data.type);
+    if (data.type === "synced") await say("1", "a");
+    if (data.type === "changed") void door.close();
+  }
+  assert.deepEqual(types, ["beat", "synced", "changed", "end"]);
+  await page.gets({ type: "end", code: "unavailable" });
+});
+
+test("after an invalid frame, a client can't keep a connection that no longer counts as theirs", async (t) => {
+  const { socket } = await (await openChat(t)).connect({});
+  socket.pause();
+  const sending = setInterval(() => socket.send("{}", { mask: false }), 10);
+  await once(socket, "close", { signal: AbortSignal.timeout(5_000) }).finally(() => {
+    clearInterval(sending);
+    socket.terminate();
+  });
+});
+
+test("requests that are costly to parse are refused first", async (t) => {
+  const { connect, url } = await openChat(t);
+  const deep = await connect({});
+  const nested = "[".repeat(20_000) + "]".repeat(20_000);
+  deep.socket.send(`{"watch":[{"id":"a","read":"chat.list","digest":"a","input":{"a":${nested}}}]}`);
+  await deep.gets({ type: "end", code: "invalid_input" });
+  const body = JSON.stringify({ watch: Array(20_000).fill({}) });
+  const wide = await connect({});
+  wide.socket.send(body);
+  await wide.gets({ type: "end", code: "too_large" });
+  const post = async (body: string) =>
+    (await sendRaw(url + livePath, { method: "POST", headers: { "content-type": "application/json" }, body }))
+      .status;
+  assert.equal(await post(body), 413);
+  assert.equal(await post('{"watch":[{}]}'), 401);
+});
+
+test("a flood of frames that aren't requests ends the connection", async (t) => {
+  const { connect } = await openChat(t);
+  for (const kind of ["ping", "pong"] as const) {
+    const { socket } = await connect({});
+    for (let count = 0; count < 1_000; count++) socket[kind]();
+    await once(socket, "close", { signal: AbortSignal.timeout(5_000) });
+  }
+});
+
+test("more sessions don't let one person follow more", async (t) => {
+  const { connect, watch } = await openChat(t);
+  const one = await watch("a");
+  const full = {
+    watch: Array.from({ length: 198 }, (_, id) => ({ ...one, id: `${id}` })),
+    listen: [{ topic: room }],
+  };
+  const open = (session: number) => connect(full, { authorization: `Bearer ada${"+".repeat(session)}` });
+  const first = await open(0);
+  await first.gets({ type: "listening" });
+  for (let session = 1; session < 25; session++) await (await open(session)).gets({ type: "listening" });
+  await (await open(25)).gets({ type: "end", code: "rate_limited" });
+  first.send({ watch: [one] });
+  await first.gets({ type: "refused", code: "rate_limited" });
+  first.send({ drop: ["0"], listen: [{ topic: "chat.room/b" }] });
+  await first.gets({ type: "listening" });
+  await (await connect({ sync: 1 }, { authorization: "Bearer bob" })).gets({ type: "synced" });
+});

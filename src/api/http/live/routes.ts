@@ -1,0 +1,110 @@
+/**
+ * `/api/v1/live`: a WebSocket with GET, or server-sent events with POST where networks block those. Both are normal
+ * routes, with the same limits, sessions and errors as all others.
+ */
+
+import { type IncomingMessage, type OutgoingHttpHeaders, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { WebSocketServer } from "ws";
+import type { JsonValue } from "#base/json.ts";
+import { eventText } from "#base/stream-events.ts";
+import { parseInput } from "#kernel/declare/problems.ts";
+import type { Caller } from "#kernel/live/connection.ts";
+import { LiveRequest, requestLimits } from "#kernel/live/protocol.ts";
+import { HttpRefusal } from "../problem.ts";
+import { originOf, type RouteParts } from "../routes.ts";
+import { Clients } from "./clients.ts";
+import { serveSocket } from "./socket.ts";
+
+export const livePath = "/api/v1/live";
+
+/** Adds both routes. Call `drain` before the door closes. */
+export function addLive(
+  app: FastifyInstance,
+  { kernel, cookies, positions, clock }: Pick<RouteParts, "kernel" | "cookies" | "positions" | "clock">,
+): Pick<Clients, "drain"> {
+  const clients = new Clients(kernel, clock);
+  const upgrades = routeUpgrades(app);
+  const socketOptions = {
+    noServer: true,
+    clientTracking: false,
+    perMessageDeflate: false,
+    autoPong: false,
+    maxPayload: requestLimits.bytesMax,
+    // Empty fragments take time, but don't count toward the size.
+    maxFragments: 128,
+  };
+  const sockets = new WebSocketServer(socketOptions);
+
+  async function admit(request: FastifyRequest): Promise<Caller> {
+    const { token, fromCookie } = cookies.credentialsOf(request);
+    const atLeast = positions.wantedBy(request, fromCookie ? token : null);
+    const caller = await kernel.live.admit(token, originOf(request), atLeast);
+    clients.demandRoom();
+    return caller;
+  }
+
+  app.get(livePath, async (request, reply) => {
+    const { raw } = request;
+    const head = upgrades.get(raw);
+    if (head === undefined)
+      throw new HttpRefusal(426, {
+        code: "upgrade_required",
+        message: "Open this address as a WebSocket, or use POST for server-sent events.",
+        headers: { upgrade: "websocket" },
+      });
+    cookies.refuseForeignPage(request, cookies.credentialsOf(request));
+    const caller = await admit(request);
+    reply.hijack();
+    reply.raw.detachSocket(raw.socket);
+    sockets.handleUpgrade(raw, raw.socket, head, (socket) =>
+      serveSocket(clients, caller, socket, raw.socket),
+    );
+  });
+
+  const limits = { bodyLimit: requestLimits.bytesMax, config: { inputLimits: requestLimits } };
+  // The body is the only request. To follow something else, clients connect again, so any node will do.
+  app.post(livePath, limits, async (request, reply) => {
+    cookies.refuseForgery(request, cookies.credentialsOf(request));
+    const caller = await admit(request);
+    const asked = parseInput(LiveRequest, (request.body ?? {}) as JsonValue) as JsonValue;
+    const stream = reply.hijack().raw;
+    if (stream.destroyed) return;
+    stream.writeHead(200, {
+      ...(reply.getHeaders() as OutgoingHttpHeaders),
+      "content-type": "text/event-stream",
+      "cache-control": "no-store, no-transform",
+      "x-accel-buffering": "no",
+    });
+    const write = (json: string) => stream.write(eventText({ event: "piece", data: JSON.parse(json) }));
+    clients.add(caller, { stream, write, ping: () => true, end: () => stream.end() }).receive(asked);
+  });
+  return clients;
+}
+
+/** Makes handshakes take the way of requests. Returns them, each with the bytes that came after it. */
+function routeUpgrades({ server }: FastifyInstance): WeakMap<IncomingMessage, Buffer> {
+  const upgrades = new WeakMap<IncomingMessage, Buffer>();
+  // Some programs offer HTTP/2 with every request. Those stay normal requests.
+  Object.assign(server, {
+    shouldUpgradeCallback: ({ method, url = "" }: IncomingMessage) =>
+      method === "GET" && url.split("?")[0] === livePath,
+  });
+  server.on("upgrade", (request: IncomingMessage, socket: Socket, head: Buffer) => {
+    socket.on("error", socket.destroy);
+    const response = new ServerResponse(request);
+    response.shouldKeepAlive = false;
+    try {
+      response.assignSocket(socket);
+    } catch {
+      // The client didn't wait for the answer to its previous request.
+      socket.destroy();
+      return;
+    }
+    response.on("finish", () => socket.destroySoon());
+    upgrades.set(request, head);
+    server.emit("request", request, response);
+  });
+  return upgrades;
+}

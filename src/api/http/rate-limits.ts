@@ -1,0 +1,67 @@
+/** Limits how often a client can send requests, with headers that tell clients when to slow down. */
+
+import rateLimit, { type FastifyRateLimitStore } from "@fastify/rate-limit";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { type RequestCounts, windowMs } from "./request-counts.ts";
+import type { SessionCookies } from "./session-cookie.ts";
+
+export interface RateLimits {
+  /** Requests per minute for a session: far more than a person needs, but not enough to affect others. */
+  readonly sessionPerMinuteMax: number;
+  /** Requests per minute from one address without a session. A whole school can share one address. */
+  readonly anonymousPerMinuteMax: number;
+  /** All requests per minute from one address, so that invalid tokens can't get around the other limits. */
+  readonly addressPerMinuteMax: number;
+}
+
+export const defaultRateLimits: RateLimits = {
+  sessionPerMinuteMax: 1_200,
+  anonymousPerMinuteMax: 6_000,
+  addressPerMinuteMax: 60_000,
+};
+
+/** Adds the limits to every route of `app` without `rateLimit: false`. */
+export async function addRateLimits(
+  app: FastifyInstance,
+  limits: RateLimits,
+  cookies: SessionCookies,
+  requests: RequestCounts,
+): Promise<void> {
+  await app.register(rateLimit, {
+    hook: "onRequest",
+    enableDraftSpec: true,
+    store: class implements FastifyRateLimitStore {
+      incr: FastifyRateLimitStore["incr"] = (caller, done) => done(null, requests.count(caller));
+      child = (): FastifyRateLimitStore => this;
+    },
+    timeWindow: windowMs,
+    keyGenerator: (request) => callerOf(request, cookies),
+    max: (_request, key) =>
+      key.startsWith("session:") ? limits.sessionPerMinuteMax : limits.anonymousPerMinuteMax,
+    errorResponseBuilder: (_request, { ttl }) => tooMany(ttl),
+  });
+  const ofAddress = app.createRateLimit({
+    max: limits.addressPerMinuteMax,
+    timeWindow: windowMs,
+    keyGenerator: (request) => request.ip,
+  });
+  app.addHook("onRequest", async (request) => {
+    if (request.routeOptions.config.rateLimit === false) return;
+    const state = await ofAddress(request);
+    if (!state.isAllowed && state.isExceeded) throw tooMany(state.ttl);
+  });
+}
+
+/** The end of the token's authentication tag: enough to recognize the client, and safe in a log. */
+function callerOf(request: FastifyRequest, cookies: SessionCookies): string {
+  const { token } = cookies.credentialsOf(request);
+  return token === null ? `address:${request.ip}` : `session:${token.slice(-22)}`;
+}
+
+function tooMany(waitMs: number): Refusal {
+  const seconds = Math.max(1, Math.ceil(waitMs / 1_000));
+  return new Refusal("rate_limited", `Too many requests. Try again in ${seconds} seconds.`, {
+    retryAfterMs: seconds * 1_000,
+  });
+}

@@ -1,0 +1,291 @@
+/** Serves the operations over HTTP, with one route each. There are no rules of any feature here. */
+
+import { hash } from "node:crypto";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { Clock } from "#base/clock.ts";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import { idempotencyKeyLengthMax } from "#kernel/audit/idempotency-records.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { Origin } from "#kernel/declare/operation.ts";
+import { systemOnly } from "#kernel/declare/policy.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
+import type { TextFile } from "#kernel/files/text-file.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { canBeWatched, digestOf } from "#kernel/live/protocol.ts";
+import type { CallAnswer } from "#kernel/run/call.ts";
+import type { InputLimits } from "#kernel/run/input-limits.ts";
+import type { TicketedRead } from "#kernel/run/read-tickets.ts";
+import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import { wantsStrong } from "./consistency.ts";
+import { archiveUrl } from "./files/archives.ts";
+import { contentDisposition } from "./files/content-disposition.ts";
+import type { Metrics } from "./metrics.ts";
+import type { PositionCookies } from "./position.ts";
+import { queryReader } from "./query-input.ts";
+import { clientLeft, sendStream } from "./send-stream.ts";
+import type { Credentials, SessionCookies, SessionOperations } from "./session-cookie.ts";
+
+export interface RouteParts {
+  readonly kernel: Kernel;
+  readonly cookies: SessionCookies;
+  readonly positions: PositionCookies;
+  readonly sessions: SessionOperations;
+  readonly metrics: Metrics;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** Creates a short-lived signed address for a file from a read. */
+  readonly fileUrl: (file: FileReference, read: TicketedRead) => Promise<string>;
+}
+
+/** Operations that people can use. The others have no route. */
+export function publicOperations(kernel: Kernel): readonly RegisteredOperation[] {
+  return kernel.registry.operations.filter((operation) => operation.policy !== systemOnly);
+}
+
+/** Adds a route for each operation. */
+export function addOperationRoutes(app: FastifyInstance, parts: RouteParts): void {
+  for (const operation of publicOperations(parts.kernel)) {
+    const answer = { read: readRoute, command: commandRoute, stream: streamRoute }[operation.kind](
+      parts,
+      operation,
+    );
+    const observe = parts.metrics.observerOf(operation.name);
+    app.route({
+      method: operation.method,
+      url: operation.path,
+      bodyLimit: operation.inputLimits.bytesMax,
+      config: { inputLimits: operation.inputLimits },
+      handler: answer,
+      onResponse: (_request, reply, done) => {
+        observe(reply.statusCode, reply.elapsedTime);
+        done();
+      },
+    });
+  }
+}
+
+declare module "fastify" {
+  interface FastifyContextConfig {
+    /** The limits for the body of this route. */
+    inputLimits?: InputLimits;
+  }
+}
+
+type Route = (request: FastifyRequest, reply: FastifyReply) => Promise<FastifyReply>;
+
+function readRoute(parts: RouteParts, operation: RegisteredOperation): Route {
+  const inputOf = queryReader(operation.input);
+  return async (request, reply) => {
+    const query = inputOf(request.query as Record<string, string | string[]>);
+    const input = (await parts.kernel.readInstants(operation, query)) as JsonObject;
+    const answer = await callFrom(parts, operation, request, reply, { input, idempotencyKey: null });
+    const ticketed = () => {
+      const { token } = parts.cookies.credentialsOf(request);
+      return parts.kernel.ticketedRead({ operation: operation.name, input, token }, answer.position);
+    };
+    if (operation.returns === "blob") {
+      const file = answer.output as FileReference;
+      return sendAddress(request, reply, await parts.fileUrl(file, await ticketed()), file);
+    }
+    if (operation.returns === "archive") {
+      const { services, store } = parts.kernel;
+      const url = await archiveUrl({ tokens: services.tokens, store }, await ticketed(), parts.clock.now());
+      return sendAddress(request, reply, url, answer.output as JsonObject);
+    }
+    if (canBeWatched(operation)) reply.header("lyceum-digest", digestOf(operation, answer.output));
+    const output =
+      operation.returns === "blobs" ? await withUrls(parts, answer.output, await ticketed()) : answer.output;
+    return operation.returns === "text" && !prefersJson(request.headers.accept)
+      ? sendText(request, reply, answer.output as TextFile)
+      : sendRead(request, reply, output);
+  };
+}
+
+function commandRoute(parts: RouteParts, operation: RegisteredOperation): Route {
+  const opensSession = parts.sessions.opens.includes(operation.name);
+  const endsSession = parts.sessions.ends.includes(operation.name);
+  return async (request, reply) => {
+    const input = await parts.kernel.readInstants(operation, (request.body ?? {}) as JsonValue);
+    const answer = await callFrom(parts, operation, request, reply, {
+      input,
+      idempotencyKey: keyOf(request),
+    });
+    let { output } = answer;
+    if (opensSession && parts.cookies.wantsCookie(request)) output = moveToken(parts, reply, answer);
+    else if (endsSession) parts.cookies.clear(reply);
+    if (answer.replayed) reply.header("lyceum-replayed", "true");
+    return reply
+      .header("content-type", "application/json; charset=utf-8")
+      .header("cache-control", "no-store")
+      .send(JSON.stringify(output));
+  };
+}
+
+function streamRoute(parts: RouteParts, operation: RegisteredOperation): Route {
+  const { kernel, cookies, positions } = parts;
+  return async (request, reply) => {
+    const credentials = cookies.credentialsOf(request);
+    cookies.refuseForgery(request, credentials);
+    const answer = await kernel.stream({
+      operation: operation.name,
+      input: await kernel.readInstants(operation, (request.body ?? {}) as JsonValue),
+      token: credentials.token,
+      idempotencyKey: keyOf(request),
+      atLeast: positions.wantedBy(request, credentials.fromCookie ? credentials.token : null),
+      strong: wantsStrong(request),
+      requestId: request.id,
+      origin: originOf(request),
+      signal: clientLeft(reply),
+    });
+    await sendStream(parts, reply, answer);
+    return reply;
+  };
+}
+
+async function callFrom(
+  parts: RouteParts,
+  operation: RegisteredOperation,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  asked: { readonly input: JsonValue; readonly idempotencyKey: string | null },
+): Promise<CallAnswer> {
+  const { cookies, positions } = parts;
+  const credentials = cookies.credentialsOf(request);
+  if (operation.kind === "command") cookies.refuseForgery(request, credentials);
+  const browserToken = credentials.fromCookie ? credentials.token : null;
+  const wanted = positions.wantedBy(request, browserToken);
+  const token = tokenFor(parts, operation, credentials);
+  try {
+    const answer = await parts.kernel.call({
+      operation: operation.name,
+      input: asked.input,
+      token,
+      idempotencyKey: asked.idempotencyKey,
+      atLeast: wanted,
+      strong: operation.kind === "read" && wantsStrong(request),
+      requestId: request.id,
+      origin: originOf(request),
+    });
+    positions.tell(reply, { position: answer.position, wanted, sessionToken: browserToken });
+    return answer;
+  } catch (error) {
+    // The cookie is only to blame if it was used: a wrong password doesn't sign anyone out.
+    if (credentials.fromCookie && token !== null && endedSession(error)) cookies.clear(reply);
+    throw error;
+  }
+}
+
+/** People who sign in don't need their old cookie, which may have expired. */
+function tokenFor(
+  parts: RouteParts,
+  operation: RegisteredOperation,
+  credentials: Credentials,
+): string | null {
+  const startsAnew = credentials.fromCookie && parts.sessions.anonymous.includes(operation.name);
+  return startsAnew ? null : credentials.token;
+}
+
+/** Moves the new token from the body to the cookie, so that scripts never see it. */
+function moveToken(parts: RouteParts, reply: FastifyReply, answer: CallAnswer): JsonValue {
+  const { token, ...rest } = answer.output as JsonObject;
+  // Empty while a second step is required, because there is no session yet.
+  if (typeof token !== "string" || token === "") return answer.output;
+  parts.cookies.set(reply, token);
+  parts.positions.tell(reply, { position: answer.position, wanted: null, sessionToken: token });
+  return rest;
+}
+
+/** Sends the output of a read, or 304 if the client already has it. */
+function sendRead(request: FastifyRequest, reply: FastifyReply, output: JsonValue): FastifyReply {
+  return sendTagged(request, reply, "application/json; charset=utf-8", JSON.stringify(output));
+}
+
+/** Sends text with its media type, so that browsers don't run anything in it or show it as a page. */
+function sendText(request: FastifyRequest, reply: FastifyReply, file: TextFile): FastifyReply {
+  reply
+    .header("content-disposition", contentDisposition("attachment", file.fileName))
+    .header("x-content-type-options", "nosniff");
+  return sendTagged(request, reply, `${file.mediaType}; charset=utf-8`, file.text);
+}
+
+function sendTagged(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  contentType: string,
+  body: string,
+): FastifyReply {
+  const tag = `W/"${hash("sha1", body, "base64url")}"`;
+  reply
+    .header("etag", tag)
+    .header("cache-control", "private, no-cache")
+    .header("vary", "Accept, Authorization, Cookie");
+  const known = request.headers["if-none-match"];
+  if (known !== undefined && (known === tag || known.split(",").some((each) => each.trim() === tag)))
+    return reply.code(304).send();
+  return reply.header("content-type", contentType).send(body);
+}
+
+/** Sends the file's address to programs that ask for JSON, and redirects everyone else. */
+function sendAddress(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  url: string,
+  facts: JsonObject,
+): FastifyReply {
+  reply.header("cache-control", "private, no-store").header("vary", "Accept, Authorization, Cookie");
+  if (prefersJson(request.headers.accept))
+    return reply
+      .header("content-type", "application/json; charset=utf-8")
+      .send(JSON.stringify({ url, ...facts }));
+  return reply.redirect(url, 303);
+}
+
+function prefersJson(accept: string | undefined): boolean {
+  if (accept === undefined) return false;
+  const first = accept.split(",")[0]?.split(";")[0]?.trim().toLowerCase();
+  return first === "application/json";
+}
+
+/** The output with a `url` for each file. */
+async function withUrls(parts: RouteParts, value: JsonValue, read: TicketedRead): Promise<JsonValue> {
+  if (value === null || typeof value !== "object") return value;
+  if (Array.isArray(value)) return Promise.all(value.map((each) => withUrls(parts, each, read)));
+  const entries = await Promise.all(
+    Object.entries(value).map(async ([name, field]) => [name, await withUrls(parts, field, read)] as const),
+  );
+  const copy: JsonObject = Object.fromEntries(entries);
+  if (isFileReference(copy)) return { url: await parts.fileUrl(copy, read), ...copy };
+  return copy;
+}
+
+function isFileReference(value: JsonObject): value is JsonObject & FileReference {
+  const { fileName, mediaType, bytes, sha256 } = value;
+  return (
+    typeof fileName === "string" &&
+    typeof mediaType === "string" &&
+    typeof bytes === "number" &&
+    typeof sha256 === "string"
+  );
+}
+
+function keyOf(request: FastifyRequest): string | null {
+  const key = request.headers["idempotency-key"];
+  if (key === undefined) return null;
+  if (typeof key !== "string" || !/^[\x21-\x7e]+$/.test(key) || key.length > idempotencyKeyLengthMax)
+    throw invalidField(
+      "Idempotency-Key",
+      `This header must have 1 to ${idempotencyKeyLengthMax} visible ASCII characters, such as a UUID.`,
+    );
+  return key;
+}
+
+/** The command line identifies itself, so that the audit trail can tell it from the app and other programs. */
+export function originOf(request: FastifyRequest): Origin {
+  const agent = request.headers["user-agent"]?.slice(0, 200) ?? null;
+  return { door: agent?.startsWith("lyceum-cli/") ? "cli" : "http", address: request.ip, agent };
+}
+
+function endedSession(error: unknown): boolean {
+  return error instanceof Refusal && error.kind === "unauthenticated";
+}

@@ -1,0 +1,64 @@
+/** Sends a streamed answer as server-sent events, no faster than the client reads them. */
+import { once } from "node:events";
+import { PassThrough } from "node:stream";
+import type { FastifyReply } from "fastify";
+import type { Clock } from "#base/clock.ts";
+import { eventText, heartbeat, heartbeatMs, type StreamEvent } from "#base/stream-events.ts";
+import { failureTable, toFailure } from "#kernel/declare/errors.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { positionText } from "#kernel/run/position.ts";
+import type { StreamAnswer } from "#kernel/streams/run-stream.ts";
+import { problemDocument } from "./problem.ts";
+
+/** How long a client can take to read the rest of a stream that has ended. */
+const lastReadMsMax = 5_000;
+
+/** A signal that is aborted when the client has left. */
+export function clientLeft({ raw }: FastifyReply): AbortSignal {
+  const left = new AbortController();
+  if (raw.destroyed) left.abort();
+  else raw.once("close", () => left.abort());
+  return left.signal;
+}
+
+/** Sends all of `answer`. The status is sent first, so an error becomes the last event. */
+export async function sendStream(
+  { kernel, clock, log }: { readonly kernel: Kernel; readonly clock: Clock; readonly log: Log },
+  reply: FastifyReply,
+  answer: StreamAnswer,
+): Promise<void> {
+  const body = new PassThrough();
+  const send = (event: StreamEvent) => body.write(eventText(event));
+  let stopBeating = () => {};
+  const beat = () => {
+    if (!body.writableNeedDrain) body.write(heartbeat);
+    stopBeating = clock.after(heartbeatMs, beat);
+  };
+  beat();
+  reply
+    .header("content-type", "text/event-stream; charset=utf-8")
+    .header("cache-control", "no-store, no-transform")
+    // Otherwise nginx collects the pieces.
+    .header("x-accel-buffering", "no")
+    .send(body);
+  try {
+    for await (const data of answer.pieces)
+      if (!send({ event: "piece", data }))
+        // If the stream has ended, asking for the next piece throws the reason.
+        await once(body, "drain", { signal: answer.ended }).catch(() => {});
+    send({ event: "end", data: { position: positionText(answer.position(), kernel.store) } });
+  } catch (err) {
+    const { id: requestId, routeOptions } = reply.request;
+    const failure = toFailure(err);
+    if (failure.kind === "bug")
+      log("error", "a stream failed because of a bug", { requestId, path: routeOptions.url, err });
+    const { http: status, title } = failureTable[failure.kind];
+    send({ event: "error", data: problemDocument(failure, { status, title, requestId }) });
+  } finally {
+    stopBeating();
+    body.end();
+    const stopWaiting = clock.after(lastReadMsMax, () => reply.raw.destroy());
+    reply.raw.once("close", stopWaiting);
+  }
+}

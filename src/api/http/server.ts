@@ -1,0 +1,317 @@
+/**
+ * The HTTP door: the API, the web app, the documentation and metrics on one port. It uses the registry of operations
+ * and doesn't know the slices.
+ */
+
+import type { IncomingMessage } from "node:http";
+import type { AddressInfo, Server } from "node:net";
+import { Server as TlsServer } from "node:tls";
+import compress from "@fastify/compress";
+import Fastify, { type FastifyInstance, type FastifyRequest } from "fastify";
+import type { Clock } from "#base/clock.ts";
+import { uuidv7 } from "#base/ids.ts";
+import type { Random } from "#base/random.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { largestInput, requireModest } from "#kernel/run/input-limits.ts";
+import { silenceMsMax, silentConnections } from "../silent-connections.ts";
+import { addArchives } from "./files/archives.ts";
+import { cachedFileUrls } from "./files/file-urls.ts";
+import { addFiles, signedAddressMax } from "./files/files.ts";
+import { addUploads, uploadsPath } from "./files/uploads.ts";
+import { addLive } from "./live/routes.ts";
+import { createMetrics, type Metrics } from "./metrics.ts";
+import { positionCookies } from "./position.ts";
+import { HttpRefusal, sendProblem } from "./problem.ts";
+import { addRateLimits, defaultRateLimits, type RateLimits } from "./rate-limits.ts";
+import { addDocs } from "./reference/docs-page.ts";
+import { openApiDocument } from "./reference/openapi.ts";
+import { createRequestCounts, type RequestCounts } from "./request-counts.ts";
+import { addOperationRoutes, publicOperations } from "./routes.ts";
+import { type Headers, securityHeaders } from "./security-headers.ts";
+import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
+import { addSisterNodes, connectingTo, sisterNodes } from "./sister-nodes.ts";
+import { addWebApp, inlineScriptsOf } from "./web-app.ts";
+import { addWellKnown } from "./well-known.ts";
+
+/** How often a closing door looks for idle connections. */
+const idleSweepMs = 50;
+/** How long a client can take for its headers, and for a whole JSON request. Uploads have their own limit. */
+const headersTimeoutMs = 20_000;
+/** How long the body of a request can take, except for uploads. */
+export const bodyMsMax = 120_000;
+
+/** A certificate and its private key in PEM. */
+export interface TlsPair {
+  readonly cert: string | Buffer;
+  readonly key: string | Buffer;
+}
+
+export interface HttpSettings {
+  readonly host: string;
+  /** 0 picks a free one. */
+  readonly port: number;
+  /** The address that people use, without a slash at the end. Null for the address that the door listens on. */
+  readonly publicUrl: string | null;
+  readonly tls: TlsPair | null;
+  /** Addresses or networks whose `X-Forwarded-*` headers are trusted. */
+  readonly trustedProxies: readonly string[];
+  readonly limits?: RateLimits;
+}
+
+export interface HttpDoorOptions {
+  readonly kernel: Kernel;
+  readonly settings: HttpSettings;
+  readonly log: Log;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Lyceum's version, for the documentation. */
+  readonly version: string;
+  /** The folder of the built web app. Null for a node without pages. */
+  readonly webRoot: string | null;
+  readonly sessions: SessionOperations;
+  /** More metrics for /metrics, by name. */
+  readonly figures?: () => Promise<Readonly<Record<string, number>>>;
+  /** The whole metrics page, if another process makes it. */
+  readonly metricsText?: () => Promise<string>;
+}
+
+export interface HttpDoor {
+  /** For sharing its port, its rate limits and its metrics with other processes. */
+  readonly server: Server;
+  readonly requests: RequestCounts;
+  readonly metrics: Metrics;
+  readonly metricsText: () => Promise<string>;
+  /** Starts listening. Returns the address with the actual port. */
+  listen(): Promise<HttpAddress>;
+  /** Uses another certificate for new connections. Only if the door was opened with one. */
+  setCertificate(tls: TlsPair): void;
+  /** Accepts no more requests, waits for the current ones, then closes the port. */
+  close(): Promise<void>;
+}
+
+export interface HttpAddress {
+  readonly host: string;
+  readonly port: number;
+  readonly url: string;
+}
+
+export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor> {
+  const { settings, kernel, log, clock } = options;
+  let listening: HttpAddress | null = null;
+  let draining = false;
+  const publicUrl = () => settings.publicUrl ?? listening?.url ?? "";
+  const tls = settings.tls !== null || (settings.publicUrl?.startsWith("https:") ?? false);
+  const headers = await securityHeaders({ tls, inlineScripts: await inlineScriptsOf(options.webRoot) });
+  const app = openFastify(options, headers.data);
+  const silent = silentConnections(app.server, clock);
+  app.server.on("request", ({ socket }: IncomingMessage) => silent.heard(socket));
+  const sisters = sisterNodes(kernel.store);
+  const cookies = sessionCookies({
+    tls,
+    ownOrigin: () => originOf(publicUrl()),
+    isSister: (origin) => sisters.has(origin),
+  });
+  const metrics = createMetrics();
+  const requests = createRequestCounts(clock);
+  const metricsText =
+    options.metricsText ??
+    (async () => metrics.render(kernel.store, { ...kernel.live.figures(), ...(await options.figures?.()) }));
+
+  const dataHeaders = Object.entries(headers.data);
+  app.addHook("onRequest", (request, reply, done) => {
+    for (const [name, value] of dataHeaders) reply.header(name, value);
+    reply.header("x-request-id", request.id);
+    done();
+  });
+  app.setErrorHandler((error, request, reply) => {
+    sendProblem(request, reply, error, (cause) => logBug(log, request, cause));
+    return reply;
+  });
+  await addSisterNodes(app, sisters);
+  await addRateLimits(app, settings.limits ?? defaultRateLimits, cookies, requests);
+  await app.register(compress, {
+    globalDecompression: false,
+    encodings: ["br", "gzip"],
+    threshold: 1_024,
+    // Up to this size, streams and a trip to another thread cost more than compressing.
+    syncThreshold: 32_768,
+  });
+  const webApp = await addWebApp(app, options.webRoot, () => pageHeaders(headers.page, sisters.origins()));
+  addWellKnown(app, {
+    kernel,
+    metricsText,
+    isDraining: () => draining,
+  });
+  const positions = positionCookies({ store: kernel.store, tls });
+  const live = addLive(app, { kernel, cookies, positions, clock });
+  addOperationRoutes(app, {
+    kernel,
+    cookies,
+    positions,
+    sessions: options.sessions,
+    log,
+    metrics,
+    clock,
+    fileUrl: cachedFileUrls(kernel, clock),
+  });
+  addArchives(app, kernel);
+  addFiles(app, {
+    blobs: kernel.services.blobs,
+    tokens: kernel.services.tokens,
+    store: kernel.store,
+    clock,
+    demandStillGiven: kernel.demandStillGiven,
+  });
+  await addUploads(app, {
+    blobs: kernel.services.blobs,
+    clock,
+    identify(request) {
+      const credentials = cookies.credentialsOf(request);
+      cookies.refuseForgery(request, credentials);
+      return kernel.identify(credentials.token);
+    },
+  });
+  addDocs(app, headers.page, () =>
+    openApiDocument(kernel.registry, publicOperations(kernel), {
+      version: options.version,
+      publicUrl: publicUrl(),
+    }),
+  );
+  const methodOf = new Map(publicOperations(kernel).map(({ path, method }) => [path, method]));
+  app.setNotFoundHandler((request, reply) => {
+    const path = request.url.split("?")[0] ?? "";
+    const method = methodOf.get(path);
+    if (method !== undefined) throw wrongMethod(request, path, method === "GET" ? "GET, HEAD" : method);
+    return webApp.page(request, reply) ?? notFound(path);
+  });
+
+  await app.ready();
+
+  return {
+    server: app.server,
+    requests,
+    metrics,
+    metricsText,
+    async listen() {
+      await app.listen({ host: settings.host, port: settings.port });
+      listening = addressOf(app, settings);
+      return listening;
+    },
+    setCertificate(tls) {
+      if (app.server instanceof TlsServer) app.server.setSecureContext({ ...tls });
+    },
+    async close() {
+      draining = true;
+      live.drain();
+      let stop = () => {};
+      const stopSilent = clock.after(silenceMsMax, () => silent.closeAll());
+      // A connection can become idle after the door has started to close.
+      const sweep = () => {
+        app.server.closeIdleConnections();
+        stop = clock.after(idleSweepMs, sweep);
+      };
+      sweep();
+      try {
+        await app.close();
+      } finally {
+        stop();
+        stopSilent();
+      }
+    },
+  };
+}
+
+function openFastify({ settings, clock, random, log }: HttpDoorOptions, data: Headers): FastifyInstance {
+  const app = Fastify({
+    bodyLimit: largestInput.bytesMax,
+    genReqId: requestIds(clock, random),
+    // Requests are counted and bugs are logged. A log line for every request would cost more than the request.
+    logger: false,
+    trustProxy: settings.trustedProxies.length === 0 ? false : [...settings.trustedProxies],
+    forceCloseConnections: "idle",
+    // Requests on open connections are still answered, and their clients are told to close them.
+    return503OnClosing: false,
+    routerOptions: { maxParamLength: signedAddressMax },
+    // Hooks don't run for an invalid path, so the headers are added here.
+    frameworkErrors(error, request, reply) {
+      reply.headers(data).header("x-request-id", request.id);
+      sendProblem(request, reply, error, (cause) => logBug(log, request, cause));
+    },
+    http: { headersTimeout: headersTimeoutMs },
+    ...(settings.tls === null ? {} : { https: { ...settings.tls, headersTimeout: headersTimeoutMs } }),
+  }) as FastifyInstance;
+  app.addHook("preParsing", ({ raw, url }, _reply, _payload, done) => {
+    if (!raw.complete && !url.startsWith(uploadsPath)) {
+      const cancel = clock.after(bodyMsMax, () => {
+        if (!raw.complete) raw.destroy();
+      });
+      raw.once("close", cancel);
+    }
+    done();
+  });
+  app.removeAllContentTypeParsers();
+  app.addContentTypeParser("application/json", { parseAs: "string" }, (request, body, done) => {
+    try {
+      requireModest(body as string, request.routeOptions.config.inputLimits ?? largestInput);
+      done(null, parseJson(body as string));
+    } catch (error) {
+      done(error as Error);
+    }
+  });
+  return app;
+}
+
+/** Unique ids: a random part for this process, and a number that increases. */
+function requestIds(clock: Clock, random: Random): () => string {
+  const start = uuidv7(clock.now(), random);
+  let requests = 0;
+  return () => `${start}-${++requests}`;
+}
+
+/** A command without input can have no body, whatever its Content-Type is. */
+function parseJson(body: string): unknown {
+  if (body === "") return {};
+  try {
+    return JSON.parse(body);
+  } catch (error) {
+    const where = error instanceof Error ? error.message.replace(/\.$/, "") : "it ends too early";
+    throw new Refusal("invalid_input", `The body is not valid JSON: ${where}.`);
+  }
+}
+
+function logBug(log: Log, request: FastifyRequest, cause: unknown): void {
+  const { id, method } = request;
+  // Logs the route, not the address, because the address of a file gives access to it.
+  const path = request.routeOptions.url ?? request.url.split("?")[0];
+  const error = cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);
+  log("error", "a request failed because of a bug", { requestId: id, method, path, error });
+}
+
+function wrongMethod(request: FastifyRequest, path: string, allow: string): HttpRefusal {
+  return new HttpRefusal(405, {
+    code: "method_not_allowed",
+    message: `${path} accepts ${allow}, not ${request.method}.`,
+    headers: { allow },
+  });
+}
+
+function notFound(path: string): never {
+  throw new Refusal("not_found", `${path} doesn't exist. Find all operations at /docs.`);
+}
+
+function addressOf(app: FastifyInstance, settings: HttpSettings): HttpAddress {
+  const { port } = app.server.address() as AddressInfo;
+  const host = settings.host.includes(":") ? `[${settings.host}]` : settings.host;
+  return { host: settings.host, port, url: `${settings.tls === null ? "http" : "https"}://${host}:${port}` };
+}
+
+function pageHeaders(headers: Headers, sisters: readonly string[]): Headers {
+  const name = "content-security-policy";
+  return { ...headers, [name]: connectingTo(headers[name] ?? "", sisters) };
+}
+
+function originOf(url: string): string {
+  return url === "" ? "" : new URL(url).origin;
+}

@@ -1,0 +1,68 @@
+/**
+ * The process for long reads. It's told once where the store is, then answers one read after another. It has no keys,
+ * changes nothing, and can be stopped at any time.
+ */
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
+import { type Failure, toFailure } from "#kernel/declare/errors.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import type { CallAnswer } from "#kernel/run/call.ts";
+import { answerRead, type PlannedRead } from "#kernel/run/read.ts";
+import { createRegistry } from "#kernel/run/registry.ts";
+import { actorOfSession } from "#slices/identity/api.ts";
+import { openStoreToRead, type ReadSource } from "./read-store.ts";
+
+/** The first message: the store, and the module with the `slices` to read from. */
+export interface Opening {
+  readonly source: ReadSource;
+  readonly slicesModule: string;
+}
+
+export type ToReader = { readonly open: Opening } | { readonly read: PlannedRead };
+
+export type FromReader =
+  | { readonly answer: CallAnswer }
+  /** `stack` shows where a bug is, for the log. */
+  | { readonly failure: Failure; readonly stack: string | null };
+
+type Answering = (read: PlannedRead) => Promise<CallAnswer>;
+
+// Stopping a node may signal all its processes. The parent first finishes its requests, then ends this one.
+process.on("SIGINT", () => {});
+process.on("SIGTERM", () => {});
+process.on("disconnect", () => process.exit());
+
+let opening: Promise<Answering> | null = null;
+process.on("message", (message: ToReader) => {
+  if ("open" in message) opening = open(message.open);
+  else if (opening !== null) void respond(opening, message.read);
+});
+
+async function respond(opened: Promise<Answering>, read: PlannedRead): Promise<void> {
+  // If the store can't be opened, the process ends with the reason on standard error.
+  const answering = await opened;
+  process.send?.(await outcomeOf(answering(read)));
+}
+
+async function outcomeOf(answering: Promise<CallAnswer>): Promise<FromReader> {
+  try {
+    return { answer: await answering };
+  } catch (error) {
+    const failure = toFailure(error);
+    const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    return { failure, stack: failure.kind === "bug" ? stack : null };
+  }
+}
+
+async function open({ source, slicesModule }: Opening): Promise<Answering> {
+  await once(new Worker(new URL("./lifeline.ts", import.meta.url)), "message");
+  const { slices } = (await import(slicesModule)) as { readonly slices: readonly Slice[] };
+  const registry = createRegistry(slices);
+  const parts = { store: await openStoreToRead(source), authenticator: { actorOf: actorOfSession }, slices };
+  return async (read) => {
+    const operation = registry.byName(read.operation);
+    if (operation?.kind !== "read")
+      throw new Error(`${read.operation} is not a read of this process's slices`);
+    return answerRead(parts, operation, read);
+  };
+}

@@ -1,0 +1,50 @@
+/** Every start uses the pinned Node without help from npm, and keeps compiled code for the next start. */
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+
+const root = join(import.meta.dirname, "../../..");
+const run = promisify(execFile);
+
+async function version(environment: Readonly<Record<string, string>>): Promise<string> {
+  const env = { PATH: process.env.PATH, HOME: tmpdir(), ...environment };
+  const { stdout } = await run(process.execPath, [join(root, "bin", "lyceum.js"), "--version"], { env });
+  return stdout;
+}
+
+test("compiled code is kept in the installation", async () => {
+  const said = await version({});
+  assert.match(said, /^\d+\.\d+\.\d+/);
+  assert.notDeepEqual(await readdir(join(root, ".cache", "compiled")), []);
+});
+
+test("compiled code is kept where the environment says, and nowhere where that cannot be written", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-launcher-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  const said = await version({ NODE_COMPILE_CACHE: join(folder, "mine") });
+  assert.notDeepEqual(await readdir(join(folder, "mine")), []);
+  await writeFile(join(folder, "file"), "");
+  assert.equal(await version({ NODE_COMPILE_CACHE: join(folder, "file", "below") }), said);
+});
+
+test("no command of package.json needs npm to link the pinned Node", async () => {
+  const { scripts } = JSON.parse(await readFile(join(root, "package.json"), "utf8")) as {
+    readonly scripts: Readonly<Record<string, string>>;
+  };
+  const commands = Object.values(scripts).flatMap((script) => script.split("&&").map((each) => each.trim()));
+  // A plain `node FILE.ts` uses the system's Node where npm 10 was used for the installation.
+  const onAnyNode = commands.filter((command) => /^node (?!bin\/)/.test(command));
+  assert.deepEqual(onAnyNode, []);
+});
+
+test("programs that a script starts run on the pinned Node too", async () => {
+  const program = `console.log(process.version, require("node:child_process").execSync("node --version", { encoding: "utf8" }).trim())`;
+  // The machine's own Node comes first in the path.
+  const env = { ...process.env, PATH: ["/usr/local/bin", "/usr/bin", process.env.PATH].join(delimiter) };
+  const { stdout } = await run(process.execPath, [join(root, "bin", "node.js"), "--eval", program], { env });
+  assert.equal(stdout.trim(), `${process.version} ${process.version}`);
+});

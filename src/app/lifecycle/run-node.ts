@@ -1,0 +1,66 @@
+/** The life of a node's process: it opens, listens, logs its addresses, and closes cleanly. */
+import { constants } from "node:os";
+import type { Log } from "#kernel/declare/log.ts";
+import type { Addresses, Node } from "../compose.ts";
+import { onStopSignals } from "./stop-signals.ts";
+
+/** How long requests can take to finish after the first signal. Then the process ends. Nothing confirmed is lost. */
+const drainMsMax = 15_000;
+
+/** Exit statuses in addition to `failureTable` (sysexits.h). */
+export const exits = { ok: 0, unavailable: 69, fault: 70, folderRefused: 73, badConfig: 78 } as const;
+
+/** Starts listening and the background work, and logs the addresses. */
+export async function goLive(node: Node, log: Log): Promise<Addresses | null> {
+  const addresses = await node.listen();
+  node.start();
+  log("info", "listening", { ...(addresses ?? {}), publicUrl: node.publicUrl(), pid: process.pid });
+  return addresses;
+}
+
+/** Resolves with an exit status once the node has stopped. A second signal stops it immediately. */
+export function untilStopped(node: Node, log: Log): Promise<number> {
+  return new Promise((resolve) => {
+    let stopping = false;
+    const stop = (why: string) => {
+      if (stopping) return;
+      stopping = true;
+      log("info", "stopping", { why });
+      const impatient = setTimeout(() => {
+        log("warn", "some requests didn't finish in time", { waitedMs: drainMsMax });
+        process.exit(exits.unavailable);
+      }, drainMsMax);
+      impatient.unref();
+      node.close().then(
+        () => {
+          log("info", "stopped");
+          resolve(exits.ok);
+        },
+        (error: unknown) => {
+          log("error", "stopping failed", {
+            error: error instanceof Error ? (error.stack ?? error.message) : String(error),
+          });
+          resolve(1);
+        },
+      );
+    };
+    onStopSignals({
+      stop,
+      stopAtOnce(signal) {
+        log("warn", "stopped immediately", { signal });
+        process.exit(128 + constants.signals[signal]);
+      },
+    });
+    // A closed terminal ends its programs. For a service, the same signal means that a file has changed.
+    process.on("SIGHUP", () => (process.stdout.isTTY ? stop("SIGHUP") : void node.reload()));
+    node.left.then(
+      () => stop("this node is no longer a member of its cluster"),
+      (error: unknown) => {
+        log("error", "this node was removed from its cluster, but couldn't save that", {
+          error: String(error),
+        });
+        stop("this node was removed from its cluster");
+      },
+    );
+  });
+}

@@ -1,0 +1,69 @@
+/** `lyceum serve` runs a school in production. */
+
+import { setTimeout } from "node:timers/promises";
+import { Unavailable } from "#engines/errors.ts";
+import { setUpToken } from "#slices/identity/api.ts";
+import { openNode } from "../compose.ts";
+import { createLog } from "../log.ts";
+import { defaultProcessCount } from "../processes/process-count.ts";
+import type { Config } from "../settings/config.ts";
+import { refuseClearText, refuseLonelyRoles } from "../settings/exposure.ts";
+import { installedWeb } from "../web-build.ts";
+import { goLive, untilStopped } from "./run-node.ts";
+import { ownUser, requireReadable } from "./service-user.ts";
+
+const againMs = 1_000;
+
+/** Runs until a signal arrives. Returns the exit status. */
+export async function serve(config: Config): Promise<number> {
+  refuseClearText(config);
+  refuseLonelyRoles(config);
+  // In a container, root often serves a folder that belongs to someone else.
+  requireReadable(config, ownUser());
+  const log = createLog(config.logLevel);
+  const webRoot = config.webRoot ?? (await installedWeb((line) => log("warn", line)));
+  const processes = config.processes ?? defaultProcessCount();
+  const node = await openNode({ config: { ...config, processes }, log, webRoot });
+  await goLive(node, log).catch(async (error: unknown) => {
+    await node.close();
+    throw error;
+  });
+  offerSetUp(node).catch((error: unknown) =>
+    log("error", "couldn't show how to set up the school", {
+      error: error instanceof Error ? error.message : String(error),
+    }),
+  );
+  return untilStopped(node, log);
+}
+
+type OpenNode = Awaited<ReturnType<typeof openNode>>;
+
+/**
+ * Explains how to set up a school without an admin. A node that starts before the others can't know this yet, so it
+ * keeps asking.
+ */
+async function offerSetUp(node: OpenNode): Promise<void> {
+  for (;;) {
+    try {
+      if (!(await isSetUp(node.kernel))) await printSetUpLink(node);
+      return;
+    } catch (error) {
+      if (!(error instanceof Unavailable)) throw error;
+      await setTimeout(againMs, undefined, { ref: false });
+    }
+  }
+}
+
+async function isSetUp(kernel: OpenNode["kernel"]): Promise<boolean> {
+  const { output } = await kernel.callAs({ kind: "system", name: "serve" }, "identity.getSchool", {});
+  return (output as { isSetUp: boolean }).isSetUp;
+}
+
+/** On standard error and not in the log, because anyone with the link can become an admin. */
+async function printSetUpLink(node: OpenNode): Promise<void> {
+  const token = await setUpToken(node.kernel.services.tokens, Date.now());
+  process.stderr.write(
+    "\nThis school isn't set up yet. To create the first admin, open this link. It works once and expires in a week:\n\n" +
+      `  ${node.publicUrl()}/set-up#${token}\n\n`,
+  );
+}

@@ -1,0 +1,65 @@
+/** `npm start` runs the demo school on this machine and prints how to sign in. The first start creates it. */
+import { readFile } from "node:fs/promises";
+import { openNode } from "../compose.ts";
+import { beginDemo, makeDemo } from "../demo/first-start.ts";
+import { people, shownAccounts } from "../demo/school.ts";
+import { createLog } from "../log.ts";
+import type { Config } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
+import { refuseLonelyRoles, refuseOpenDemo } from "../settings/exposure.ts";
+import { builtWeb } from "../web-build.ts";
+import { goLive, untilStopped } from "./run-node.ts";
+
+/** Runs the demo school until a signal arrives. Returns the exit status. */
+export async function start(config: Config): Promise<number> {
+  refuseOpenDemo(config);
+  refuseLonelyRoles(config);
+  const isTerminal = process.stdout.isTTY === true;
+  // People at a terminal get the text for them. Programs read the line with the addresses.
+  const log = createLog(isTerminal && config.logLevel === "info" ? "warn" : config.logLevel);
+  const say = (line: string) => process.stderr.write(`${line}\n`);
+
+  const webRoot = config.webRoot ?? (await builtWeb(say));
+  const password = await beginDemo(config);
+  const node = await openNode({ config, log, webRoot });
+  const closing = async (error: unknown) => {
+    await node.close();
+    throw error;
+  };
+  if (password !== null) await makeDemo(node.kernel, config, password, say).catch(closing);
+  const addresses = await goLive(node, log).catch(closing);
+  if (addresses !== null) say(await banner(config, node.publicUrl(), addresses.grpc));
+  return untilStopped(node, log);
+}
+
+async function banner(
+  config: Config,
+  url: string,
+  grpc: { readonly host: string; readonly port: number },
+): Promise<string> {
+  const { demoPassword, data } = dataPathsOf(config);
+  const password = await readFile(demoPassword, "utf8").catch(() => null);
+  const accounts = shownAccounts.map((key) => people[key]);
+  const width = Math.max(...accounts.map(({ email }) => email.length));
+  const signIn =
+    password === null
+      ? ["  This folder contains your own school. Sign in with one of its accounts."]
+      : [
+          "  Sign in with any of these accounts. They all have the password",
+          `      ${password.trim()}`,
+          "",
+          ...accounts.map(
+            ({ email, name, roles }) => `      ${email.padEnd(width)}  ${name}, ${roles.join(" and ")}`,
+          ),
+        ];
+  return [
+    "",
+    `  Lyceum is running at  ${url}`,
+    "",
+    ...signIn,
+    "",
+    `  API reference ${url}/docs   gRPC ${grpc.host}:${grpc.port}   Data ${data}`,
+    "  Press Ctrl-C to stop. To start over, delete the data folder.",
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,492 @@
+/**
+ * The settings of a node. Each has one name: `LYCEUM_HTTP_PORT` in the environment, `http-port` in the file and
+ * `--http-port` as an option. Options come first, then the environment, the file, and the file in the data folder,
+ * which has the node's own settings so that it can start with only `--data`. Unknown and invalid settings are errors,
+ * because people might rely on a setting that is silently ignored.
+ */
+import { isIP } from "node:net";
+
+export type Source = "flag" | "environment" | "file" | "data folder" | "installed service" | "default";
+
+/** The name and values of a setting. The documentation and `lyceum config` are created from these. */
+export interface Setting<Value> {
+  /** The name in the file. Options have two dashes before it. */
+  readonly name: string;
+  readonly summary: string;
+  /** The accepted values, in words. */
+  readonly takes: string;
+  readonly fallback: Value;
+  /** Returns the value, or null if the text is invalid. */
+  readonly parse: (text: string) => Value | null;
+  /** `lyceum config` lists secrets without their values. */
+  readonly secret?: true;
+}
+
+export const settings = {
+  data: setting({
+    name: "data",
+    summary: "The folder with all the school's data.",
+    takes: "a path",
+    fallback: "./data",
+    parse: nonEmpty,
+  }),
+  host: setting({
+    name: "host",
+    summary: "The address to listen on. Other machines can only connect with TLS or a trusted proxy.",
+    takes: "an IP address or localhost",
+    fallback: "127.0.0.1",
+    parse: (text) => (isIP(text) !== 0 || text === "localhost" ? text : null),
+  }),
+  httpPort: setting({
+    name: "http-port",
+    summary: "The port of the web app and the HTTP API. 0 picks a free one.",
+    takes: "a whole number from 0 to 65535",
+    fallback: 8080,
+    parse: port,
+  }),
+  grpcPort: setting({
+    name: "grpc-port",
+    summary: "The port of the gRPC API. 0 picks a free one.",
+    takes: "a whole number from 0 to 65535",
+    fallback: 50051,
+    parse: port,
+  }),
+  publicUrl: setting<string | null>({
+    name: "public-url",
+    summary:
+      "The address that people use to open the school, if it's different from the one Lyceum listens on.",
+    takes: "an address that starts with http:// or https:// and has no path",
+    fallback: null,
+    parse: webOrigin,
+  }),
+  tlsCert: setting<string | null>({
+    name: "tls-cert",
+    summary: "The TLS certificate, with its chain.",
+    takes: "the path of a PEM file",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  tlsKey: setting<string | null>({
+    name: "tls-key",
+    summary: "The private key of the certificate.",
+    takes: "the path of a PEM file",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  trustedProxies: setting<readonly string[]>({
+    name: "trusted-proxies",
+    summary: "The proxies in front of the school that handle TLS. Lyceum trusts their X-Forwarded headers.",
+    takes: "IP addresses or networks such as 10.0.0.0/8, separated by commas",
+    fallback: [],
+    parse: networks,
+  }),
+  webRoot: setting<string | null>({
+    name: "web-root",
+    summary: "The folder of a built web app. Default: the one built during installation.",
+    takes: "the path of a folder",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  masterKey: setting<string | null>({
+    name: "master-key",
+    summary:
+      "The file with the key that protects the school's secrets. Default: master.key in the data folder. Backups don't include it.",
+    takes: "a path",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  databaseUrl: setting<string | null>({
+    name: "database-url",
+    summary: "A PostgreSQL database to use instead of the one in the data folder.",
+    takes: "an address that starts with postgres:// or postgresql://",
+    fallback: null,
+    parse: (text) => (/^postgres(ql)?:\/\/./.test(text) ? text : null),
+    secret: true,
+  }),
+  smtpUrl: setting<string | null>({
+    name: "smtp-url",
+    summary:
+      "The server that sends the school's email. Without one, emails are saved as .eml files in the outbox folder in the data folder. Must be the same on every node.",
+    takes:
+      "smtp://user:password@host:587, or smtps:// with port 465, with special characters percent-encoded",
+    fallback: null,
+    parse: smtpAddress,
+    secret: true,
+  }),
+  mailFrom: setting<string | null>({
+    name: "mail-from",
+    summary: "The sender of the school's emails. Required with smtp-url.",
+    takes: "an email address, optionally with a name: Lindenhof School <lyceum@school.example>",
+    fallback: null,
+    parse: (text) =>
+      /^([^<>@\p{Cc}]+ <[^\s<>@]+@[^\s<>@]+>|[^\s<>@]+@[^\s<>@]+)$/u.test(text) ? text : null,
+  }),
+  nodeName: setting<string | null>({
+    name: "node-name",
+    summary: "The name of this node in a cluster. Default: the machine's name.",
+    takes: "up to 63 letters, digits, dots and hyphens",
+    fallback: null,
+    parse: (text) => (/^[A-Za-z0-9]([A-Za-z0-9.-]{0,61}[A-Za-z0-9])?$/.test(text) ? text : null),
+  }),
+  peerHost: setting({
+    name: "peer-host",
+    summary:
+      "The address to listen on for other nodes of the cluster. Connections are always encrypted, and only nodes of the cluster can connect.",
+    takes: "an IP address or localhost",
+    fallback: "127.0.0.1",
+    parse: (text) => (isIP(text) !== 0 || text === "localhost" ? text : null),
+  }),
+  peerPort: setting({
+    name: "peer-port",
+    summary: "The port for other nodes of the cluster.",
+    takes: "a whole number from 1 to 65535",
+    fallback: 50061,
+    parse: (text) => port(text) || null,
+  }),
+  peerAddress: setting<string | null>({
+    name: "peer-address",
+    summary: "The address that other nodes use to reach this one. Default: peer-host and peer-port.",
+    takes: "a name or an IP address with a port, such as 10.0.0.5:50061",
+    fallback: null,
+    parse: hostAndPort,
+  }),
+  nodeUrl: setting<string | null>({
+    name: "node-url",
+    summary:
+      "The address of this node for web and API clients, so that they can switch to it when another node is down. Default: public-url, or the address it listens on.",
+    takes: "an address that starts with http:// or https:// and has no path",
+    fallback: null,
+    parse: webOrigin,
+  }),
+  nodeGrpcAddress: setting<string | null>({
+    name: "node-grpc-address",
+    summary: "The address of this node for gRPC clients. Default: the host of node-url with grpc-port.",
+    takes: "a name or an IP address with a port, such as 10.0.0.5:50051",
+    fallback: null,
+    parse: hostAndPort,
+  }),
+  electionMs: setting({
+    name: "election-ms",
+    summary:
+      "How many milliseconds the nodes wait for a silent leader before they elect a new one. Must be the same on every node, and at least five times heartbeat-ms.",
+    takes: "a whole number from 100 to 60000",
+    fallback: 1_000,
+    parse: wholeNumber(100, 60_000),
+  }),
+  heartbeatMs: setting({
+    name: "heartbeat-ms",
+    summary:
+      "How often the leader sends a heartbeat to the other nodes, in milliseconds. Must be the same on every node.",
+    takes: "a whole number from 10 to 10000",
+    fallback: 100,
+    parse: wholeNumber(10, 10_000),
+  }),
+  logArchive: setting<string | null>({
+    name: "log-archive",
+    summary:
+      "A folder, ideally on another disk, for the log of all changes. With it, you can restore the school to any moment. It grows until you set log-archive-days.",
+    takes: "a path",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  logArchiveDays: setting<number | null>({
+    name: "log-archive-days",
+    summary:
+      "The number of days to keep the log's archive. Choose a longer time than the age of your oldest backup. For this time, the archive also contains what erased people wrote.",
+    takes: "a whole number from 1 to 3650",
+    fallback: null,
+    parse: wholeNumber(1, 3_650),
+  }),
+  roles: setting<readonly Role[]>({
+    name: "roles",
+    summary: "What this node does: web serves people and programs, worker runs background jobs.",
+    takes: "web, worker or both, separated by a comma",
+    fallback: ["web", "worker"],
+    parse: rolesOf,
+  }),
+  processes: setting<number | null>({
+    name: "processes",
+    summary:
+      "How many processes answer requests. Default for lyceum serve: one for every two cores and 2 GiB of memory, up to 8.",
+    takes: "a whole number from 1 to 64",
+    fallback: null,
+    parse: wholeNumber(1, 64),
+  }),
+  logLevel: setting<LogLevel>({
+    name: "log-level",
+    summary: "The least severe messages to log.",
+    takes: "info, warn or error",
+    fallback: "info",
+    parse: (text) => logLevels.find((level) => level === text) ?? null,
+  }),
+  demoPassword: setting<string | null>({
+    name: "demo-password",
+    summary: "The password of all accounts in the demo school. By default, a new one is created and printed.",
+    takes: "at least 8 characters",
+    fallback: null,
+    parse: (text) => (text.length >= 8 ? text : null),
+    secret: true,
+  }),
+} as const;
+
+export const roles = ["web", "worker"] as const;
+export type Role = (typeof roles)[number];
+
+export const logLevels = ["info", "warn", "error"] as const;
+export type LogLevel = (typeof logLevels)[number];
+
+export type SettingKey = keyof typeof settings;
+export type Config = { readonly [Key in SettingKey]: (typeof settings)[Key]["fallback"] };
+export type Provenance = { readonly [Key in SettingKey]: Source };
+
+/** A setting is unknown or invalid. The message names it and says what is accepted. */
+export class ConfigError extends Error {
+  override readonly name = "ConfigError";
+}
+
+export interface ConfigSources {
+  /** Names without dashes. The caller has already refused duplicates. */
+  readonly flags: Readonly<Record<string, string>>;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The file's text and path, or null. */
+  readonly file: SettingsFile | null;
+  /** The file in the data folder, or null. */
+  readonly folderFile?: SettingsFile | null;
+  /** The data folder of the service installed on this machine, for commands that look for a school. */
+  readonly installedData?: string | null;
+}
+
+export interface SettingsFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** Reads the current settings and their sources. Throws `ConfigError` with all errors. */
+export function readConfig(sources: ConfigSources): { config: Config; provenance: Provenance } {
+  const faults: string[] = [];
+  const given = gather(sources, faults);
+  const config: Record<string, unknown> = {};
+  const provenance: Record<string, Source> = {};
+  for (const key of settingKeys) {
+    const { name, fallback, takes, parse }: Setting<unknown> = settings[key];
+    const chosen = given.get(name);
+    const value = chosen === undefined ? fallback : parse(chosen.text);
+    // Empty and invalid texts become null, which isn't accepted from outside.
+    if (chosen !== undefined && value === null)
+      faults.push(`${chosen.spelling} must be ${takes}, not "${shown(key, chosen.text)}".`);
+    config[key] = value;
+    provenance[key] = chosen?.source ?? "default";
+  }
+  if (faults.length === 0 && (config.tlsCert === null) !== (config.tlsKey === null))
+    faults.push("Set both LYCEUM_TLS_CERT and LYCEUM_TLS_KEY, or neither.");
+  if (faults.length === 0 && config.smtpUrl !== null && config.mailFrom === null)
+    faults.push("LYCEUM_SMTP_URL also needs LYCEUM_MAIL_FROM, the sender of the school's emails.");
+  if (faults.length === 0 && Number(config.electionMs) < 5 * Number(config.heartbeatMs))
+    faults.push(
+      `LYCEUM_ELECTION_MS (${config.electionMs}) must be at least five times LYCEUM_HEARTBEAT_MS (${config.heartbeatMs}). Otherwise, a single late heartbeat could replace a working leader.`,
+    );
+  if (faults.length > 0) throw new ConfigError(faults.join("\n"));
+  return { config: config as Config, provenance: provenance as Provenance };
+}
+
+/** The name of the settings file in a data folder. */
+export const folderFileName = "lyceum.json";
+
+/** The data folder in `sources`. It's needed first, because it can contain a settings file. */
+export function dataFolderOf(sources: ConfigSources): string {
+  const chosen = gather({ ...sources, folderFile: null }, []).get(settings.data.name);
+  return chosen === undefined || chosen.text === "" ? settings.data.fallback : chosen.text;
+}
+
+/** The settings as text: name, value and source. */
+export function describeConfig(config: Config, provenance: Provenance): string {
+  const rows = settingKeys.map((key) => {
+    const value = config[key];
+    const text =
+      value === null || (Array.isArray(value) && value.length === 0)
+        ? "(not set)"
+        : shown(key, String(value));
+    return { name: settings[key].name, text, source: provenance[key] };
+  });
+  const width = (pick: (row: (typeof rows)[number]) => string) =>
+    Math.max(...rows.map((row) => pick(row).length));
+  const nameWidth = width((row) => row.name);
+  const textWidth = width((row) => row.text);
+  return rows
+    .map(({ name, text, source }) => `${name.padEnd(nameWidth)}  ${text.padEnd(textWidth)}  ${source}`)
+    .join("\n");
+}
+
+/** `http-port` as `LYCEUM_HTTP_PORT`. */
+export function environmentName(name: string): string {
+  return `LYCEUM_${name.replaceAll("-", "_").toUpperCase()}`;
+}
+
+const settingKeys = Object.keys(settings) as SettingKey[];
+const names: readonly string[] = settingKeys.map((key) => settings[key].name);
+/** Other valid variables: those of the command line, the settings file, and the launcher. */
+const otherNames = [
+  "LYCEUM_URL",
+  "LYCEUM_TOKEN",
+  "LYCEUM_PROFILE",
+  "LYCEUM_CA",
+  "LYCEUM_CONFIG",
+  "LYCEUM_LAUNCHER_PID",
+];
+
+interface Input {
+  readonly text: string;
+  readonly source: Source;
+  readonly spelling: string;
+}
+
+/** The value for each name. Later sources take priority. */
+function gather(sources: ConfigSources, faults: string[]): ReadonlyMap<string, Input> {
+  const { flags, environment, file, folderFile = null, installedData = null } = sources;
+  const given = new Map<string, Input>();
+  if (installedData !== null)
+    given.set(settings.data.name, {
+      text: installedData,
+      source: "installed service",
+      spelling: "the installed service",
+    });
+  for (const [source, each] of [["data folder", folderFile] as const, ["file", file] as const]) {
+    if (each === null) continue;
+    for (const [name, value] of Object.entries(parseFile(each, faults))) {
+      const spelling = `"${name}" in ${each.path}`;
+      if (!names.includes(name)) faults.push(`${spelling} is not a setting.${suggestion(name, names)}`);
+      else if (each === folderFile && name === settings.data.name)
+        faults.push(
+          `${spelling} isn't allowed there: the file in a data folder can't choose another data folder.`,
+        );
+      else given.set(name, { text: textOf(value), source, spelling });
+    }
+  }
+  const byVariable = new Map(names.map((name) => [environmentName(name), name]));
+  for (const [variable, text] of Object.entries(environment)) {
+    if (!variable.startsWith("LYCEUM_") || text === undefined || otherNames.includes(variable)) continue;
+    const name = byVariable.get(variable);
+    if (name === undefined)
+      faults.push(`${variable} is not a setting.${suggestion(variable, [...byVariable.keys()])}`);
+    else given.set(name, { text, source: "environment", spelling: variable });
+  }
+  for (const [name, text] of Object.entries(flags)) {
+    const spelling = `--${name}`;
+    if (names.includes(name)) given.set(name, { text, source: "flag", spelling });
+    else
+      faults.push(
+        `${spelling} is not a setting.${suggestion(
+          spelling,
+          names.map((each) => `--${each}`),
+        )}`,
+      );
+  }
+  return given;
+}
+
+function parseFile(
+  file: { readonly path: string; readonly text: string },
+  faults: string[],
+): Record<string, unknown> {
+  try {
+    const value: unknown = JSON.parse(file.text);
+    if (value !== null && typeof value === "object" && !Array.isArray(value))
+      return value as Record<string, unknown>;
+    faults.push(`${file.path} must contain a JSON object with settings.`);
+  } catch (error) {
+    faults.push(`${file.path} is not valid JSON: ${error instanceof Error ? error.message : String(error)}.`);
+  }
+  return {};
+}
+
+/** Files can use numbers and lists. */
+function textOf(value: unknown): string {
+  if (typeof value === "string") return value;
+  return Array.isArray(value) ? value.map(String).join(",") : JSON.stringify(value);
+}
+
+function shown(key: SettingKey, text: string): string {
+  const { secret }: Setting<unknown> = settings[key];
+  return secret === true ? "(hidden)" : text;
+}
+
+function suggestion(wrong: string, known: readonly string[]): string {
+  const [nearest] = known
+    // `--port` is close to `--http-port`, although many letters differ.
+    .map((name) => ({
+      name,
+      distance: name.endsWith(wrong.replace(/^-*/, "-")) ? 0 : editDistance(wrong, name),
+    }))
+    .sort((a, b) => a.distance - b.distance);
+  return nearest !== undefined && nearest.distance <= 3
+    ? ` Did you mean ${nearest.name}?`
+    : " To see all settings, run: lyceum config";
+}
+
+/** The number of letters to add, remove or change to turn `from` into `to` (Levenshtein). */
+function editDistance(from: string, to: string): number {
+  let row = Array.from({ length: to.length + 1 }, (_each, index) => index);
+  for (let i = 1; i <= from.length; i++) {
+    const next = [i];
+    for (let j = 1; j <= to.length; j++) {
+      const change = (row[j - 1] ?? 0) + (from[i - 1] === to[j - 1] ? 0 : 1);
+      next.push(Math.min(change, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
+    }
+    row = next;
+  }
+  return row[to.length] ?? 0;
+}
+
+function setting<Value>(spec: Setting<Value>): Setting<Value> {
+  return spec;
+}
+
+function nonEmpty(text: string): string | null {
+  return text === "" ? null : text;
+}
+
+function port(text: string): number | null {
+  return /^\d{1,5}$/.test(text) && Number(text) <= 65_535 ? Number(text) : null;
+}
+
+function wholeNumber(lowest: number, highest: number): (text: string) => number | null {
+  return (text) =>
+    /^\d{1,9}$/.test(text) && Number(text) >= lowest && Number(text) <= highest ? Number(text) : null;
+}
+
+/** `10.0.0.5:50061`, `school.example:50061` or `[::1]:50061`. */
+function hostAndPort(text: string): string | null {
+  const [, host = "", digits = ""] = /^(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9.-]+):(\d{1,5})$/.exec(text) ?? [];
+  return host !== "" && (port(digits) ?? 0) > 0 ? text : null;
+}
+
+function smtpAddress(text: string): string | null {
+  if (!/^smtps?:\/\//.test(text) || !URL.canParse(text)) return null;
+  const { hostname, pathname, search, hash } = new URL(text);
+  return hostname !== "" && ["", "/"].includes(pathname) && search === "" && hash === "" ? text : null;
+}
+
+function webOrigin(text: string): string | null {
+  const trimmed = text.replace(/\/$/, "");
+  return URL.canParse(trimmed) && /^https?:\/\//.test(trimmed) && new URL(trimmed).origin === trimmed
+    ? trimmed
+    : null;
+}
+
+function networks(text: string): readonly string[] | null {
+  const parts = text.split(",").map((part) => part.trim());
+  return parts.every(isNetwork) ? parts : null;
+}
+
+function isNetwork(text: string): boolean {
+  const [address = "", bits, ...rest] = text.split("/");
+  const version = isIP(address);
+  if (version === 0 || rest.length > 0) return false;
+  return bits === undefined || (/^\d{1,3}$/.test(bits) && Number(bits) <= (version === 4 ? 32 : 128));
+}
+
+function rolesOf(text: string): readonly Role[] | null {
+  const parts = text.split(",").map((part) => part.trim());
+  const known = roles.filter((role) => parts.includes(role));
+  return known.length > 0 && parts.every((part) => known.some((role) => role === part)) ? known : null;
+}

@@ -1,0 +1,26 @@
+/** The files and folders in the data folder. */
+import { join, resolve } from "node:path";
+import type { Config } from "./config.ts";
+
+export type DataPaths = ReturnType<typeof dataPathsOf>;
+
+export function dataPathsOf(config: Config) {
+  const data = resolve(config.data);
+  const cluster = join(data, "cluster");
+  return {
+    data,
+    store: join(data, "store"),
+    blobs: join(data, "blobs"),
+    /** Emails, if there is no SMTP server. */
+    outbox: join(data, "outbox"),
+    /** Derived from the store. If it's deleted, it's built again. */
+    textIndex: join(data, "text-index"),
+    masterKey: resolve(config.masterKey ?? join(data, "master.key")),
+    /** The node's identity in its cluster, with its certificate. */
+    cluster,
+    /** Only exists if the node is a member of a cluster. */
+    clusterNote: join(cluster, "node.json"),
+    demoPassword: join(data, "demo-password"),
+    demoUnfinished: join(data, "demo-unfinished"),
+  };
+}

@@ -1,0 +1,88 @@
+/**
+ * Schema changes as entries of the log. The node that proposes one creates the SQL text, and every replica runs that
+ * text. A migration is alone in its batch, because a session silently loses rows of a table that is created in it.
+ */
+import { createHash } from "node:crypto";
+import type { DatabaseSync } from "node:sqlite";
+import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler } from "kysely";
+import { assert } from "#base/assert.ts";
+import type { Migration } from "../../port.ts";
+import { lintChange } from "./lint.ts";
+
+/** A migration as it is in the log. */
+export interface CompiledMigration {
+  readonly name: string;
+  readonly statements: readonly string[];
+}
+
+const builder = new Kysely<unknown>({
+  dialect: {
+    createAdapter: () => new SqliteAdapter(),
+    createDriver: () => new DummyDriver(),
+    createIntrospector: (database) => new SqliteIntrospector(database),
+    createQueryCompiler: () => new SqliteQueryCompiler(),
+  },
+});
+
+const namePattern = /^[a-z0-9-]+\/\d{4}-[a-z0-9-]+$/;
+const allowed = /^(create table|create (unique )?index|alter table|drop table|drop index) /i;
+
+/** Creates the SQL text of a migration for SQLite: STRICT tables, no parameters, and only schema changes. */
+export function compileMigration(migration: Migration): CompiledMigration {
+  const { name } = migration;
+  assert(namePattern.test(name), `a migration is named <slice>/<4 digits>-<what>, not ${name}`);
+  const statements = migration.up(builder.schema).map((statement) => {
+    const { sql, parameters } = statement.compile();
+    assert(parameters.length === 0, `${name}: a schema change has no parameters: ${sql}`);
+    assert(allowed.test(sql), `${name}: only tables and indexes may be changed in a migration, not: ${sql}`);
+    return /^create table /i.test(sql) ? `${sql} strict` : sql;
+  });
+  return { name, statements };
+}
+
+export function encodeMigration(migration: CompiledMigration): Uint8Array {
+  return Buffer.from(JSON.stringify(migration));
+}
+
+export function decodeMigration(payload: Uint8Array): CompiledMigration {
+  return JSON.parse(Buffer.from(payload).toString()) as CompiledMigration;
+}
+
+/** Runs the statements in the open transaction and records them as migration `number`. The same on every replica. */
+export function runMigration(database: DatabaseSync, migration: CompiledMigration, number: number): void {
+  lintChange(database, migration.name, () => {
+    for (const statement of migration.statements) database.exec(statement);
+  });
+  database
+    .prepare("INSERT INTO _migrations (number, name, statements_sha256) VALUES (?, ?, ?)")
+    .run(number, migration.name, hashOf(migration));
+}
+
+/** Which of `migrations` still have to run, in order. Throws if the database has others, or different text. */
+export function pendingMigrations(
+  database: DatabaseSync,
+  migrations: readonly CompiledMigration[],
+): { pending: CompiledMigration[]; unknown: string[]; changed: string[] } {
+  const applied = new Map(
+    (
+      database.prepare("SELECT name, statements_sha256 AS hash FROM _migrations ORDER BY number").all() as {
+        name: string;
+        hash: string;
+      }[]
+    ).map(({ name, hash }) => [name, hash]),
+  );
+  const named = new Map(migrations.map((migration) => [migration.name, migration]));
+  assert(named.size === migrations.length, "no two migrations have the same name");
+  return {
+    pending: migrations.filter(({ name }) => !applied.has(name)),
+    unknown: [...applied.keys()].filter((name) => !named.has(name)),
+    changed: migrations
+      .filter((migration) => applied.has(migration.name) && applied.get(migration.name) !== hashOf(migration))
+      .map(({ name }) => name),
+  };
+}
+
+/** Tells two versions of a migration's text apart. */
+export function hashOf(migration: CompiledMigration): string {
+  return createHash("sha256").update(migration.statements.join(";\n")).digest("hex");
+}

@@ -1,0 +1,105 @@
+/**
+ * A restored school starts closed, because the real school may still be running. A copy must not accept work or send
+ * emails that belong there. Admins can use everything and open it. Opening is saved for this history, so that a copy of
+ * the copy is closed again.
+ */
+import { type Database, type Migration, type Store, tablesOf } from "#engines/store/port.ts";
+import type { Actor } from "../declare/actor.ts";
+import { Refusal } from "../declare/errors.ts";
+import type { Operation } from "../declare/operation.ts";
+import { isAdministration } from "../declare/policy.ts";
+
+interface OpeningsTable {
+  history: string;
+  opened_at: number;
+  sends_held: number;
+}
+
+interface Tables {
+  kernel_openings: OpeningsTable;
+}
+
+export const openingMigrations: readonly Migration[] = [
+  {
+    name: "kernel/0007-openings",
+    up: (schema) => [
+      schema
+        .createTable("kernel_openings")
+        .addColumn("history", "text", (column) => column.notNull().primaryKey())
+        .addColumn("opened_at", "integer", (column) => column.notNull())
+        .addColumn("sends_held", "integer", (column) => column.notNull()),
+    ],
+  },
+];
+
+/** The refusal code for everyone else. */
+export const schoolClosed = "school_closed";
+
+export const closedMessage = "This school was restored from a backup. It's closed until an admin opens it.";
+
+export interface RestoredCopy {
+  /** When the school was restored (milliseconds UTC), while it's closed. Null if it's open. */
+  closedSince(): number | null;
+  /** Jobs with outside effects from before this time are discarded. Null to discard none. */
+  discardBefore(): number | null;
+  /** Throws `Refusal` for people who must wait until the school is open. */
+  demandOpen(operation: Pick<Operation, "whileClosed">, actor: Actor): void;
+  close(): void;
+}
+
+/** Follows the state of `store`. Only Lyceum's own stores know that they were restored. */
+export async function watchRestoredCopy(
+  store: Pick<Store, "read" | "onCommit" | "history" | "origin">,
+): Promise<RestoredCopy> {
+  let opening: OpeningsTable | null = null;
+
+  async function look(): Promise<void> {
+    if (store.origin === null || opening !== null) return;
+    opening = await findOpening(store);
+  }
+  const lookAgain = () =>
+    void look().catch(() => {
+      // The store reports its own errors. The next commit triggers another check.
+    });
+  const unsubscribe = store.onCommit(lookAgain);
+  await look().catch(() => undefined);
+
+  const closedSince = () => (opening === null ? (store.origin?.restoredAt ?? null) : null);
+  return {
+    closedSince,
+    discardBefore: () => (opening === null || opening.sends_held === 1 ? null : opening.opened_at),
+    demandOpen({ whileClosed }, actor) {
+      if (closedSince() === null || whileClosed === "open" || isAdministration(actor)) return;
+      throw new Refusal(schoolClosed, closedMessage);
+    },
+    close: unsubscribe,
+  };
+}
+
+/** When the restored school was opened, or null. */
+export async function findOpening(store: Pick<Store, "read" | "history">): Promise<OpeningsTable | null> {
+  const { value } = await store.read((database) =>
+    tablesOf<Tables>(database)
+      .selectFrom("kernel_openings")
+      .selectAll()
+      .where("history", "=", store.history)
+      .executeTakeFirst(),
+  );
+  return value ?? null;
+}
+
+/** Opens the school for everyone. Only works once. */
+export async function openCopy(
+  database: Database,
+  opening: { readonly history: string; readonly now: number; readonly sendsHeldMail: boolean },
+): Promise<void> {
+  await tablesOf<Tables>(database)
+    .insertInto("kernel_openings")
+    .values({
+      history: opening.history,
+      opened_at: opening.now,
+      sends_held: opening.sendsHeldMail ? 1 : 0,
+    })
+    .onConflict((conflict) => conflict.column("history").doNothing())
+    .execute();
+}

@@ -1,0 +1,122 @@
+/**
+ * Idempotency records keep the answer of each command under the caller's key, in the command's own transaction. A client that
+ * retries gets the first answer, and the work is done once.
+ */
+import { canonicalJson, type JsonValue } from "#base/json.ts";
+import type { Database, Migration } from "#engines/store/port.ts";
+import { type Failure, Refusal } from "../declare/errors.ts";
+import { type Parameter, prepared } from "../declare/prepared.ts";
+
+/** How long a retry gets the first answer. Then the idempotency record is deleted. */
+export const idempotencyRetentionMs = 7 * 24 * 3_600_000;
+export const idempotencyKeyLengthMax = 200;
+/**
+ * A key that a node created itself is only needed for seconds, while the command may be retried inside the server. Its
+ * idempotency record is kept longer than that, and longer than clocks can differ, but not as long as those of clients.
+ */
+export const madeUpRetentionMs = 2 * 3_600_000;
+const madeUpPrefix = "made up: ";
+
+export interface IdempotencyRecordsTable {
+  actor: string;
+  operation: string;
+  key: string;
+  /**
+   * A keyed hash, because inputs can contain passwords. A plain hash would reveal them to anyone with a copy of the
+   * database.
+   */
+  input_hash: string;
+  /** JSON of an `Outcome`, without secret fields. */
+  outcome: string;
+  /** When it was saved. Earlier for keys that a node created, so that they are deleted sooner. */
+  at: number;
+}
+
+/** The result of a command: its output without secret fields, or the refusal. */
+export type Outcome = { readonly output: JsonValue } | { readonly refusal: Failure };
+
+export const idempotencyMigrations: readonly Migration[] = [
+  {
+    name: "kernel/0001-receipts",
+    up: (schema) => [
+      schema
+        .createTable("receipts")
+        .addColumn("actor", "text", (column) => column.notNull())
+        .addColumn("operation", "text", (column) => column.notNull())
+        .addColumn("key", "text", (column) => column.notNull())
+        .addColumn("input_hash", "text", (column) => column.notNull())
+        .addColumn("outcome", "text", (column) => column.notNull())
+        .addColumn("at", "integer", (column) => column.notNull())
+        .addPrimaryKeyConstraint("receipts_pk", ["actor", "operation", "key"]),
+      schema.createIndex("receipts_by_time").on("receipts").column("at"),
+    ],
+  },
+];
+
+export interface IdempotencyRecordName {
+  readonly actor: string;
+  readonly operation: string;
+  readonly key: string;
+}
+
+type Tables = { receipts: IdempotencyRecordsTable };
+
+const find = prepared<Tables>()((db, p: Parameter<{ actor: string; operation: string; key: string }>) =>
+  db
+    .selectFrom("receipts")
+    .select(["input_hash", "outcome"])
+    .where("actor", "=", p("actor"))
+    .where("operation", "=", p("operation"))
+    .where("key", "=", p("key")),
+);
+
+const insert = prepared<Tables>()(
+  (db, p: Parameter<{ [column in keyof IdempotencyRecordsTable]: IdempotencyRecordsTable[column] }>) =>
+    db.insertInto("receipts").values({
+      actor: p("actor"),
+      operation: p("operation"),
+      key: p("key"),
+      input_hash: p("input_hash"),
+      outcome: p("outcome"),
+      at: p("at"),
+    }),
+);
+
+/** A key for a command without one. `id` must be new. */
+export function madeUpKey(id: string): string {
+  return `${madeUpPrefix}${id}`;
+}
+
+/** The first answer under this name, or null. Refuses if the key was used with other input. */
+export async function findIdempotencyRecord(
+  database: Database,
+  name: IdempotencyRecordName,
+  inputHash: string,
+): Promise<Outcome | null> {
+  const [row] = await find(database, { ...name });
+  if (row === undefined) return null;
+  if (row.input_hash !== inputHash)
+    throw new Refusal(
+      "idempotency_key_reused",
+      "This idempotency key was already used with different input. Use a new key.",
+      { kind: "conflict" },
+    );
+  return JSON.parse(row.outcome) as Outcome;
+}
+
+export async function keepIdempotencyRecord(
+  database: Database,
+  name: IdempotencyRecordName,
+  inputHash: string,
+  outcome: Outcome,
+  now: number,
+): Promise<void> {
+  // Idempotency records are deleted by their time, so this one is dated back.
+  const at = name.key.startsWith(madeUpPrefix) ? now - idempotencyRetentionMs + madeUpRetentionMs : now;
+  await insert(database, { ...name, input_hash: inputHash, outcome: JSON.stringify(outcome), at });
+}
+
+/** The text to hash: the input in canonical form. An uploaded file counts by its content, not by its upload. */
+export function inputText(input: unknown, blobSha256: string | null): string {
+  return `${canonicalJson(input)}${blobSha256 ?? ""}`;
+}

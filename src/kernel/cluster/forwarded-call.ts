@@ -1,0 +1,120 @@
+/**
+ * A command on its way from the client's node to the leader, and the result on its way back, as JSON. Nodes can run
+ * different versions for a while: unknown fields are ignored, and new fields must be optional.
+ */
+import { z } from "zod";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import { NotLeader, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import { type Failure, failureTable, refusalOf, toFailure } from "../declare/errors.ts";
+import type { UploadFacts } from "../files/upload-facts.ts";
+import type { CallAnswer, CallRequest } from "../run/call.ts";
+
+/** The kind of request that carries commands between nodes. */
+export const forwardedKind = "call";
+
+/** A command that another node received. */
+export interface ForwardedCall {
+  readonly request: CallRequest;
+  /** The name of the part of Lyceum that asks, if it isn't a person. */
+  readonly system: string | null;
+  /** What the sending node knows about the upload, if the command uses one. */
+  readonly upload: UploadFacts | null;
+}
+
+const Problem = z.object({ field: z.string(), message: z.string() });
+const FailureShape = z.object({
+  kind: z.enum(Object.keys(failureTable) as [Failure["kind"], ...Failure["kind"][]]),
+  code: z.string(),
+  message: z.string(),
+  problems: z.array(Problem),
+  retryAfterMs: z.number().nullable(),
+});
+const Call = z.object({
+  operation: z.string(),
+  // Checked by the operation's schema where the command runs.
+  input: z.unknown(),
+  token: z.string().nullable(),
+  system: z.string().nullable(),
+  idempotencyKey: z.string().nullable(),
+  requestId: z.string(),
+  origin: z.object({
+    door: z.enum(["http", "grpc", "cli", "internal"]),
+    address: z.string().nullable(),
+    agent: z.string().nullable(),
+  }),
+  upload: z
+    .union([
+      z.object({
+        owner: z.string(),
+        blob: z.object({
+          sha256: z.string(),
+          bytes: z.number(),
+          mediaType: z.string(),
+          fileName: z.string(),
+        }),
+      }),
+      z.object({ refusal: FailureShape }),
+    ])
+    .nullable(),
+});
+
+/** Encodes a command for the leader. */
+export function encodeCall({ request, system, upload }: ForwardedCall): JsonValue {
+  const { operation, input, token, idempotencyKey, requestId, origin } = request;
+  return {
+    operation,
+    input,
+    token,
+    system,
+    idempotencyKey,
+    requestId,
+    origin,
+    upload,
+  } as unknown as JsonObject;
+}
+
+export function decodeCall(body: JsonValue): ForwardedCall {
+  const { system, upload, input, ...rest } = Call.parse(body);
+  return { request: { ...rest, input: input as JsonValue, atLeast: null }, system, upload };
+}
+
+const Outcome = z.union([
+  z.object({ output: z.unknown(), position: z.number(), replayed: z.boolean() }),
+  z.object({ failure: FailureShape }),
+  z.object({ notLeader: z.object({ leaderId: z.string().nullable() }) }),
+  z.object({ outcomeUnknown: z.string() }),
+]);
+
+/** Runs `work` and encodes its result for the sending node. Reports bugs here. */
+export async function encodeOutcome(
+  work: () => Promise<CallAnswer>,
+  onBug: (error: unknown) => void,
+): Promise<JsonValue> {
+  try {
+    const { output, position, replayed } = await work();
+    return { output, position, replayed };
+  } catch (error) {
+    if (error instanceof NotLeader) return { notLeader: { leaderId: error.leaderId } };
+    if (error instanceof OutcomeUnknown) return { outcomeUnknown: error.message };
+    const failure = toFailure(error);
+    if (failure.kind === "bug") onBug(error);
+    return { failure } as unknown as JsonObject;
+  }
+}
+
+/** Returns the result, or throws the error that the command had on the leader. */
+export function decodeOutcome(body: JsonValue): CallAnswer {
+  const outcome = Outcome.parse(body);
+  if ("output" in outcome) {
+    const { output, position, replayed } = outcome;
+    return { output: output as JsonValue, position, replayed };
+  }
+  if ("notLeader" in outcome) throw new NotLeader(outcome.notLeader.leaderId);
+  if ("outcomeUnknown" in outcome) throw new OutcomeUnknown(outcome.outcomeUnknown);
+  const { failure } = outcome;
+  if (failure.kind === "bug")
+    throw new Error("The leader had an internal error. For details, find the same request id in its log.");
+  if (failure.kind !== "unavailable") throw refusalOf(failure);
+  const hint = failure.retryAfterMs === null ? {} : { retryAfterMs: failure.retryAfterMs };
+  throw new Unavailable(failure.message, hint);
+}

@@ -1,0 +1,312 @@
+/**
+ * Operations are the building blocks of Lyceum. Everything that people and programs can do is declared once, as a plain
+ * object. The doors derive their routes, methods, commands and documentation from it.
+ */
+
+import type { Kysely } from "kysely";
+import type { z } from "zod";
+import type { BlobStore } from "#engines/blobs/port.ts";
+import type { TextIndex } from "#engines/text-index/port.ts";
+import type { UnderView } from "../access/view.ts";
+import type { UploadedBlob } from "../files/held-blobs.ts";
+import type { Actor } from "./actor.ts";
+import type { ClusterSight } from "./cluster-sight.ts";
+import type { RefusalKind } from "./errors.ts";
+import type { Policy } from "./policy.ts";
+import type { Services } from "./services.ts";
+import type { Slice } from "./slice.ts";
+import type { Step } from "./step.ts";
+import { type PieceSchema, type PieceSchemas, pieceSchema, type StreamSpec } from "./stream.ts";
+
+/** Where a call came from, for the audit trail and the limits on guessing. */
+export interface Origin {
+  readonly door: "http" | "grpc" | "cli" | "internal";
+  /** The caller's address, as reported by trusted proxies. Null for internal calls. */
+  readonly address: string | null;
+  /** The client's own name, up to 200 characters. */
+  readonly agent: string | null;
+}
+
+export interface CommonContext<Input, Found> {
+  readonly input: Input;
+  readonly actor: Actor;
+  /** What the policy looked up, such as the row. In `prepare` and in a stream, it may have changed since. */
+  readonly found: Found;
+  readonly origin: Origin;
+  /** Milliseconds UTC. The same for the whole call. */
+  readonly now: number;
+}
+
+export interface ReadContext<Tables, Input, Facts = undefined, Found = unknown>
+  extends CommonContext<Input, Found> {
+  /** A snapshot of committed data, with the types of the slice's own tables. */
+  readonly db: Kysely<Tables>;
+  /** The state of the cluster. Null unless Lyceum replicates the store itself. */
+  readonly cluster: ClusterSight | null;
+  /** All slices, for operations that affect all of them, such as deleting a course. */
+  readonly slices: readonly Slice[];
+  /** Whether the school sends email. False if emails are saved in the outbox folder, and in long reads. */
+  readonly sendsMail: boolean;
+  /** When the school was restored, while it's closed. Otherwise null, and always null in long reads. */
+  readonly closedSince: number | null;
+  /** What `prepare` found before this snapshot. Check again what may have changed. */
+  readonly facts: Facts;
+}
+
+export interface ReadPrepareContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
+  /** Reads on a new snapshot that includes everything the client has seen. */
+  readonly read: <Result>(work: (db: Kysely<Tables>) => Promise<Result>) => Promise<Result>;
+  /** All slices, for what they contribute. */
+  readonly slices: readonly Slice[];
+  /** This node's search index. */
+  readonly textIndex: TextIndex;
+  /** Uploads that aren't finished. */
+  readonly uploads: Pick<BlobStore, "unfinishedUploads">;
+}
+
+export interface PrepareContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
+  /**
+   * Reads on a new snapshot, with the types of the slice's tables. Do slow work outside of it, because an open snapshot
+   * keeps the store from cleaning up.
+   */
+  readonly read: <Result>(work: (db: Kysely<Tables>) => Promise<Result>) => Promise<Result>;
+  /** `count` random bytes. */
+  readonly random: (count: number) => Uint8Array;
+  readonly services: Services;
+  /** The finished upload, if the operation accepts one. */
+  readonly blob: UploadedBlob | null;
+}
+
+export interface CommandContext<Tables, Input, Facts, Found = unknown>
+  extends CommonContext<Input, Found>,
+    Step<Tables> {
+  /** What `prepare` found before the transaction. Check again what may have changed. */
+  readonly facts: Facts;
+  /** The finished upload, if the operation accepts one. */
+  readonly blob: UploadedBlob | null;
+  /** All slices, for what they contribute. */
+  readonly slices: readonly Slice[];
+  /** Tells the audit trail who is asking, if only the command itself finds that out. */
+  readonly identified: (who: Identified) => void;
+}
+
+/** Someone without a session who has proved who they are. */
+export interface Identified {
+  readonly personId: string;
+  /** False while a second step is required. Then the audit entry is about them, but not by them. */
+  readonly isSignedIn: boolean;
+}
+
+/** The value of a secret field. Null if there is none this time. */
+export type Secret = string | string[] | null;
+
+/** The refusals that an operation declares: each code, with the kind that decides its status. */
+export type DeclaredRefusals = Readonly<Record<string, RefusalKind>>;
+
+export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType, Found> {
+  /** `<slice>.<verbNoun>`. The names at all doors are derived from it. */
+  readonly name: string;
+  /** One sentence for the API reference: what it does, in the user's words. */
+  readonly summary: string;
+  readonly input: Input;
+  readonly output: Output;
+  readonly policy: Policy<z.output<Input>, Found>;
+  /** The operation's own refusals with their kinds, in addition to the common ones. */
+  readonly refusals?: DeclaredRefusals;
+  /** What it does for people who view the school as someone else. See `view.ts`. */
+  readonly underView?: UnderView;
+  /** `open`: also works in a restored school that is still closed. See `restored-copy.ts`. */
+  readonly whileClosed?: "open";
+  /** Examples for the API reference. */
+  readonly examples?: readonly { readonly summary: string; readonly input: z.input<Input> }[];
+}
+
+/** What a read returns in addition to its output. */
+export type Returns = "blob" | "blobs" | "archive" | "text";
+
+export interface ReadSpec<
+  Tables,
+  Input extends z.ZodObject,
+  Output extends z.ZodType,
+  Facts = undefined,
+  Found = unknown,
+> extends CommonSpec<Input, Output, Found> {
+  readonly kind: "read";
+  /** `heavy`: can take long, so it runs in a separate process that can be stopped. */
+  readonly cost?: "heavy";
+  /** For which inputs the answer must include everything that any node has confirmed. See `CallRequest.strong`. */
+  strong?(input: z.output<Input>): boolean;
+  /** For an answer that can soon change without a commit: when to look again for open pages. Null if it can't. */
+  recheckMs?(output: z.output<Output>): number | null;
+  /** Output fields that follow the clock, such as `now`. For open pages, they don't count as a change. */
+  readonly clockFields?: readonly string[];
+  /**
+   * `blob`: the output is a `FileReference`, and the doors send the file.
+   * `blobs`: the output contains `FileReference`s, and doors that can send the files after it.
+   * `archive`: the output is an `Archive`, and the doors create the ZIP archive while they send it.
+   * `text`: the output is a `TextFile`. Over HTTP, its text is the response.
+   */
+  readonly returns?: Returns;
+  /**
+   * Finds out what isn't in the store, such as search results. Runs after the policy and before the snapshot of
+   * `handle`, which can only await its queries. Without it, `facts` is undefined. Not for long reads.
+   */
+  prepare?(context: ReadPrepareContext<Tables, z.output<Input>, Found>): Promise<Facts>;
+  handle(context: ReadContext<Tables, z.output<Input>, Facts, Found>): Promise<z.input<Output>>;
+}
+
+export interface CommandSpec<
+  Tables,
+  Input extends z.ZodObject,
+  Output extends z.ZodType,
+  Facts,
+  SecretName extends string,
+  Found = unknown,
+> extends CommonSpec<Input, Output, Found> {
+  readonly kind: "command";
+  /** `blob`: the input has an `uploadId`, and the doors accept the file before the call. */
+  readonly accepts?: "blob";
+  /**
+   * Does slow work before the transaction, such as hashing a password. Runs after the policy, on a snapshot, and can
+   * refuse. Without it, `facts` is undefined.
+   */
+  prepare?(context: PrepareContext<Tables, z.output<Input>, Found>): Promise<Facts>;
+  /** Makes the changes in the transaction and returns the output without its secret fields. Can run twice. */
+  handle(
+    context: CommandContext<Tables, z.output<Input>, Facts, Found>,
+  ): Promise<Omit<z.input<Output>, SecretName>>;
+  /**
+   * Output fields that are never stored, such as tokens. They are created from the rest of the output when the command
+   * is durable, and again when a retry is answered from the idempotency record.
+   */
+  readonly secrets?: Readonly<
+    Record<
+      SecretName,
+      (mint: {
+        readonly output: Omit<z.output<Output>, SecretName>;
+        readonly now: number;
+        readonly services: Services;
+      }) => Promise<Secret>
+    >
+  >;
+}
+
+/** An operation without its types, for the kernel and the doors. Its schemas have already checked all values. */
+export interface Operation {
+  readonly name: string;
+  readonly summary: string;
+  readonly kind: "read" | "command" | "stream";
+  /** Whether it can change something: a command, or a stream with commands. */
+  readonly writes: boolean;
+  /** The deadline of a stream and the names of its commands. Null for other kinds. */
+  readonly stream: { readonly deadlineMs: number; readonly commands: readonly string[] } | null;
+  readonly input: z.ZodObject;
+  readonly output: z.ZodType;
+  readonly policy: Policy<never>;
+  readonly refusals: DeclaredRefusals;
+  readonly examples: readonly { readonly summary: string; readonly input: unknown }[];
+  readonly underView: UnderView | null;
+  readonly whileClosed: "open" | null;
+  readonly heavy: boolean;
+  readonly strong: (input: never) => boolean;
+  readonly clockFields: readonly string[];
+  readonly recheckMs: (output: never) => number | null;
+  readonly accepts: "blob" | null;
+  readonly returns: Returns | null;
+  /** What a command does before its transaction. */
+  readonly prepare: ((context: PrepareContext<never, never>) => Promise<unknown>) | null;
+  /** What a read does before its snapshot. */
+  readonly prepareRead: ((context: ReadPrepareContext<never, never>) => Promise<unknown>) | null;
+  readonly handle: (context: never) => Promise<unknown> | AsyncGenerator<unknown, void>;
+  readonly secrets: Readonly<Record<string, (mint: never) => Promise<Secret>>>;
+}
+
+/** An operation with its types, for the typed clients. */
+export interface TypedOperation<
+  Name extends string,
+  Kind extends Operation["kind"],
+  Input extends z.ZodObject,
+  Output extends z.ZodType,
+  Returned extends Returns | null = Returns | null,
+> extends Operation {
+  readonly returns: Returned;
+  readonly name: Name;
+  readonly kind: Kind;
+  readonly input: Input;
+  readonly output: Output;
+}
+
+/**
+ * Creates a slice's `operation()`, whose handlers can only use the slice's own tables:
+ * `export const operation = operationFor<CoursesTables>();`
+ */
+export function operationFor<Tables>() {
+  function operation<
+    const Name extends string,
+    Input extends z.ZodObject,
+    Pieces extends PieceSchemas,
+    Found = unknown,
+  >(
+    spec: StreamSpec<Tables, Input, Pieces, Found> & { readonly name: Name },
+  ): TypedOperation<Name, "stream", Input, PieceSchema<Pieces>>;
+  function operation<
+    const Name extends string,
+    Input extends z.ZodObject,
+    Output extends z.ZodType,
+    Facts = undefined,
+    Found = unknown,
+    Returned extends Returns | null = null,
+  >(
+    spec: ReadSpec<Tables, Input, Output, Facts, Found> & {
+      readonly name: Name;
+      readonly returns?: Returned;
+    },
+  ): TypedOperation<Name, "read", Input, Output, NoInfer<Returned>>;
+  function operation<
+    const Name extends string,
+    Input extends z.ZodObject,
+    Output extends z.ZodType,
+    Facts = undefined,
+    SecretName extends string = never,
+    Found = unknown,
+  >(
+    spec: CommandSpec<Tables, Input, Output, Facts, SecretName, Found> & { readonly name: Name },
+  ): TypedOperation<Name, "command", Input, Output>;
+  function operation(
+    spec: (
+      | ReadSpec<Tables, z.ZodObject, z.ZodType, unknown>
+      | CommandSpec<Tables, z.ZodObject, z.ZodType, unknown, string>
+      | StreamSpec<Tables, z.ZodObject, PieceSchemas>
+    ) & {
+      readonly name: string;
+    },
+  ): Operation {
+    const { name, summary, kind, input, policy } = spec;
+    const commands = spec.kind === "stream" ? (spec.commands ?? []).map((command) => command.name) : [];
+    return {
+      name,
+      summary,
+      kind,
+      input,
+      output: spec.kind === "stream" ? pieceSchema(spec.pieces) : spec.output,
+      writes: kind === "command" || commands.length > 0,
+      stream: spec.kind === "stream" ? { deadlineMs: spec.deadlineMs, commands } : null,
+      policy,
+      refusals: spec.refusals ?? {},
+      examples: spec.examples ?? [],
+      underView: spec.underView ?? null,
+      whileClosed: spec.whileClosed ?? null,
+      heavy: spec.kind === "read" && spec.cost === "heavy",
+      strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),
+      clockFields: spec.kind === "read" ? (spec.clockFields ?? []) : [],
+      recheckMs: (spec.kind === "read" ? spec.recheckMs?.bind(spec) : undefined) ?? (() => null),
+      accepts: spec.kind === "command" ? (spec.accepts ?? null) : null,
+      returns: spec.kind === "read" ? (spec.returns ?? null) : null,
+      prepare: spec.kind === "command" ? (spec.prepare?.bind(spec) ?? null) : null,
+      prepareRead: spec.kind === "read" ? (spec.prepare?.bind(spec) ?? null) : null,
+      handle: spec.handle.bind(spec),
+      secrets: spec.kind === "command" ? (spec.secrets ?? {}) : {},
+    } as Operation;
+  }
+  return operation;
+}

@@ -1,0 +1,47 @@
+/** A slice is one area of the product, described in one table of contents. */
+
+import type { Database, Migration } from "#engines/store/port.ts";
+import type { Contribution } from "../contributions/point.ts";
+import type { CourseLife } from "./course-life.ts";
+import type { Job } from "./job.ts";
+import type { NodeSchedule } from "./node-schedule.ts";
+import type { Operation } from "./operation.ts";
+import type { PersonLife } from "./person-life.ts";
+import type { SliceSchedule } from "./slice-schedule.ts";
+import type { Subscriber } from "./subscriber.ts";
+import type { ThingKind } from "./things.ts";
+import type { Topic } from "./topic.ts";
+
+/** Which columns of a table have personal data, so that exports and erasures are complete. */
+export interface TableFacts {
+  readonly personal: readonly string[];
+}
+
+export interface Slice {
+  /** The folder in `src/slices`, and the first part of its operations' names. */
+  readonly name: string;
+  /** The name of its gRPC service in the package `lyceum.v1`: `CoursesService`. */
+  readonly grpcService: string;
+  /** One sentence for the API reference. */
+  readonly summary: string;
+  readonly operations: readonly Operation[];
+  /** Events that clients can listen to. */
+  readonly topics?: readonly Topic[];
+  readonly migrations: readonly Migration[];
+  /** Every table that the migrations create, by name. */
+  readonly tables: Readonly<Record<string, TableFacts>>;
+  readonly subscribers?: readonly Subscriber[];
+  readonly jobs?: readonly Job[];
+  readonly schedules?: readonly SliceSchedule[];
+  readonly nodeSchedules?: readonly NodeSchedule[];
+  /** What belongs to courses: how it's copied, deleted and counted with them. */
+  readonly course?: CourseLife;
+  /** What belongs to people: how it's exported and erased. Without tables: `holdsNobody`. */
+  readonly person: PersonLife;
+  /** The time zone of a course, or of the school for null. Only one slice has this. */
+  readonly timeZone?: (database: Database, courseId: string | null) => Promise<string>;
+  /** The names of its things. */
+  readonly things?: readonly ThingKind[];
+  /** What it adds to the features of other slices. CONTRIBUTING.md lists the contribution points. */
+  readonly contributes?: readonly Contribution[];
+}

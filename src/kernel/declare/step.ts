@@ -1,0 +1,106 @@
+/**
+ * Background work uses the store in steps: reads on a snapshot, and small transactions with the same tools as commands.
+ * Long work is split into many steps, so that commands don't wait.
+ */
+import type { Kysely } from "kysely";
+import type { Clock } from "#base/clock.ts";
+import { createIdSource } from "#base/ids.ts";
+import type { JsonObject } from "#base/json.ts";
+import type { Random } from "#base/random.ts";
+import { type Database, type Store, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
+import { appendEvents, type NewEvent } from "../events/event-log.ts";
+import { heldBlobs } from "../files/blob-holds.ts";
+import type { HeldBlobs } from "../files/held-blobs.ts";
+import { enqueueJob } from "../jobs/job-queue.ts";
+import type { EventType } from "./event.ts";
+import type { EnqueueOptions, JobType } from "./job.ts";
+
+/** A small transaction: at most 512 rows, nothing slow, and safe to run twice. */
+export interface Step<Tables> {
+  /** The transaction, with the types of the slice's own tables. */
+  readonly tx: Kysely<Tables>;
+  /** Milliseconds UTC. */
+  readonly now: number;
+  readonly newId: () => string;
+  readonly random: (count: number) => Uint8Array;
+  /** Adds an event to the event log in this transaction. Events have ids, not personal data. */
+  readonly emit: <Data extends JsonObject>(type: EventType<Data>, data: Data) => void;
+  /** Adds a job in this transaction and returns its id. */
+  readonly enqueue: <Input extends JsonObject>(
+    type: JobType<Input>,
+    input: Input,
+    options?: EnqueueOptions,
+  ) => Promise<string>;
+  /** Records which blobs the slice's rows use, so that they aren't deleted. */
+  readonly blobs: HeldBlobs;
+}
+
+/** Lets background work read and write its slice's tables. */
+export interface Steps<Tables> {
+  /** Reads on a new snapshot. Do slow work outside of it. */
+  read<Result>(work: (db: Kysely<Tables>) => Promise<Result>): Promise<Result>;
+  /** Runs a step. It's durable when this resolves. */
+  write<Result>(work: (step: Step<Tables>) => Promise<Result>): Promise<Result>;
+}
+
+export interface StepParts {
+  readonly store: Store;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** What work in a transaction can use. Its events are collected in `events`. */
+export function stepIn<Tables>(
+  database: Database,
+  source: Pick<Step<Tables>, "now" | "newId" | "random"> & { readonly events: NewEvent[] },
+): Step<Tables> {
+  const { now, newId, random, events } = source;
+  return {
+    tx: tablesOf<Tables>(database),
+    now,
+    newId,
+    random,
+    emit: (type, data) => events.push({ type: type.type, data }),
+    enqueue: (type, input, options) => enqueueJob(database, { id: newId(), type, input, now, ...options }),
+    blobs: heldBlobs(database, now),
+  };
+}
+
+/** Runs `work` as a step in an open transaction. */
+export async function takeStep<Tables, Result>(
+  transaction: WriteTransaction,
+  { clock, random, nextId }: Omit<StepParts, "store"> & { readonly nextId: (now: number) => string },
+  work: (step: Step<Tables>) => Promise<Result>,
+): Promise<Result> {
+  const now = clock.now();
+  const events: NewEvent[] = [];
+  const step = stepIn<Tables>(transaction.database, {
+    now,
+    newId: () => nextId(now),
+    random: (count) => random.bytes(count),
+    events,
+  });
+  const result = await work(step);
+  if (events.length > 0) await appendEvents(transaction, events, now);
+  return result;
+}
+
+/** The steps of one job. `check` runs first in each transaction, and throws if the job is no longer ours. */
+export function stepsOf<Tables>(
+  { store, clock, random }: StepParts,
+  check: (database: Database) => Promise<void> = async () => {},
+): Steps<Tables> {
+  const nextId = createIdSource(random);
+  return {
+    async read(work) {
+      return (await store.read((database) => work(tablesOf<Tables>(database)))).value;
+    },
+    async write(work) {
+      const { value } = await store.write(async (transaction) => {
+        await check(transaction.database);
+        return takeStep(transaction, { clock, random, nextId }, work);
+      });
+      return value;
+    },
+  };
+}

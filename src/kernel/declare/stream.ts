@@ -1,0 +1,65 @@
+/** What a stream declares and what its handler gets. A stream is an operation whose answer arrives in pieces. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import type { Actor } from "./actor.ts";
+import type { CommonContext, CommonSpec, Operation, TypedOperation } from "./operation.ts";
+import type { Services } from "./services.ts";
+
+/** The kinds of pieces, by name. */
+export type PieceSchemas = Readonly<Record<string, z.ZodType>>;
+
+/** An object with exactly one of the fields: `{ text: "Hello" }`. */
+type OneOf<Fields> = {
+  [Name in keyof Fields]: Pick<Fields, Name> & { [Other in Exclude<keyof Fields, Name>]?: undefined };
+}[keyof Fields];
+
+/** The schema of one piece. It's the `output` of a stream. */
+export type PieceSchema<Pieces extends PieceSchemas> = z.ZodType<
+  OneOf<{ [Name in keyof Pieces]: z.output<Pieces[Name]> }>,
+  OneOf<{ [Name in keyof Pieces]: z.input<Pieces[Name]> }>
+>;
+
+export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends PieceSchemas, Found = unknown>
+  extends Omit<CommonSpec<Input, z.ZodType, Found>, "output"> {
+  readonly kind: "stream";
+  /**
+   * The kinds of pieces. The command line joins pieces named `text`, and shows only the latest one named `progress`.
+   */
+  readonly pieces: Pieces;
+  /** After this time, the stream ends with `deadline_exceeded`. */
+  readonly deadlineMs: number;
+  /**
+   * The commands that store its results. They must be `systemOnly`, so that no one can forge a result. A stream with
+   * commands is refused where commands are: in archived courses, in views, and for tokens that only read.
+   */
+  readonly commands?: readonly Operation[];
+  /** Yields the pieces. Each `yield` waits for the client. If the stream ends early, `finally` blocks still run. */
+  handle(
+    context: StreamContext<Tables, z.output<Input>, Found>,
+  ): AsyncGenerator<NoInfer<z.input<PieceSchema<Pieces>>>, void, undefined>;
+}
+
+export interface StreamContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
+  /** Aborted when the client leaves, at the deadline, and when the node stops. Pass it to everything slow. */
+  readonly signal: AbortSignal;
+  /** Checks the policy again and reads, on one new snapshot. Do slow work outside of it. */
+  readonly read: <Result>(work: (db: Kysely<Tables>, actor: Actor) => Promise<Result>) => Promise<Result>;
+  /**
+   * Checks the policy again, then runs one of `commands` on the leader, as Lyceum itself. It also works after `signal`,
+   * to store half an answer. If the client retries the stream with the same key, the command isn't done twice.
+   */
+  readonly command: <CommandInput extends z.ZodObject, Output extends z.ZodType>(
+    command: TypedOperation<string, "command", CommandInput, Output>,
+    input: z.input<CommandInput>,
+  ) => Promise<z.output<Output>>;
+  readonly services: Pick<Services, "blobs" | "textIndex" | "slices">;
+}
+
+/** The schema of an object with exactly one of `pieces`. */
+export function pieceSchema(pieces: PieceSchemas): z.ZodObject {
+  return z
+    .object(pieces)
+    .partial()
+    .refine((piece) => Object.keys(piece).length === 1, "A piece has exactly one field.")
+    .meta({ description: "One piece of the answer.", minProperties: 1, maxProperties: 1 });
+}

@@ -1,0 +1,20 @@
+/** A topic sends the events about one thing to everyone who listens: each once, and in the order of commits. */
+import type { JsonObject } from "#base/json.ts";
+import type { EventType } from "./event.ts";
+import type { Operation } from "./operation.ts";
+
+export interface Topic<Key extends string = string, Data extends JsonObject = JsonObject> {
+  /** `<slice>.<noun>`. Clients listen to `<name>/<id>`. */
+  readonly name: string;
+  /** The field with that id, in the events and in the input of `read`. */
+  readonly key: Key;
+  /** Listeners get all of their data, so only name events that every listener may know about. */
+  readonly events: readonly EventType<Data>[];
+  /** People can listen as long as the policy of this read allows it. */
+  readonly read: Pick<Operation, "name">;
+}
+
+/** Declares a topic, for `topics` in `slice.ts`. */
+export function topic<const Key extends string>(spec: Topic<Key, Record<NoInfer<Key>, string>>): Topic {
+  return spec;
+}

@@ -1,0 +1,45 @@
+/** Where the event log starts and ends, and how far its subscribers have come. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { EventLogTables } from "./event-log-tables.ts";
+
+/** A row among the subscribers with the last trimmed position. No subscriber can have this name. */
+export const trimmedMark = "(trimmed)";
+
+/** The last position of the event log on this snapshot, or 0. */
+export async function eventLogEnd(database: Database): Promise<number> {
+  const row = await tablesOf<EventLogTables>(database)
+    .selectFrom("feed_events")
+    .select("position")
+    .orderBy("position", "desc")
+    .limit(1)
+    .executeTakeFirst();
+  return row?.position ?? (await eventLogStart(database));
+}
+
+/** The last trimmed position. A subscriber that hasn't reached it has missed events. */
+export async function eventLogStart(database: Database): Promise<number> {
+  return (await subscriberPosition(database, trimmedMark)) ?? 0;
+}
+
+/** The position of a subscriber that runs once in the cluster, or null if it has never run. */
+export async function subscriberPosition(database: Database, name: string): Promise<number | null> {
+  const row = await tablesOf<EventLogTables>(database)
+    .selectFrom("followers")
+    .select("position")
+    .where("name", "=", name)
+    .executeTakeFirst();
+  return row?.position ?? null;
+}
+
+/** Saves the position of a subscriber. */
+export async function setSubscriberPosition(
+  database: Database,
+  name: string,
+  position: number,
+): Promise<void> {
+  await tablesOf<EventLogTables>(database)
+    .insertInto("followers")
+    .values({ name, position })
+    .onConflict((conflict) => conflict.column("name").doUpdateSet({ position }))
+    .execute();
+}

@@ -1,0 +1,185 @@
+/**
+ * Runs the subscribers of the event log. Subscribers of the cluster change their rows and position in one transaction, so each
+ * event counts once. Subscribers of a node save their position with their data, and rebuild it if the event log no longer goes
+ * back that far.
+ */
+import { assert } from "#base/assert.ts";
+import type { Clock } from "#base/clock.ts";
+import { createIdSource } from "#base/ids.ts";
+import type { Random } from "#base/random.ts";
+import type { Database, Store } from "#engines/store/port.ts";
+import type { Log } from "../declare/log.ts";
+import type { Services } from "../declare/services.ts";
+import type { ClusterSubscriber, LocalSubscriber, Subscriber } from "../declare/subscriber.ts";
+import { enqueueJob } from "../jobs/job-queue.ts";
+import { createWorkLoop } from "../run/work-loop.ts";
+import { readEvents } from "./event-log.ts";
+import {
+  eventLogEnd,
+  eventLogStart,
+  setSubscriberPosition,
+  subscriberPosition,
+  trimmedMark,
+} from "./event-log-ends.ts";
+
+export interface SubscribersOptions {
+  readonly store: Store;
+  readonly subscribers: readonly Subscriber[];
+  readonly services: Services;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly log: Log;
+}
+
+export interface Subscribers {
+  /** Starts new subscribers of the cluster at the end of the event log, so that they don't get old events. */
+  register(): Promise<void>;
+  /** Follows the event log, now and after every commit. */
+  start(): void;
+  /** Runs until every subscriber is at the end of the event log or has failed. */
+  settle(): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** The maximum number of events per transaction, so that commands don't wait long. */
+export const clusterChunkMax = 64;
+/** The number of events that a local subscriber gets together. */
+export const localChunkMax = 512;
+/** A subscriber with rare events still saves its position this often, so that old events can be trimmed. */
+export const silentEventsMax = 1_024;
+/** How often to look without a signal, in case another node's commit went unnoticed. */
+const restMs = 10_000;
+
+export function createSubscribers(options: SubscribersOptions): Subscribers {
+  const { store, subscribers, clock, log } = options;
+  const names = subscribers.map((subscriber) => subscriber.name);
+  assert(new Set(names).size === names.length, `two subscribers have the same name: ${names.join(", ")}`);
+  assert(!names.includes(trimmedMark), `no subscriber is called ${trimmedMark}`);
+  const loops = subscribers.map((subscriber) =>
+    createWorkLoop({
+      clock,
+      step: subscriber.where === "once" ? clusterStep(options, subscriber) : localStep(options, subscriber),
+      failed: (error, retryInMs) =>
+        log("error", "a subscriber of the feed failed", {
+          subscriber: subscriber.name,
+          retryInMs,
+          err: error,
+        }),
+    }),
+  );
+  let unsubscribe = (): void => {};
+  return {
+    async register() {
+      const once = subscribers.filter((subscriber) => subscriber.where === "once");
+      if (once.length === 0) return;
+      await store.write(async ({ database }) => {
+        const end = await eventLogEnd(database);
+        for (const { name } of once) {
+          if ((await subscriberPosition(database, name)) === null)
+            await setSubscriberPosition(database, name, end);
+        }
+      });
+    },
+    start() {
+      unsubscribe = store.onCommit(() => {
+        for (const loop of loops) loop.wake();
+      });
+      for (const loop of loops) loop.start();
+    },
+    async settle() {
+      await Promise.all(loops.map((loop) => loop.settle()));
+    },
+    async close() {
+      unsubscribe();
+      await Promise.all(loops.map((loop) => loop.close()));
+    },
+  };
+}
+
+function wantedBy({ events }: Subscriber, services: Services): ReadonlySet<string> {
+  return new Set((typeof events === "function" ? events(services.slices) : events).map(({ type }) => type));
+}
+
+function clusterStep(options: SubscribersOptions, subscriber: ClusterSubscriber): () => Promise<number> {
+  const { store, clock, services } = options;
+  const nextId = createIdSource(options.random);
+  const wanted = wantedBy(subscriber, services);
+  /** Events up to here aren't wanted, although the stored position isn't there yet. */
+  let scannedTo = 0;
+  /** After a failure, one event at a time, so that those before the broken one get through. */
+  let chunk = clusterChunkMax;
+  return async () => {
+    const { value } = await store.read(async (database) => {
+      const position = await subscriberPosition(database, subscriber.name);
+      assert(position !== null, `the subscriber ${subscriber.name} was not registered`);
+      const after = Math.max(position, scannedTo);
+      return { position, events: await readEvents(database, { after, limit: chunk }) };
+    });
+    const { position, events } = value;
+    const last = events.at(-1);
+    if (last === undefined) return restMs;
+    const mine = events.filter((event) => wanted.has(event.type));
+    if (mine.length > 0 || last.position - position >= silentEventsMax) {
+      chunk = 1;
+      const { value: taken } = await store.write(async ({ database }) => {
+        // Another node may have been faster. Then continue from its position.
+        if ((await subscriberPosition(database, subscriber.name)) !== position) return false;
+        const now = clock.now();
+        const newId = (): string => nextId(now);
+        for (const event of mine) {
+          await subscriber.take({
+            database,
+            slices: services.slices,
+            event,
+            now,
+            newId,
+            enqueue: (type, input) => enqueueJob(database, { id: newId(), type, input, now }),
+          });
+        }
+        await setSubscriberPosition(database, subscriber.name, last.position);
+        return true;
+      });
+      chunk = clusterChunkMax;
+      if (!taken) return 0;
+    }
+    scannedTo = last.position;
+    return 0;
+  };
+}
+
+function localStep(
+  { store, services, log }: SubscribersOptions,
+  subscriber: LocalSubscriber,
+): () => Promise<number> {
+  const wanted = wantedBy(subscriber, services);
+  let scannedTo = 0;
+  const read = async <Result>(work: (database: Database) => Promise<Result>) =>
+    (await store.read(work)).value;
+  return async () => {
+    const position = await subscriber.position(services);
+    const { missed, events } = await read(async (database) =>
+      position < (await eventLogStart(database))
+        ? { missed: await eventLogEnd(database), events: [] }
+        : {
+            missed: null,
+            events: await readEvents(database, {
+              after: Math.max(position, scannedTo),
+              limit: localChunkMax,
+            }),
+          },
+    );
+    if (missed !== null) {
+      await subscriber.rebuild({ services, read, log, position: missed });
+      scannedTo = missed;
+      return 0;
+    }
+    const last = events.at(-1);
+    if (last === undefined) return restMs;
+    const mine = events.filter((event) => wanted.has(event.type));
+    if (mine.length > 0 || last.position - position >= silentEventsMax)
+      await subscriber.take({ services, read, log, events: mine, upTo: last.position });
+    else subscriber.pass?.(last.position, services);
+    scannedTo = last.position;
+    return 0;
+  };
+}

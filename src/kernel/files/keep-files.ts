@@ -1,0 +1,73 @@
+/**
+ * Makes sure that every node has every file. A node that joined later, or was away, fetches missing files slowly, so
+ * that people don't notice.
+ */
+import type { Clock } from "#base/clock.ts";
+import type { BlobStore } from "#engines/blobs/port.ts";
+import { Unavailable } from "#engines/errors.ts";
+import { type Store, tablesOf } from "#engines/store/port.ts";
+import type { Schedule } from "../jobs/schedules.ts";
+import type { BlobTables } from "./blob-holds.ts";
+
+export const keepFilesEveryMs = 10 * 60_000;
+/** The number of files that one run checks. */
+export const keepFilesMax = 200;
+/** When to run again if a file couldn't be fetched, or if this node doesn't know of any files yet. */
+export const keepFilesSoonMs = 30_000;
+/** If a check took longer than this, it fetched a file. Then the connection rests for the same time. */
+const fetchMsMin = 20;
+
+/** The schedule that checks each file in the order of names. Checking fetches missing files. */
+export function keepFilesSchedule({
+  store,
+  blobs,
+  clock,
+}: {
+  readonly store: Store;
+  readonly blobs: BlobStore;
+  readonly clock: Clock;
+}): Schedule {
+  let after = "";
+  let isComplete = true;
+  return {
+    name: "keep-files",
+    everyMs: keepFilesEveryMs,
+    async run() {
+      const { value: rows } = await store.read((database) =>
+        tablesOf<BlobTables>(database)
+          .selectFrom("blobs")
+          .select("sha256")
+          .where("sha256", ">", after)
+          .where("collected_at", "is", null)
+          .orderBy("sha256")
+          .limit(keepFilesMax)
+          .execute(),
+      );
+      for (const { sha256 } of rows) {
+        const from = clock.monotonic();
+        isComplete = (await look(blobs, sha256)) && isComplete;
+        const tookMs = clock.monotonic() - from;
+        if (tookMs > fetchMsMin) await new Promise<void>((resolve) => void clock.after(tookMs, resolve));
+      }
+      if (rows.length === keepFilesMax) {
+        after = rows.at(-1)?.sha256 ?? "";
+        return true;
+      }
+      const isDone = isComplete && (after !== "" || rows.length > 0);
+      after = "";
+      isComplete = true;
+      return isDone ? false : keepFilesSoonMs;
+    },
+  };
+}
+
+/** Returns whether the file is here or nowhere. If no node can send it now, a later run tries again. */
+async function look(blobs: BlobStore, sha256: string): Promise<boolean> {
+  try {
+    await blobs.stat(sha256);
+    return true;
+  } catch (error) {
+    if (!(error instanceof Unavailable)) throw error;
+    return false;
+  }
+}

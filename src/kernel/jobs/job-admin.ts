@@ -1,0 +1,110 @@
+/** Jobs as admins see them: a list, and what they can do. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { cutPage, decodeCursor } from "../declare/paging.ts";
+import type { Slice } from "../declare/slice.ts";
+import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
+import { type JobProgress, progressOf } from "./progress.ts";
+
+type JobState = JobProgress["state"];
+
+export interface JobEntry extends JobProgress {
+  readonly name: string;
+  /** The number of attempts. */
+  readonly attempt: number;
+  readonly dueAt: number;
+  /** Why the last attempt failed. */
+  readonly reason: string | null;
+  readonly createdAt: number;
+  readonly finishedAt: number | null;
+}
+
+/** A page of jobs, newest first, optionally only those in one state. */
+export async function jobPage(
+  database: Database,
+  query: {
+    readonly state?: JobState | undefined;
+    readonly limit: number;
+    readonly cursor?: string | undefined;
+  },
+): Promise<{ items: JobEntry[]; nextCursor: string | null }> {
+  let select = tablesOf<EventLogTables>(database).selectFrom("jobs").selectAll().orderBy("id", "desc");
+  if (query.state !== undefined) select = select.where("state", "=", query.state);
+  if (query.cursor !== undefined) {
+    const [before] = decodeCursor(query.cursor, ["text"]);
+    select = select.where("id", "<", before);
+  }
+  const rows = await select.limit(query.limit + 1).execute();
+  return cutPage(rows, query.limit, (row) => [row.id], entryOf);
+}
+
+/** The number of open and parked jobs by state, for the metrics. */
+export async function countOpenJobs(
+  database: Database,
+): Promise<Readonly<Record<"waiting" | "running" | "parked", number>>> {
+  const rows = await tablesOf<EventLogTables>(database)
+    .selectFrom("jobs")
+    .select(({ fn }) => ["state", fn.countAll<number>().as("jobs")])
+    .where("state", "in", ["waiting", "running", "parked"])
+    .groupBy("state")
+    .execute();
+  const count = (state: JobState) => Number(rows.find((row) => row.state === state)?.jobs ?? 0);
+  return { waiting: count("waiting"), running: count("running"), parked: count("parked") };
+}
+
+/** The number of jobs with outside effects that wait until the school is opened. */
+export async function countHeldJobs(database: Database, slices: readonly Slice[]): Promise<number> {
+  const jobs = slices.flatMap((slice) => slice.jobs ?? []).filter(({ discard }) => discard !== undefined);
+  const { held } = await tablesOf<EventLogTables>(database)
+    .selectFrom("jobs")
+    .select(({ fn }) => fn.countAll<number>().as("held"))
+    .where("state", "=", "waiting")
+    .where(
+      "name",
+      "in",
+      jobs.map(({ name }) => name),
+    )
+    .executeTakeFirstOrThrow();
+  return Number(held);
+}
+
+/** Returns a job, or null. */
+export async function findJob(database: Database, id: string): Promise<JobEntry | null> {
+  const row = await tablesOf<EventLogTables>(database)
+    .selectFrom("jobs")
+    .selectAll()
+    .where("id", "=", id)
+    .executeTakeFirst();
+  return row === undefined ? null : entryOf(row);
+}
+
+/** Restarts a parked or canceled job with all its attempts. */
+export async function requeueJob(database: Database, id: string, now: number): Promise<void> {
+  await tablesOf<EventLogTables>(database)
+    .updateTable("jobs")
+    .set({ state: "waiting", attempt: 0, due_at: now, finished_at: null })
+    .where("id", "=", id)
+    .where("state", "in", ["parked", "cancelled"])
+    .execute();
+}
+
+/** Cancels a job. If it's running, its worker stops it and the result isn't saved. */
+export async function withdrawJob(database: Database, id: string, now: number): Promise<void> {
+  await tablesOf<EventLogTables>(database)
+    .updateTable("jobs")
+    .set({ state: "cancelled", worker: null, lease_until: null, finished_at: now })
+    .where("id", "=", id)
+    .where("state", "in", ["waiting", "running", "parked"])
+    .execute();
+}
+
+function entryOf(row: JobsTable): JobEntry {
+  return {
+    ...progressOf(row),
+    name: row.name,
+    attempt: row.attempt,
+    dueAt: row.due_at,
+    reason: row.reason,
+    createdAt: row.created_at,
+    finishedAt: row.finished_at,
+  };
+}

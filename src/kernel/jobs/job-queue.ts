@@ -1,0 +1,48 @@
+/** The queue for commands. A job is a row, written in the command's transaction. */
+import type { JsonObject } from "#base/json.ts";
+import type { Database } from "#engines/store/port.ts";
+import type { EnqueueOptions, JobType } from "../declare/job.ts";
+import { type Parameter, prepared } from "../declare/prepared.ts";
+import { type EventLogTables, hasJobQueues } from "../events/event-log-tables.ts";
+
+type Values = { id: string; name: string; input: string; dueAt: number; now: number; queue: string };
+
+const inserting = (hasQueues: boolean) =>
+  prepared<EventLogTables>()((db, p: Parameter<Values>) =>
+    db.insertInto("jobs").values({
+      id: p("id"),
+      name: p("name"),
+      input: p("input"),
+      state: "waiting",
+      attempt: 0,
+      due_at: p("dueAt"),
+      fence: 0,
+      created_at: p("now"),
+      ...(hasQueues ? { queue: p("queue") } : {}),
+    }),
+  );
+const insert = inserting(true);
+const insertBeforeUpgrade = inserting(false);
+
+/** Adds a job and returns its id. It starts at `notBefore`, or as soon as its turn comes. */
+export async function enqueueJob<Input extends JsonObject>(
+  database: Database,
+  job: EnqueueOptions & {
+    readonly id: string;
+    readonly type: JobType<Input>;
+    readonly input: Input;
+    readonly now: number;
+  },
+): Promise<string> {
+  const { id, type, input, now, notBefore = now } = job;
+  const courseId = job.courseId ?? input.courseId;
+  await ((await hasJobQueues(database)) ? insert : insertBeforeUpgrade)(database, {
+    id,
+    name: type.name,
+    input: JSON.stringify(input),
+    dueAt: notBefore,
+    now,
+    queue: typeof courseId === "string" ? courseId : type.name,
+  });
+  return id;
+}

@@ -1,0 +1,50 @@
+/**
+ * A person's names and addresses, to find them in rows without their id, such as lines of imported files. Both sides
+ * are folded first, because files write names in many ways.
+ */
+import { wholeWord } from "#base/whole-words.ts";
+import type { PersonTableSpec } from "../declare/person-life.ts";
+
+export interface PersonWords {
+  /** Current addresses, which no one else has. */
+  readonly addresses: readonly string[];
+  /** Names and former addresses. Others can have them too. */
+  readonly others: readonly string[];
+}
+
+type AnyRow = Record<string, unknown>;
+type Plan = PersonTableSpec<AnyRow>;
+
+/** Whether a row contains one of `words` in the columns for names. */
+export function saysOneOf(plan: Plan, words: PersonWords): (row: AnyRow) => boolean {
+  const columns = plan.named ?? [];
+  const [addresses, others] = [matchers(words.addresses), matchers(words.others)];
+  const says = (row: AnyRow, wanted: readonly Matcher[]) =>
+    columns.some((column) => {
+      const text = folded(row[column]);
+      return text !== "" && wanted.some((matches) => matches(text));
+    });
+  const isOfNobody = (row: AnyRow) =>
+    (plan.theirs ?? []).every((column) => row[column] === null || row[column] === "");
+  return (row) => says(row, addresses) || (isOfNobody(row) && says(row, others));
+}
+
+/** Former addresses and names of a person in their own rows. */
+export function wordsIn(plan: Plan, rows: readonly AnyRow[]): string[] {
+  return rows.flatMap((row) =>
+    (plan.named ?? []).map((column) => String(row[column] ?? "").trim()).filter((word) => word !== ""),
+  );
+}
+
+type Matcher = (text: string) => boolean;
+
+function matchers(words: readonly string[]): Matcher[] {
+  return words
+    .map(folded)
+    .filter((word) => word !== "")
+    .map((word) => (word.includes("@") ? wholeWord(word) : (text) => text === word));
+}
+
+function folded(text: unknown): string {
+  return typeof text === "string" ? text.normalize("NFKC").trim().replaceAll(/\s+/gu, " ").toLowerCase() : "";
+}

@@ -1,0 +1,172 @@
+/**
+ * What runs in the background: some work once for the cluster, on the leader, and some on every node, for its own
+ * files.
+ */
+import { NotLeader, OutcomeUnknown } from "#engines/errors.ts";
+import type { RestoredCopy } from "../access/restored-copy.ts";
+import { type Background, createLeaderWork } from "../cluster/leader-work.ts";
+import type { Leadership } from "../cluster/leadership.ts";
+import type { Log } from "../declare/log.ts";
+import type { NodeScheduleRun } from "../declare/node-schedule.ts";
+import type { Services } from "../declare/services.ts";
+import type { Slice } from "../declare/slice.ts";
+import { type StepParts, stepsOf } from "../declare/step.ts";
+import { createSubscribers } from "../events/subscribers.ts";
+import { collectSchedule, sweepSchedule } from "../files/collector.ts";
+import { keepFilesSchedule } from "../files/keep-files.ts";
+import { scrubSchedule } from "../files/scrub.ts";
+import { createSchedules, type Schedule } from "../jobs/schedules.ts";
+import { createWorker } from "../jobs/worker.ts";
+import type { KernelParts } from "../kernel.ts";
+import { trimSchedule } from "./trim.ts";
+
+/** Work that runs once in the cluster: jobs on any node, and subscribers, trimming and collecting on the leader. */
+export async function clusterWork({
+  parts,
+  services,
+  leadership,
+  restoredCopy,
+}: {
+  readonly parts: KernelParts;
+  readonly services: Services;
+  readonly leadership: Leadership | null;
+  readonly restoredCopy: RestoredCopy;
+}): Promise<Background> {
+  const { store, blobs, clock, random, slices } = parts;
+  const log = leadership === null ? parts.log : quietAboutLeaders(parts.log);
+  const subscribers = slices
+    .flatMap((slice) => slice.subscribers ?? [])
+    .filter(({ where }) => where === "once");
+  const jobs = slices.flatMap((slice) => slice.jobs ?? []);
+  const replicas = parts.group?.blobs ?? null;
+  const follow = () => createSubscribers({ store, subscribers, services, clock, random, log });
+  // Before the first command if possible: a new subscriber never gets the events that it missed.
+  if (leadership === null || leadership.isLeader)
+    await follow()
+      .register()
+      .catch((error: unknown) => {
+        // The leader does this again when it begins its work.
+        if (!isAboutLeaders(error)) throw error;
+      });
+
+  const peers = parts.group?.peers ?? null;
+  const worker = createWorker({ store, jobs, services, clock, random, log, leadership, peers, restoredCopy });
+  const leaderWork = createLeaderWork({
+    leadership,
+    log,
+    async begin() {
+      const following = follow();
+      await following.register();
+      const schedules = createSchedules({
+        schedules: [
+          trimSchedule(store, subscribers),
+          collectSchedule({ store, blobs, replicas, log }),
+          ...slices.flatMap((slice) => scheduled(slice, { store, clock, random }, services)),
+        ],
+        clock,
+        log,
+      });
+      const work = [following, schedules];
+      return {
+        start() {
+          // Every node seals tokens, but only the leader can create the first key.
+          services.tokens.prepare().catch((err: unknown) => log("error", "no key could be made", { err }));
+          for (const each of work) each.start();
+        },
+        async settle() {
+          for (const each of [following, worker, schedules]) await each.settle();
+        },
+        async close() {
+          for (const each of work) await each.close();
+        },
+      };
+    },
+  });
+  return {
+    start() {
+      leaderWork.start();
+      worker.start();
+    },
+    async settle() {
+      await leaderWork.settle();
+      if (leadership?.isLeader === false) await worker.settle();
+    },
+    async close() {
+      await worker.close();
+      await leaderWork.close();
+    },
+  };
+}
+
+/** Subscribers that write local files, and the care of this node's files. */
+export function nodeWork({
+  parts,
+  services,
+  leadership,
+}: {
+  readonly parts: KernelParts;
+  readonly services: Services;
+  readonly leadership: Leadership | null;
+}): Background {
+  const { store, blobs, clock, random, slices } = parts;
+  const log = leadership === null ? parts.log : quietAboutLeaders(parts.log);
+  const subscribers = slices
+    .flatMap((slice) => slice.subscribers ?? [])
+    .filter(({ where }) => where !== "once");
+  const following = createSubscribers({ store, subscribers, services, clock, random, log });
+  const closing = new AbortController();
+  const schedules = createSchedules({
+    schedules: [
+      sweepSchedule({ store, blobs, log }),
+      scrubSchedule({ store, blobs, log }),
+      ...(parts.group == null ? [] : [keepFilesSchedule({ store, blobs, clock })]),
+      ...slices.flatMap((slice) => nodeSchedulesOf(slice, { store, services, signal: closing.signal })),
+    ],
+    clock,
+    log,
+  });
+  return {
+    start() {
+      following.start();
+      schedules.start();
+    },
+    async settle() {
+      await following.settle();
+      await schedules.settle();
+    },
+    async close() {
+      closing.abort();
+      await following.close();
+      await schedules.close();
+    },
+  };
+}
+
+function scheduled({ schedules = [] }: Slice, parts: StepParts, services: Services): readonly Schedule[] {
+  const steps = stepsOf<never>(parts);
+  return schedules.map(({ name, everyMs, run }) => ({
+    name,
+    everyMs,
+    run: (now) => run({ now, services, ...steps } as never),
+  }));
+}
+
+function nodeSchedulesOf(
+  { nodeSchedules = [] }: Slice,
+  { store, services, signal }: Pick<KernelParts, "store"> & Pick<NodeScheduleRun, "services" | "signal">,
+): readonly Schedule[] {
+  return nodeSchedules.map(({ name, everyMs, run }) => ({
+    name,
+    everyMs,
+    run: (now) => run({ now, services, signal, read: async (work) => (await store.read(work)).value }),
+  }));
+}
+
+/** If work stops because another node became the leader, that isn't an error: the new leader continues it. */
+function quietAboutLeaders(log: Log): Log {
+  return (level, message, facts) => {
+    log(isAboutLeaders(facts?.err) ? "info" : level, message, facts);
+  };
+}
+
+const isAboutLeaders = (error: unknown) => error instanceof NotLeader || error instanceof OutcomeUnknown;

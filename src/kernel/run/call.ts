@@ -1,0 +1,332 @@
+/**
+ * `call()` is the only way into the system. Every door, job and test uses it, with JSON values only.
+ *
+ * This node answers reads from one snapshot: it checks who asks and whether they may, then reads. Commands go to the
+ * leader (`router.ts`) and run there (`run-command.ts`).
+ */
+import { assert, present } from "#base/assert.ts";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import { OutcomeUnknown } from "#engines/errors.ts";
+import type { Database, ReadOptions } from "#engines/store/port.ts";
+import type { RestoredCopy } from "../access/restored-copy.ts";
+import { tokenLimited } from "../access/token-limits.ts";
+import { isView, readOnly } from "../access/view.ts";
+import { throughFailover } from "../cluster/failover.ts";
+import type { ForwardedCall } from "../cluster/forwarded-call.ts";
+import type { Leadership } from "../cluster/leadership.ts";
+import type { Readiness } from "../cluster/readiness.ts";
+import type { CommandRouter } from "../cluster/router.ts";
+import { type Actor, actorKey, anonymous } from "../declare/actor.ts";
+import type { ClusterSight } from "../declare/cluster-sight.ts";
+import { asRefusal, Refusal, toFailure, Unavailable } from "../declare/errors.ts";
+import type { Origin } from "../declare/operation.ts";
+import { refusalOfDecision } from "../declare/policy.ts";
+import { parseInput } from "../declare/problems.ts";
+import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
+import type { Kernel, KernelParts } from "../kernel.ts";
+import { type Admitted, type Asker, admit, answerRead } from "./read.ts";
+import { demandSession, type GivenFile, linkExpired, openTicket, type TicketedRead } from "./read-tickets.ts";
+import type { RegisteredOperation } from "./registry.ts";
+import { isWritten, partsOfUpload, runCommand } from "./run-command.ts";
+
+export interface CallRequest {
+  /** The operation's name: `courses.createCourse`. */
+  readonly operation: string;
+  readonly input: JsonValue;
+  /** The bearer token, or null if no one is signed in. */
+  readonly token: string | null;
+  /** Chosen by the client, 1 to 200 characters. Null if the client won't retry. */
+  readonly idempotencyKey: string | null;
+  /** A position that the client has seen. A read never returns older data. */
+  readonly atLeast: number | null;
+  /** The read includes everything that any node had confirmed before it started. */
+  readonly strong?: boolean;
+  readonly requestId: string;
+  readonly origin: Origin;
+  /** Aborted when no one is waiting for the answer. This stops long reads. */
+  readonly signal?: AbortSignal;
+}
+
+export interface CallAnswer {
+  readonly output: JsonValue;
+  readonly position: number;
+  /** Whether the answer is from the idempotency record of an earlier call with the same key. */
+  readonly replayed: boolean;
+}
+
+/** What calls need: the parts of the kernel, and the connection to the other nodes. */
+export interface CallParts extends KernelParts {
+  readonly restoredCopy: RestoredCopy;
+  /** Null unless Lyceum replicates the store itself. */
+  readonly membership: Membership | null;
+  /** What reads can find out about the cluster. Null as above. */
+  readonly sight: ClusterSight | null;
+}
+
+export interface Membership {
+  readonly leadership: Leadership;
+  readonly readiness: Readiness;
+  /** Null for a single node, which is always the leader. */
+  readonly router: CommandRouter | null;
+}
+
+/** The state of a call on its way through the steps below. */
+export interface Call extends Asker {
+  readonly request: CallRequest;
+  readonly operation: RegisteredOperation;
+  readonly input: JsonObject;
+}
+
+/** Answers a request. Throws `Refusal`, `Unavailable`, or anything else for a bug. */
+export async function call(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<CallAnswer> {
+  const operation = operationOf(kernel, request);
+  if (operation.kind === "command") return command(kernel, parts, { request, system: null, upload: null });
+  return answer(parts, { operation, request, ...(await understood(parts, operation, request)) });
+}
+
+/** The same for Lyceum itself: no token, but an actor that the caller vouches for. Doors never call it. */
+export async function callAs(
+  kernel: Kernel,
+  parts: CallParts,
+  actor: Extract<Actor, { kind: "system" }>,
+  request: CallRequest,
+): Promise<CallAnswer> {
+  const operation = operationOf(kernel, request);
+  if (operation.kind === "command")
+    return command(kernel, parts, { request, system: actor.name, upload: null });
+  const input = inputOf(operation, request);
+  const now = parts.clock.now();
+  return answer(parts, { operation, request, input, claims: null, internalActor: actor, now });
+}
+
+/** A read that can be repeated later without the token, as answered at `position`. */
+export async function ticketedRead(
+  kernel: Kernel,
+  parts: CallParts,
+  request: Pick<CallRequest, "operation" | "input" | "token">,
+  position: number,
+): Promise<TicketedRead> {
+  const now = parts.clock.now();
+  const claims = request.token === null ? null : await parts.authenticator.verify(request.token, now);
+  const input = parseInput(operationOf(kernel, request).input, request.input) as JsonObject;
+  return { operation: request.operation, input, claims, atLeast: position };
+}
+
+/**
+ * Checks that the person may still do this read and that it still returns this file, which may have been replaced or
+ * withdrawn. Returns the position at which it did. If nothing has changed since `knownAt`, only the rights are checked.
+ */
+export async function demandStillGiven(
+  kernel: Kernel,
+  parts: CallParts,
+  { read, sha256, knownAt }: GivenFile,
+): Promise<number> {
+  const { claims, input, atLeast } = read;
+  const operation = operationOf(kernel, read);
+  const asked = { claims, input, internalActor: null, now: parts.clock.now() };
+  demandSession(read, asked.now);
+  return asSeen(parts, asked, undefined, async (options) => {
+    const seen = { ...(atLeast === null ? {} : { atLeast }), ...options };
+    const { position } = await parts.store.read((database) => admit(parts, database, operation, asked), seen);
+    if (position === knownAt) return position;
+    const origin = { door: "http", address: null, agent: null } as const;
+    const planned = { ...asked, operation: operation.name, atLeast: position, origin };
+    const answer = await answerRead(parts, operation, planned);
+    if (!JSON.stringify(answer.output).includes(sha256)) throw linkExpired();
+    return answer.position;
+  });
+}
+
+/** Answers the read of a ticket, with the session's current rights. */
+export async function redeem(
+  kernel: Kernel,
+  parts: CallParts,
+  ticket: string,
+  asked: Pick<CallRequest, "requestId" | "origin" | "signal">,
+): Promise<CallAnswer> {
+  const now = parts.clock.now();
+  const { claims, ...read } = await openTicket(parts, ticket, now);
+  demandSession({ claims }, now);
+  const operation = operationOf(kernel, read);
+  const request = { ...read, token: null, idempotencyKey: null, ...asked };
+  return answer(parts, { operation, request, input: read.input, claims, internalActor: null, now });
+}
+
+/** Runs a command on this node. Throws `NotLeader` if another node is the leader. */
+export async function callHere(
+  kernel: Kernel,
+  parts: CallParts,
+  { request, system, upload }: ForwardedCall,
+): Promise<CallAnswer> {
+  const operation = operationOf(kernel, request);
+  if (operation.kind !== "command") throw new Error(`${operation.name} is not a command`);
+  const one = { operation, request, ...(await understood(parts, operation, request)) };
+  const internalActor: Actor | null = system === null ? null : { kind: "system", name: system };
+  return runCommand(parts, kernel, { ...one, internalActor }, upload);
+}
+
+/**
+ * Checks who asks and whether they may, without doing it. A door uses this before it accepts a large file, with a
+ * placeholder for the upload. The call itself checks again.
+ */
+export async function admission(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<Admitted> {
+  const operation = operationOf(kernel, request);
+  const one = await understood(parts, operation, request);
+  const seen = request.atLeast === null ? {} : { atLeast: request.atLeast };
+  return asSeen(parts, one, request.signal, async (options) => {
+    const read = (database: Database) => admit(parts, database, operation, one);
+    return (await parts.store.read(read, { ...seen, ...options })).value;
+  });
+}
+
+/** Who a token belongs to. For doors that do something outside any operation, such as accepting files. */
+export async function whoIs(parts: CallParts, token: string | null): Promise<Actor> {
+  if (token === null) return anonymous;
+  const now = parts.clock.now();
+  const claims = await parts.authenticator.verify(token, now);
+  return asSeen(parts, { claims }, undefined, async (options) => {
+    const read = await parts.store.read(
+      (database) => parts.authenticator.actorOf(database, claims, now),
+      options,
+    );
+    parts.restoredCopy.demandOpen({ whileClosed: null }, read.value);
+    // Files are only uploaded to change something, which a view can't.
+    if (isView(read.value)) throw refusalOfDecision(readOnly);
+    if (read.value.kind === "person" && read.value.limits?.readOnly === true)
+      throw new Refusal(tokenLimited, "This access token can only read.", { kind: "forbidden" });
+    return read.value;
+  });
+}
+
+/** Checks the input against the operation's schema, and the token. */
+export async function understood(parts: CallParts, operation: RegisteredOperation, request: CallRequest) {
+  const now = parts.clock.now();
+  const claims = request.token === null ? null : await parts.authenticator.verify(request.token, now);
+  return { claims, internalActor: null, now, input: inputOf(operation, request) };
+}
+
+async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
+  const { operation, request, input, claims, internalActor, now } = one;
+  assert(operation.kind === "read", `${operation.name} is a stream: use kernel.stream()`);
+  const { origin, signal } = request;
+  const { membership } = parts;
+  membership?.readiness.demandReadable();
+  const read = { operation: operation.name, input, claims, internalActor, now, origin };
+  const isStrong = request.strong === true || operation.strong(input as never);
+  const attempt = async ({ atLeast = null, strong = false }: Freshness): Promise<CallAnswer> => {
+    if (!operation.heavy || parts.heavyReader === null)
+      return answerRead(parts, operation, { ...read, atLeast }, strong);
+    if (parts.restoredCopy.closedSince() !== null)
+      // The separate process doesn't know that the school is closed.
+      await parts.store.read((database) => admit(parts, database, operation, one));
+    if (membership === null) return parts.heavyReader({ ...read, atLeast }, signal);
+    // The separate process doesn't know the cluster, so it's told which position to wait for.
+    const seen = strong
+      ? (await parts.store.read(async () => null, { strong })).position
+      : parts.store.status().position;
+    return parts.heavyReader({ ...read, atLeast: Math.max(atLeast ?? 0, seen) }, signal);
+  };
+  const atLeast = request.atLeast;
+  if (!isStrong) return asSeen(parts, one, signal, (options) => attempt({ atLeast, ...options }));
+  if (membership === null) return attempt({ atLeast, strong: true });
+  return throughFailover({ clock: parts.clock, leadership: membership.leadership }, signal, () =>
+    attempt({ atLeast, strong: true }),
+  );
+}
+
+interface Freshness {
+  readonly atLeast?: number | null;
+  readonly strong?: boolean;
+}
+
+/**
+ * Reads what this node has. If it doesn't know the session, it reads again with everything that the cluster knows: the
+ * session may just have been opened on another node.
+ */
+async function asSeen<T>(
+  { membership, clock }: CallParts,
+  { claims }: Pick<Asker, "claims">,
+  signal: AbortSignal | undefined,
+  read: (options: Pick<ReadOptions, "strong">) => Promise<T>,
+): Promise<T> {
+  if (membership === null || claims === null) return read({});
+  try {
+    return await read({});
+  } catch (error) {
+    if (!(error instanceof Refusal && error.kind === "unauthenticated")) throw error;
+    return throughFailover({ clock, leadership: membership.leadership }, signal, () =>
+      read({ strong: true }),
+    );
+  }
+}
+
+/** Sends a command to the leader, with what only this node can find out about it. */
+export async function command(kernel: Kernel, parts: CallParts, asked: ForwardedCall): Promise<CallAnswer> {
+  const { membership, mainProcess } = parts;
+  if (mainProcess !== undefined) return mainProcess.command(asked);
+  if (membership === null) return callHere(kernel, parts, asked);
+  const { router, leadership } = membership;
+  if (router === null) {
+    // A single node is always the leader, and no one else can have run the command.
+    const { signal, idempotencyKey } = asked.request;
+    return throughFailover({ clock: parts.clock, leadership }, signal, async () => {
+      try {
+        return await callHere(kernel, parts, asked);
+      } catch (error) {
+        throw error instanceof OutcomeUnknown && idempotencyKey === null ? asFinal(error) : error;
+      }
+    });
+  }
+  const operation = operationOf(kernel, asked.request);
+  if (operation.accepts === null || leadership.isLeader) return router.run(asked);
+  return router.run({ ...asked, upload: await lookUpUpload(kernel, parts, operation, asked) });
+}
+
+/** Without a key, the command isn't retried: the client decides. */
+function asFinal({ message, retryAfterMs, cause }: OutcomeUnknown): Unavailable {
+  return new Unavailable(message, { retryAfterMs, cause });
+}
+
+/**
+ * Looks up the upload of a command that another node will run, because the upload is here. Also refuses people who may
+ * not use it.
+ */
+async function lookUpUpload(
+  kernel: Kernel,
+  parts: CallParts,
+  operation: RegisteredOperation,
+  { request, system }: ForwardedCall,
+): Promise<UploadFacts> {
+  const one = await understood(parts, operation, request);
+  const internalActor: Actor | null = system === null ? null : { kind: "system", name: system };
+  try {
+    const actor = await throughFailover(
+      { clock: parts.clock, leadership: present(parts.membership, "a group to ask").leadership },
+      request.signal,
+      async () => {
+        const read = (database: Database) => admit(parts, database, operation, { ...one, internalActor });
+        return (await parts.store.read(read, { strong: true })).value.actor;
+      },
+    );
+    return {
+      owner: actorKey(actor),
+      blob: await uploadedBlob(partsOfUpload(kernel, parts), actor, one.input),
+    };
+  } catch (error) {
+    const refusal = asRefusal(error);
+    if (refusal === null || !isWritten(refusal)) throw error;
+    return { refusal: toFailure(refusal) };
+  }
+}
+
+/** The operation of a request. Refuses unknown names. */
+export function operationOf(kernel: Kernel, request: Pick<CallRequest, "operation">): RegisteredOperation {
+  const operation = kernel.registry.byName(request.operation);
+  if (operation === undefined)
+    throw new Refusal("not_found", `There is no operation named ${request.operation}.`);
+  return operation;
+}
+
+function inputOf(operation: RegisteredOperation, request: CallRequest): JsonObject {
+  return parseInput(operation.input, request.input) as JsonObject;
+}

@@ -1,0 +1,148 @@
+/**
+ * Answers a read once its input and token are known: it identifies the person, checks the policy and reads, all on one
+ * snapshot. It needs no keys, so a separate process can do it too.
+ */
+import { present } from "#base/assert.ts";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Mailer } from "#engines/mail/port.ts";
+import { type Database, type ReadOptions, type Store, tablesOf } from "#engines/store/port.ts";
+import type { TextIndex } from "#engines/text-index/port.ts";
+import type { Authenticator, SessionClaims } from "../access/authenticator.ts";
+import type { RestoredCopy } from "../access/restored-copy.ts";
+import { decideOperation } from "../access/view.ts";
+import { type Actor, anonymous } from "../declare/actor.ts";
+import type { ClusterSight } from "../declare/cluster-sight.ts";
+import type { Origin } from "../declare/operation.ts";
+import { type Question, refusalOfDecision } from "../declare/policy.ts";
+import type { Slice } from "../declare/slice.ts";
+import type { CallAnswer } from "./call.ts";
+import type { RegisteredOperation } from "./registry.ts";
+
+/** Who asks: the claims of a token, an actor that Lyceum vouches for, or no one. */
+export interface Asker {
+  readonly claims: SessionClaims | null;
+  readonly internalActor: Actor | null;
+  readonly now: number;
+}
+
+/** A read that is ready to be answered. It's all JSON and has no token. */
+export interface PlannedRead extends Asker {
+  readonly operation: string;
+  /** Already parsed by the operation's schema. */
+  readonly input: JsonObject;
+  /** The position that the answer must include, or null. */
+  readonly atLeast: number | null;
+  readonly origin: Origin;
+}
+
+/** Answers reads in another process. Stops when `signal` is aborted. */
+export type HeavyReader = (read: PlannedRead, signal?: AbortSignal) => Promise<CallAnswer>;
+
+/** What answering a read needs. */
+export interface ReadParts {
+  readonly store: Pick<Store, "read">;
+  readonly authenticator: Pick<Authenticator, "actorOf">;
+  /** Missing in a separate process. */
+  readonly sight?: ClusterSight | null;
+  /** Missing in a separate process. */
+  readonly textIndex?: TextIndex | null;
+  readonly blobs?: Pick<BlobStore, "unfinishedUploads"> | null;
+  readonly slices: readonly Slice[];
+  /** Missing in a separate process, which sends nothing. */
+  readonly mailer?: Pick<Mailer, "kind">;
+  /** Missing in a separate process. The caller has already checked. */
+  readonly restoredCopy?: Pick<RestoredCopy, "demandOpen" | "closedSince">;
+}
+
+/** Answers a read, or throws like `call`. */
+export async function answerRead(
+  parts: ReadParts,
+  operation: RegisteredOperation,
+  read: PlannedRead,
+  strong = false,
+): Promise<CallAnswer> {
+  const { store, slices, sight = null, mailer, restoredCopy } = parts;
+  const { input, origin, now } = read;
+  const options = {
+    ...(read.atLeast === null ? {} : { atLeast: read.atLeast }),
+    ...(strong ? { strong } : {}),
+  };
+  const facts = await factsOf(parts, operation, read, options);
+  const { value, position } = await store.read(async (database) => {
+    const { actor, found } = await admit(parts, database, operation, read);
+    const db = tablesOf<never>(database);
+    const context = { input, actor, found, origin, now, db, cluster: sight, slices, facts };
+    return operation.handle({
+      ...context,
+      sendsMail: mailer?.kind === "smtp",
+      closedSince: restoredCopy?.closedSince() ?? null,
+    } as never);
+  }, options);
+  return { output: operation.output.parse(value) as JsonValue, position, replayed: false };
+}
+
+/** What the read finds out before its snapshot, after the policy. The policy then decides again. */
+async function factsOf(
+  parts: ReadParts,
+  operation: RegisteredOperation,
+  read: PlannedRead,
+  options: ReadOptions,
+): Promise<unknown> {
+  if (operation.prepareRead === null) return undefined;
+  const { store, textIndex, blobs } = parts;
+  const { input, origin, now } = read;
+  const { actor, found } = (await store.read((database) => admit(parts, database, operation, read), options))
+    .value;
+  return operation.prepareRead({
+    input: input as never,
+    actor,
+    found,
+    origin,
+    now,
+    slices: parts.slices,
+    textIndex: present(textIndex ?? null, `${operation.name} runs where there is an index`),
+    uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
+    read: async (work) => (await store.read((database) => work(tablesOf<never>(database)), options)).value,
+  });
+}
+
+/** Identifies the actor, on the same snapshot or transaction as the policy. */
+export function identify(
+  authenticator: Pick<Authenticator, "actorOf">,
+  database: Database,
+  { claims, internalActor, now }: Asker,
+): Actor | Promise<Actor> {
+  if (internalActor !== null) return internalActor;
+  return claims === null ? anonymous : authenticator.actorOf(database, claims, now);
+}
+
+/** Who was let in, and what the policy found. */
+export interface Admitted {
+  readonly actor: Actor;
+  readonly found: unknown;
+}
+
+/** Identifies the actor and checks the policy. Throws its refusal. */
+export async function admit(
+  { authenticator, restoredCopy }: Pick<ReadParts, "authenticator" | "restoredCopy">,
+  database: Database,
+  operation: RegisteredOperation,
+  asked: Asker & { readonly input: JsonObject },
+): Promise<Admitted> {
+  const actor = await identify(authenticator, database, asked);
+  restoredCopy?.demandOpen(operation, actor);
+  const { input, now } = asked;
+  return { actor, found: await authorize(operation, { actor, input, database, now }) };
+}
+
+/** Returns what the policy found. Throws if it says no, or if the operation would change something that is closed. */
+export async function authorize(
+  operation: RegisteredOperation,
+  question: Question<unknown>,
+): Promise<unknown> {
+  const decision = await decideOperation(operation, question);
+  if (!decision.allowed) throw refusalOfDecision(decision);
+  if (operation.writes && decision.closed !== null) throw decision.closed;
+  return decision.found;
+}

@@ -1,0 +1,239 @@
+/**
+ * Runs a command on this node. Slow work is done first, on a snapshot. Then one transaction checks the person and the
+ * policy again and does the work in an inner savepoint. The idempotency record and audit row are outside of that, so they stay if
+ * the work is refused.
+ */
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import { tablesOf, type WriteTransaction } from "#engines/store/port.ts";
+import { decideOperation } from "../access/view.ts";
+import { audit, subjectOf } from "../audit/audit.ts";
+import {
+  findIdempotencyRecord,
+  idempotencyKeyLengthMax,
+  inputText,
+  keepIdempotencyRecord,
+  type Outcome,
+} from "../audit/idempotency-records.ts";
+import { type Actor, actorKey } from "../declare/actor.ts";
+import { asRefusal, invalidField, Refusal, refusalOf, toFailure } from "../declare/errors.ts";
+import type { CommandContext, Identified } from "../declare/operation.ts";
+import { refusalOfDecision } from "../declare/policy.ts";
+import { stepIn } from "../declare/step.ts";
+import { appendEvents, type NewEvent } from "../events/event-log.ts";
+import type { UploadedBlob } from "../files/held-blobs.ts";
+import { foundBlob, type UploadFacts, type UploadParts, uploadedBlob } from "../files/upload-facts.ts";
+import type { Kernel } from "../kernel.ts";
+import type { Call, CallAnswer, CallParts } from "./call.ts";
+import { admit, authorize, identify } from "./read.ts";
+import type { RegisteredOperation } from "./registry.ts";
+
+/** Runs a command. `upload` is what another node found out about its file. */
+export async function runCommand(
+  parts: CallParts,
+  kernel: Kernel,
+  one: Call,
+  upload: UploadFacts | null,
+): Promise<CallAnswer> {
+  const { operation, request, now } = one;
+  const key = request.idempotencyKey;
+  if (key !== null && (key.length === 0 || key.length > idempotencyKeyLengthMax))
+    throw invalidField(
+      "idempotencyKey",
+      `An idempotency key must have 1 to ${idempotencyKeyLengthMax} characters.`,
+    );
+  const prepared = await prepare(parts, kernel, one, upload);
+  const inputHash =
+    key === null
+      ? ""
+      : kernel.services.tokens.fingerprint(
+          inputText(hashable(operation, one.input), prepared.blob?.sha256 ?? null),
+        );
+
+  const { value, position } = await parts.store.write(async (tx) => {
+    const actor = await identify(parts.authenticator, tx.database, one);
+    parts.restoredCopy.demandOpen(operation, actor);
+    const name = { actor: idempotencyHolder(actor), operation: operation.name, key: key ?? "" };
+    const earlier = key === null ? null : await findIdempotencyRecord(tx.database, name, inputHash);
+    if (earlier !== null) {
+      await mayMintAgain(tx, one, actor);
+      return { outcome: earlier, replayed: true };
+    }
+    const { outcome, events, who } = await runHandler(parts, kernel, tx, one, actor, prepared);
+    if (key !== null) await keepIdempotencyRecord(tx.database, name, inputHash, outcome, now);
+    await audit(tx.database, {
+      id: kernel.newId(now),
+      at: now,
+      actor: who?.isSignedIn === true ? `person:${who.personId}` : actorKey(actor),
+      operation: operation.name,
+      subject: {
+        ...seenAs(actor),
+        ...(who === null ? {} : { personId: who.personId }),
+        ...subjectOf(one.input, events),
+      },
+      outcome: "refusal" in outcome ? outcome.refusal.code : "done",
+      requestId: request.requestId,
+      origin: request.origin,
+    });
+    if (events.length > 0) await appendEvents(tx, events, now);
+    return { outcome, replayed: false };
+  });
+  if ("refusal" in value.outcome) throw refusalOf(value.outcome.refusal);
+  const output = await withSecrets(kernel, one, value.outcome.output);
+  return { output, position, replayed: value.replayed };
+}
+
+interface Prepared {
+  readonly facts: unknown;
+  readonly blob: UploadedBlob | null;
+  /** Thrown again inside the transaction, so that it gets an idempotency record and an audit row like other refusals. */
+  readonly refusal: Refusal | null;
+}
+
+/** The slow part, outside the transaction: the person and the policy, then the upload and the operation's own facts. */
+async function prepare(
+  parts: CallParts,
+  kernel: Kernel,
+  one: Call,
+  upload: UploadFacts | null,
+): Promise<Prepared> {
+  const { operation, request, input, now } = one;
+  let blob: UploadedBlob | null = null;
+  if (operation.prepare === null && operation.accepts === null)
+    return { facts: undefined, blob, refusal: null };
+  // A new leader may not have applied everything that was confirmed before. This read waits for it. A single node has
+  // everything.
+  const options = parts.membership?.router == null ? {} : { strong: true };
+  try {
+    const { value: admitted } = await parts.store.read(
+      (database) => admit(parts, database, operation, one),
+      options,
+    );
+    const { actor, found } = admitted;
+    if (operation.accepts !== null)
+      blob =
+        upload === null
+          ? await uploadedBlob(partsOfUpload(kernel, parts), actor, input)
+          : foundBlob(upload, actor);
+    const facts = await operation.prepare?.({
+      input,
+      actor,
+      found,
+      origin: request.origin,
+      now,
+      read: async (work: (db: never) => Promise<unknown>) =>
+        (await parts.store.read((database) => work(tablesOf<never>(database) as never))).value,
+      random: (count: number) => parts.random.bytes(count),
+      services: kernel.services,
+      blob,
+    } as never);
+    return { facts, blob, refusal: null };
+  } catch (error) {
+    const refusal = asRefusal(error);
+    if (refusal === null || !isWritten(refusal)) throw error;
+    return { facts: undefined, blob, refusal };
+  }
+}
+
+/**
+ * Which refusals are recorded. Requests without a session and floods of guesses aren't: they are counted at the door.
+ */
+export function isWritten(refusal: Refusal): boolean {
+  return refusal.kind !== "unauthenticated" && refusal.kind !== "rate_limited";
+}
+
+async function runHandler(
+  parts: CallParts,
+  kernel: Kernel,
+  tx: WriteTransaction,
+  one: Call,
+  actor: Actor,
+  prepared: Prepared,
+): Promise<{ outcome: Outcome; events: readonly NewEvent[]; who: Identified | null }> {
+  const { operation, input, now, request } = one;
+  const events: NewEvent[] = [];
+  let who: Identified | null = null;
+  const context: Omit<CommandContext<never, JsonObject, unknown>, "found"> = {
+    input,
+    actor,
+    origin: request.origin,
+    facts: prepared.facts,
+    blob: prepared.blob,
+    slices: parts.slices,
+    identified: (person) => {
+      who = person;
+    },
+    ...stepIn<never>(tx.database, {
+      now,
+      newId: () => kernel.newId(now),
+      random: (count) => parts.random.bytes(count),
+      events,
+    }),
+  };
+  try {
+    const output = await tx.attempt(async () => {
+      if (prepared.refusal !== null) throw prepared.refusal;
+      const found = await authorize(operation, { actor, input, database: tx.database, now });
+      return storedOutput(operation, await operation.handle({ ...context, found } as never));
+    });
+    return { outcome: { output }, events, who };
+  } catch (error) {
+    if (!(error instanceof Refusal) || !isWritten(error)) throw error;
+    return { outcome: { refusal: toFailure(error) }, events: [], who: null };
+  }
+}
+
+/**
+ * Who owns an idempotency record: the person, so that a retry works from any session. But a session with fewer rights never gets
+ * the answer of one with more.
+ */
+function idempotencyHolder(actor: Actor): string {
+  if (actor.kind === "person" && actor.limits !== undefined)
+    return `${actorKey(actor)} by ${actor.sessionId}`;
+  const isNarrowed = actor.kind === "person" && actor.scope !== "full";
+  return isNarrowed ? `${actorKey(actor)} as ${actor.scope}` : actorKey(actor);
+}
+
+/**
+ * A retry gets the same answer, but secrets are only created again if the policy still allows the command for this
+ * session.
+ */
+async function mayMintAgain(
+  { database }: WriteTransaction,
+  { operation, input, now }: Call,
+  actor: Actor,
+): Promise<void> {
+  if (Object.keys(operation.secrets).length === 0) return;
+  const decision = await decideOperation(operation, { actor, input, database, now });
+  if (!decision.allowed) throw refusalOfDecision(decision);
+}
+
+/** The output by its schema, without the secret fields, which must never be stored. */
+function storedOutput(operation: RegisteredOperation, output: unknown): JsonValue {
+  return operation.storedOutput.parse(output) as JsonValue;
+}
+
+async function withSecrets(kernel: Kernel, one: Call, output: JsonValue): Promise<JsonValue> {
+  const minters = Object.entries(one.operation.secrets);
+  if (minters.length === 0) return output;
+  const whole: JsonObject = { ...(output as JsonObject) };
+  for (const [field, mint] of minters)
+    whole[field] = await mint({ output, now: one.now, services: kernel.services } as never);
+  return whole;
+}
+
+/** The person whose view was used, if someone tried to change something as them. */
+function seenAs(actor: Actor): Record<string, string> {
+  return actor.kind === "person" && actor.view !== undefined ? { seenAsPersonId: actor.personId } : {};
+}
+
+/** Retries can upload the same file again, so the upload's id isn't part of the input's hash. */
+function hashable({ accepts }: RegisteredOperation, input: JsonObject): JsonObject {
+  if (accepts === null) return input;
+  const { uploadId: _uploadId, ...rest } = input;
+  return rest;
+}
+
+/** What looking up an upload needs. */
+export function partsOfUpload(kernel: Kernel, parts: CallParts): UploadParts {
+  return { services: kernel.services, replicas: parts.group?.blobs ?? null };
+}

@@ -1,0 +1,96 @@
+/** Reads the rows of assignments and submissions for the operations of this slice. */
+import type { Kysely } from "kysely";
+import { type Person, peopleByIds } from "#slices/identity/api.ts";
+import { isLate } from "../deadlines/dates.ts";
+import { feedbackFilesOf } from "../grading/feedback-files.ts";
+import type { ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
+import { fromHundredths } from "../grading/points.ts";
+import { type NameView, openNames, withoutLateness } from "../grading/pseudonyms.ts";
+import type { Sight } from "../policy.ts";
+import { levelReader } from "../rubrics/rubrics.ts";
+import type { Assignment } from "../schema.ts";
+import type { Grade } from "../submissions/submission-schema.ts";
+import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
+import { settingsOf } from "./settings.ts";
+
+/** The row of an assignment that is known to exist, such as that of a submission. */
+export function assignmentRow(
+  db: Kysely<AssignmentsTables>,
+  assignmentId: string,
+): Promise<AssignmentsTable> {
+  return db.selectFrom("assignments").selectAll().where("id", "=", assignmentId).executeTakeFirstOrThrow();
+}
+
+/** The assignment for the API, as far as its reader may see it. */
+export function assignmentOf(
+  row: AssignmentsTable,
+  { now, timeZone, sight }: { readonly now: number; readonly timeZone: string; readonly sight: Sight },
+): Assignment {
+  return {
+    assignmentId: row.id,
+    courseId: row.course_id,
+    ...settingsOf(row),
+    ...(sight === "everything" ? {} : { instructions: "" }),
+    timeZone,
+    mine: null,
+    counts: null,
+    attachments: [],
+    isPastDue: isLate(row.due_at, now),
+    state: row.published === 1 ? "published" : "draft",
+    version: row.version,
+    createdAt: row.created_at,
+    updatedAt: row.updated_at,
+  };
+}
+
+/** What we need to show grades: the names of graders, the chosen levels and the feedback files. */
+export interface GradeParts {
+  readonly people: ReadonlyMap<string, Person>;
+  readonly levels: (row: GradesTable) => ChosenLevel[];
+  readonly files: ReadonlyMap<string, readonly FeedbackFile[]>;
+}
+
+/** Looks all of that up in a fixed number of queries. */
+export async function gradeParts(
+  db: Kysely<AssignmentsTables>,
+  rows: readonly GradesTable[],
+  personIds: readonly string[] = [],
+): Promise<GradeParts> {
+  return {
+    people: await peopleByIds(db, [...personIds, ...rows.map((row) => row.graded_by)]),
+    levels: await levelReader(db, rows),
+    files: await feedbackFilesOf(
+      db,
+      rows.map((row) => row.submission_id),
+    ),
+  };
+}
+
+/** The grade for the API. If names are hidden, graders see it without the late deduction (`NameView.hidesNames`). */
+export function gradeOf(
+  given: GradesTable,
+  pointsMaxHundredths: number,
+  parts: GradeParts,
+  { hidesNames, attemptOf }: Pick<NameView, "hidesNames" | "attemptOf"> = openNames(new Map()),
+): Grade {
+  const row = hidesNames ? { ...given, ...withoutLateness(given) } : given;
+  return {
+    points: fromHundredths(row.points_hundredths),
+    pointsMax: fromHundredths(pointsMaxHundredths),
+    feedback: row.feedback,
+    attempt: attemptOf(row.attempt),
+    gradedBy: { personId: row.graded_by, name: parts.people.get(row.graded_by)?.name ?? "" },
+    gradedAt: row.graded_at,
+    releasedAt: row.released_at,
+    rawPoints: fromHundredths(row.raw_hundredths ?? row.points_hundredths),
+    latePercent: row.late_percent,
+    lateDueAt: row.late_due_at,
+    levels: parts.levels(row),
+    feedbackFiles: [...(parts.files.get(row.submission_id) ?? [])],
+  };
+}
+
+/** The name under which an attempt holds its blob. */
+export function holderOfAttempt(submissionId: string, attempt: number): string {
+  return `submissions:${submissionId}:${attempt}`;
+}

@@ -1,0 +1,34 @@
+import { z } from "zod";
+import { courseTimeZone, studies, teaches } from "#slices/courses/api.ts";
+import { attachmentsOf } from "../attachments/attachments.ts";
+import { seesAssignment } from "../policy.ts";
+import { Assignment, assignmentIdField } from "../schema.ts";
+import { countsOf, ownStatesOf } from "../submissions/work-states.ts";
+import { operation } from "../tables.ts";
+import { assignmentOf } from "./assignments.ts";
+import { sightOfRow } from "./seen-assignments.ts";
+
+/** Returns an assignment with its instructions. */
+export const getAssignment = operation({
+  name: "assignments.getAssignment",
+  summary: "Returns an assignment with its instructions.",
+  kind: "read",
+  input: z.strictObject({ assignmentId: assignmentIdField }),
+  output: Assignment,
+  policy: seesAssignment,
+  async handle({ found: { row, access }, actor, db, now }) {
+    const timeZone = await courseTimeZone(db, row.course_id);
+    const isTeacher = teaches(access);
+    const sight = sightOfRow(access, row, now);
+    const states = studies(access)
+      ? await ownStatesOf(db, [row], { courseId: row.course_id, actor, now })
+      : null;
+    const counts = isTeacher ? await countsOf(db, row.course_id, [row], now) : null;
+    return {
+      ...assignmentOf(row, { now, timeZone, sight }),
+      mine: states?.get(row.id) ?? null,
+      counts: counts?.get(row.id) ?? null,
+      attachments: sight === "everything" ? await attachmentsOf(db, row.id) : [],
+    };
+  },
+});

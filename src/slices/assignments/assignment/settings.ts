@@ -1,0 +1,108 @@
+/** Converts an assignment's settings between the API and its row. */
+import { cleanLine } from "#base/folding.ts";
+import { type Problem, Refusal } from "#kernel/declare/errors.ts";
+import type { FileKindName } from "#kernel/files/file-kinds.ts";
+import { requireConsistentDates } from "../deadlines/dates.ts";
+import { fromHundredths, toHundredths } from "../grading/points.ts";
+import type { AssignmentsTable } from "../tables.ts";
+import type { SettingsInput } from "./settings-schema.ts";
+
+/** After all real due dates, so that assignments without one come last. */
+const neverDueKey = Number.MAX_SAFE_INTEGER;
+
+/** The sort key of a due date in lists. */
+export function dueKey(dueAt: number | null): number {
+  return dueAt ?? neverDueKey;
+}
+
+export type SettingsColumns = Omit<
+  AssignmentsTable,
+  "id" | "course_id" | "published" | "version" | "created_by" | "created_at" | "updated_by" | "updated_at"
+>;
+
+/** The settings as columns. Refuses settings that contradict each other. */
+export function columnsOf(settings: SettingsInput): SettingsColumns {
+  requireConsistentDates(settings);
+  requireSensible(settings);
+  const isPerDay = settings.latePolicy === "per_day";
+  return {
+    title: cleanLine(settings.title),
+    instructions: settings.instructions,
+    points_max_hundredths: toHundredths(settings.pointsMax),
+    available_from: settings.availableFrom,
+    due_at: settings.dueAt,
+    due_key: dueKey(settings.dueAt),
+    until_at: settings.untilAt,
+    late_policy: settings.latePolicy,
+    late_percent: settings.latePolicy === "none" ? 0 : settings.latePercent,
+    late_floor_percent: isPerDay ? settings.lateFloorPercent : 0,
+    accepted_kinds: JSON.stringify([...new Set(settings.acceptedKinds)]),
+    accepted_endings: JSON.stringify([...new Set(settings.acceptedEndings)]),
+    file_bytes_max: settings.fileBytesMax,
+    files_max: settings.filesMax,
+    accepts_text: settings.acceptsText ? 1 : 0,
+    attempts_max: settings.attemptsMax,
+    resubmission: settings.resubmission,
+    withdrawal: settings.withdrawal,
+    group_set_id: settings.groupSetId,
+    anonymous: settings.isAnonymous ? 1 : 0,
+  };
+}
+
+/** The settings for the API. */
+export function settingsOf(row: AssignmentsTable) {
+  return {
+    title: row.title,
+    instructions: row.instructions,
+    pointsMax: fromHundredths(row.points_max_hundredths),
+    availableFrom: row.available_from,
+    dueAt: row.due_at,
+    untilAt: row.until_at,
+    latePolicy: row.late_policy,
+    latePercent: row.late_percent,
+    lateFloorPercent: row.late_floor_percent,
+    acceptedKinds: JSON.parse(row.accepted_kinds) as FileKindName[],
+    acceptedEndings: JSON.parse(row.accepted_endings) as string[],
+    fileBytesMax: row.file_bytes_max,
+    filesMax: row.files_max,
+    acceptsText: row.accepts_text === 1,
+    attemptsMax: row.attempts_max,
+    resubmission: row.resubmission,
+    withdrawal: row.withdrawal,
+    groupSetId: row.group_set_id,
+    isAnonymous: row.anonymous === 1,
+  } satisfies SettingsInput;
+}
+
+/** The settings with these changes. */
+export function withChanges(
+  settings: SettingsInput,
+  changes: { readonly [Field in keyof SettingsInput]?: SettingsInput[Field] | undefined },
+): SettingsInput {
+  const given = Object.entries(changes).filter(([, value]) => value !== undefined);
+  return { ...settings, ...Object.fromEntries(given) };
+}
+
+function requireSensible(settings: SettingsInput): void {
+  const problems: Problem[] = [];
+  if (settings.filesMax === 0 && !settings.acceptsText)
+    problems.push({
+      field: "filesMax",
+      message: "Students couldn't submit anything. Allow files, text, or both.",
+    });
+  if (settings.latePolicy !== "none" && settings.latePercent === 0)
+    problems.push({
+      field: "latePercent",
+      message: "Enter the percentage to deduct, from 1 to 100, or turn off late deductions.",
+    });
+  if (settings.latePolicy !== "none" && settings.dueAt === null)
+    problems.push({ field: "dueAt", message: "Set a due date. Without one, nothing is late." });
+  if (settings.withdrawal === "until_due" && settings.dueAt === null)
+    problems.push({
+      field: "withdrawal",
+      message:
+        "Students can withdraw their work until the due date, but there is none. Set one, or choose another option.",
+    });
+  if (problems.length > 0)
+    throw new Refusal("invalid_input", problems.map(({ message }) => message).join(" "), { problems });
+}

@@ -1,0 +1,152 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { changedBy, courseTimeZone, versionField } from "#slices/courses/api.ts";
+import {
+  assignmentDueChanged,
+  assignmentPublished,
+  assignmentUnpublished,
+  assignmentUpdated,
+  namesHidden,
+} from "../events.ts";
+import { giveUpHiding, hideNames } from "../grading/grading-settings.ts";
+import { fromHundredths } from "../grading/points.ts";
+import { assignmentRows, teachesAssignment } from "../policy.ts";
+import { currentRubric } from "../rubrics/rubrics.ts";
+import { Assignment, assignmentIdField } from "../schema.ts";
+import { requireNoWorkOfOthers } from "../submissions/group-work.ts";
+import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
+import { assignmentOf } from "./assignments.ts";
+import { columnsOf, settingsOf, withChanges } from "./settings.ts";
+import { changedSettingsFields, publishedField } from "./settings-schema.ts";
+
+/**
+ * Changes the given fields. Refuses if someone else has changed the assignment, to unpublish it after students have
+ * submitted, and to set fewer points than someone has. What was late stays late.
+ */
+export const updateAssignment = operation({
+  name: "assignments.updateAssignment",
+  summary: "Updates or publishes an assignment.",
+  kind: "command",
+  input: z.strictObject({
+    assignmentId: assignmentIdField,
+    version: versionField("the assignment"),
+    ...changedSettingsFields,
+    published: publishedField.optional(),
+  }),
+  output: Assignment,
+  policy: teachesAssignment,
+  refusals: {
+    stale_version: "conflict",
+    has_submissions: "failed_precondition",
+    points_below_mark: "failed_precondition",
+    rubric_sum: "failed_precondition",
+    names_hidden: "failed_precondition",
+  },
+  async handle({ input, found: { row }, actor, tx, now, random, emit }) {
+    const { assignmentId, version, published, ...changed } = input;
+    await assignmentRows.requireVersion(tx, row, version);
+    const isPublished = published ?? row.published === 1;
+    if (row.published === 1 && !isPublished) await requireNoWork(tx, row.id);
+    const columns = columnsOf(withChanges(settingsOf(row), changed));
+    if (columns.points_max_hundredths < row.points_max_hundredths)
+      await requireNoMarkAbove(tx, row.id, columns.points_max_hundredths);
+    if (columns.points_max_hundredths !== row.points_max_hundredths)
+      await requireRubricGives(tx, row.id, columns.points_max_hundredths);
+    const by = changedBy(actor);
+    if (columns.anonymous !== row.anonymous) {
+      if (columns.anonymous === 1) {
+        await hideNames(tx, row, { by, now, random });
+        emit(namesHidden, { assignmentId: row.id, courseId: row.course_id });
+      } else {
+        await requireNoHiddenWork(tx, row.id);
+        await giveUpHiding(tx, row, { by, now });
+      }
+    }
+    await requireNoWorkOfOthers(tx, row, columns.group_set_id);
+    const updated = await assignmentRows.update({ tx, actor, now }, row, {
+      ...columns,
+      published: isPublished ? 1 : 0,
+    });
+    const facts = { assignmentId: row.id, courseId: row.course_id };
+    emit(assignmentUpdated, facts);
+    // No one relied on the dates of a draft.
+    if (row.published === 1 && hasMoved(row, updated)) emit(assignmentDueChanged, facts);
+    if (updated.published !== row.published)
+      emit(isPublished ? assignmentPublished : assignmentUnpublished, facts);
+    const timeZone = await courseTimeZone(tx, row.course_id);
+    return assignmentOf(updated, { now, timeZone, sight: "everything" });
+  },
+});
+
+type Dates = Pick<AssignmentsTable, "available_from" | "due_at" | "until_at">;
+
+function hasMoved(before: Dates, after: Dates): boolean {
+  return (
+    before.available_from !== after.available_from ||
+    before.due_at !== after.due_at ||
+    before.until_at !== after.until_at
+  );
+}
+
+/** A rubric and its assignment have the same points. To change them, change the rubric. */
+async function requireRubricGives(
+  tx: Kysely<AssignmentsTables>,
+  assignmentId: string,
+  hundredthsMax: number,
+): Promise<void> {
+  const rubric = await currentRubric(tx, assignmentId);
+  if (rubric !== null && rubric.row.points_max_hundredths !== hundredthsMax)
+    throw new Refusal(
+      "rubric_sum",
+      `The rubric has ${fromHundredths(rubric.row.points_max_hundredths)} points. Change the rubric, and set the assignment's points to its total.`,
+    );
+}
+
+/** Hidden names are shown with `showNames` and a recorded reason, not with a setting. */
+async function requireNoHiddenWork(tx: Kysely<AssignmentsTables>, assignmentId: string): Promise<void> {
+  const work = await tx
+    .selectFrom("submissions")
+    .select("id")
+    .where("assignment_id", "=", assignmentId)
+    .limit(1)
+    .executeTakeFirst();
+  if (work !== undefined)
+    throw new Refusal(
+      "names_hidden",
+      "Students have already submitted anonymously. An instructor can show the names on the Submissions page.",
+    );
+}
+
+async function requireNoWork(tx: Kysely<AssignmentsTables>, assignmentId: string): Promise<void> {
+  const work = await tx
+    .selectFrom("submissions")
+    .select("id")
+    .where("assignment_id", "=", assignmentId)
+    .limit(1)
+    .executeTakeFirst();
+  if (work !== undefined)
+    throw new Refusal(
+      "has_submissions",
+      "Students have already submitted work, so you can't unpublish this assignment.",
+    );
+}
+
+async function requireNoMarkAbove(
+  tx: Kysely<AssignmentsTables>,
+  assignmentId: string,
+  hundredthsMax: number,
+): Promise<void> {
+  const { raw, counting } = await tx
+    .selectFrom("grades")
+    .select((each) => each.fn.max<number | null>("raw_hundredths").as("raw"))
+    .select((each) => each.fn.max<number | null>("points_hundredths").as("counting"))
+    .where("assignment_id", "=", assignmentId)
+    .executeTakeFirstOrThrow();
+  const highest = Math.max(Number(raw ?? 0), Number(counting ?? 0));
+  if (highest > hundredthsMax)
+    throw new Refusal(
+      "points_below_mark",
+      `Someone already has ${fromHundredths(highest)} points for this assignment. Change that grade first.`,
+    );
+}

@@ -1,0 +1,86 @@
+/** Copies the files of descriptions with a course, and deletes them with it. */
+import type { Kysely } from "kysely";
+import { coursePartFor } from "#kernel/declare/course-life.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import type { AssignmentsTables } from "../tables.ts";
+import { attachmentVersions } from "./attachments.ts";
+
+/** The newest version of each file that wasn't removed. The copy starts with version 1. */
+export const attachmentRows = coursePartFor<AssignmentsTables>()({
+  choice: "assignments",
+  read: ({ db, courseId }) =>
+    db
+      .selectFrom("assignments")
+      .innerJoin("assignment_attachments", "assignment_attachments.assignment_id", "assignments.id")
+      .innerJoin("assignment_attachment_versions", (join) =>
+        join
+          .onRef("assignment_attachment_versions.attachment_id", "=", "assignment_attachments.id")
+          .onRef("assignment_attachment_versions.version", "=", "assignment_attachments.version"),
+      )
+      .selectAll("assignment_attachment_versions")
+      .select("assignments.id as assignment_id")
+      .where("assignments.course_id", "=", courseId)
+      .where("assignment_attachments.removed_at", "is", null)
+      .orderBy("assignment_attachments.id")
+      .execute(),
+  idOf: (row) => row.attachment_id,
+  async write({ tx, now, courseId, by, newIdOf, blobs }, rows) {
+    for (const { assignment_id, ...row } of rows) {
+      const id = newIdOf(row.attachment_id);
+      await tx
+        .insertInto("assignment_attachments")
+        .values({
+          id,
+          course_id: courseId,
+          assignment_id: newIdOf(assignment_id),
+          version: 1,
+          removed_at: null,
+        })
+        .execute();
+      const first = { ...row, attachment_id: id, version: 1, added_by: by, added_at: now };
+      await attachmentVersions.insert({ tx, blobs }, first);
+    }
+  },
+});
+
+const rowsPurgedAtOnce = 300;
+
+/** Deletes a limited number of files. Returns whether there are more. Must run before the assignments are deleted. */
+export async function purgeAttachments(
+  { tx, blobs }: Step<AssignmentsTables>,
+  courseId: string,
+): Promise<boolean> {
+  const ofCourse = tx
+    .selectFrom("assignments")
+    .innerJoin("assignment_attachments", "assignment_attachments.assignment_id", "assignments.id")
+    .select("assignment_attachments.id as id")
+    .where("assignments.course_id", "=", courseId);
+  if ((await attachmentVersions.drop({ tx, blobs }, { attachment_id: ofCourse })) > 0) return true;
+  const attachments = await ofCourse.limit(rowsPurgedAtOnce).execute();
+  const ids = attachments.map(({ id }) => id);
+  if (ids.length > 0) await tx.deleteFrom("assignment_attachments").where("id", "in", ids).execute();
+  return ids.length > 0;
+}
+
+/** Bytes of all versions in each course. Replaced and removed files are kept, so they count too. */
+export async function attachmentBytes(
+  db: Kysely<AssignmentsTables>,
+  courseIds: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
+  const rows = await db
+    .selectFrom("assignments")
+    .innerJoin("assignment_attachments", "assignment_attachments.assignment_id", "assignments.id")
+    .innerJoin(
+      "assignment_attachment_versions",
+      "assignment_attachment_versions.attachment_id",
+      "assignment_attachments.id",
+    )
+    .select((each) => [
+      "assignments.course_id as courseId",
+      each.fn.sum<number>("assignment_attachment_versions.bytes").as("bytes"),
+    ])
+    .where("assignments.course_id", "in", courseIds)
+    .groupBy("assignments.course_id")
+    .execute();
+  return new Map(rows.map(({ courseId, bytes }) => [courseId, Number(bytes)]));
+}

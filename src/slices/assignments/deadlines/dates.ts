@@ -1,0 +1,126 @@
+/**
+ * When an assignment is open, due and closed, for everyone and for one student. Every policy, list and page asks here,
+ * so that no one is told one date and graded by another.
+ */
+import { type Problem, Refusal } from "#kernel/declare/errors.ts";
+
+/** The dates for everyone. Milliseconds UTC, or null if not set. */
+export interface AssignmentDates {
+  readonly availableFrom: number | null;
+  readonly dueAt: number | null;
+  /** Nothing is accepted after this. */
+  readonly untilAt: number | null;
+  /** Null for unlimited. */
+  readonly attemptsMax: number | null;
+}
+
+/** What one student or group was granted. Null where the date for everyone applies. */
+export interface Extension {
+  readonly dueAt: number | null;
+  readonly untilAt: number | null;
+  readonly extraAttempts: number;
+}
+
+/**
+ * The dates that apply to a student. An extension only adds time: if the date for everyone moves past it, that date
+ * applies. A due date after the closing date moves the closing date too, because the extra time would be useless
+ * otherwise.
+ */
+export function effectiveDates(dates: AssignmentDates, extension: Extension | null): AssignmentDates {
+  if (extension === null) return dates;
+  return {
+    availableFrom: dates.availableFrom,
+    dueAt: laterOf(dates.dueAt, extension.dueAt),
+    untilAt: laterOf(laterOf(dates.untilAt, extension.untilAt), extension.dueAt),
+    attemptsMax: dates.attemptsMax === null ? null : dates.attemptsMax + extension.extraAttempts,
+  };
+}
+
+/** The later of the two dates. If there is no date for everyone, there is no limit to extend. */
+function laterOf(everybodys: number | null, own: number | null): number | null {
+  return everybodys === null || own === null ? everybodys : Math.max(everybodys, own);
+}
+
+/** What an extension still adds to the current dates. Null for each date that gains no time. */
+export function datesGained(
+  dates: Pick<AssignmentDates, "dueAt" | "untilAt">,
+  extension: Pick<Extension, "dueAt" | "untilAt">,
+): Pick<Extension, "dueAt" | "untilAt"> {
+  const gained = (everybodys: number | null, own: number | null) =>
+    everybodys !== null && own !== null && own > everybodys ? own : null;
+  return {
+    dueAt: gained(dates.dueAt, extension.dueAt),
+    untilAt: gained(dates.untilAt, extension.untilAt),
+  };
+}
+
+/** Where a moment falls. The exact millisecond of a deadline still counts as on time. */
+export type Window = "upcoming" | "open" | "late" | "closed";
+
+export function windowAt(dates: AssignmentDates, now: number): Window {
+  if (dates.availableFrom !== null && now < dates.availableFrom) return "upcoming";
+  if (dates.untilAt !== null && now > dates.untilAt) return "closed";
+  return isLate(dates.dueAt, now) ? "late" : "open";
+}
+
+/** Whether a submission received at `receivedAt` is late. The exact millisecond of the due date is on time. */
+export function isLate(dueAt: number | null, receivedAt: number): boolean {
+  return dueAt !== null && receivedAt > dueAt;
+}
+
+/** The moment from which missing work counts as missing, or null for never. */
+export function missingAfter({ dueAt, untilAt }: Pick<AssignmentDates, "dueAt" | "untilAt">): number | null {
+  return dueAt ?? untilAt;
+}
+
+/** What decides whether work was for a student. */
+export interface Membership {
+  /** When they joined the course. */
+  readonly since: number;
+  /** Whether groups submit and they are in none. */
+  readonly lacksGroup: boolean;
+}
+
+/**
+ * Whether a student could have submitted in time. Work that they couldn't submit is never missing: what was due before
+ * they joined the course, and group work while they have no group.
+ */
+export function isExpectedOf(
+  { since, lacksGroup }: Membership,
+  dates: Pick<AssignmentDates, "dueAt" | "untilAt">,
+): boolean {
+  const after = missingAfter(dates);
+  return !lacksGroup && (after === null || since <= after);
+}
+
+/** Refuses dates that contradict each other, and names each field that would have to change. */
+export function requireConsistentDates(dates: Omit<AssignmentDates, "attemptsMax">): void {
+  const problems = dateProblems(dates);
+  if (problems.length === 0) return;
+  throw new Refusal("invalid_input", problems.map(({ message }) => message).join(" "), { problems });
+}
+
+export function dateProblems({
+  availableFrom,
+  dueAt,
+  untilAt,
+}: Omit<AssignmentDates, "attemptsMax">): Problem[] {
+  const problems: Problem[] = [];
+  if (availableFrom !== null && dueAt !== null && dueAt <= availableFrom)
+    problems.push({
+      field: "dueAt",
+      message:
+        "Students can't see the assignment before its due date. Choose a later due date, or make it available earlier.",
+    });
+  if (untilAt !== null && dueAt !== null && untilAt < dueAt)
+    problems.push({
+      field: "untilAt",
+      message: "The closing date is before the due date. Choose the due date or later.",
+    });
+  if (availableFrom !== null && untilAt !== null && dueAt === null && untilAt <= availableFrom)
+    problems.push({
+      field: "untilAt",
+      message: "The closing date is before students can see the assignment. Choose a later one.",
+    });
+  return problems;
+}

@@ -1,0 +1,59 @@
+/** Upcoming due dates, for reminders. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { type DueDate, markKey, unmarked } from "#slices/courses/api.ts";
+import { markedAssignments, marksOfStudents } from "../grading/marks.ts";
+import type { AssignmentsTables } from "../tables.ts";
+
+/**
+ * Due dates of published assignments after `from` and up to `to`, for everyone or from an extension. Earliest first, at
+ * most `limit` of each kind.
+ */
+export async function datesDueBetween(
+  database: Database,
+  { from, to, limit }: { readonly from: number; readonly to: number; readonly limit: number },
+): Promise<DueDate[]> {
+  const db = tablesOf<AssignmentsTables>(database);
+  const common = await db
+    .selectFrom("assignments")
+    .select(["id", "course_id as courseId", "due_at as dueAt"])
+    .where("published", "=", 1)
+    .where("due_at", ">", from)
+    .where("due_at", "<=", to)
+    .orderBy("due_at")
+    .limit(limit)
+    .execute();
+  const own = await db
+    .selectFrom("assignment_extensions")
+    .innerJoin("assignments", "assignments.id", "assignment_extensions.assignment_id")
+    .select([
+      "assignments.id as id",
+      "assignments.course_id as courseId",
+      "assignment_extensions.due_at as dueAt",
+    ])
+    .distinct()
+    .where("assignments.published", "=", 1)
+    // An extension that ends before the date for everyone has no effect.
+    .whereRef("assignment_extensions.due_at", ">", "assignments.due_at")
+    .where("assignment_extensions.due_at", ">", from)
+    .where("assignment_extensions.due_at", "<=", to)
+    .orderBy("assignment_extensions.due_at")
+    .limit(limit)
+    .execute();
+  return [...common, ...own].flatMap(({ dueAt, ...rest }) => (dueAt === null ? [] : [{ ...rest, dueAt }]));
+}
+
+/** The students with this due date who have no current submission. */
+export async function studentsOwing(
+  database: Database,
+  { id, courseId, dueAt }: DueDate,
+  studentIds: readonly string[],
+): Promise<string[]> {
+  // The date may have changed since the reminder was planned.
+  const assignment = (await markedAssignments(database, courseId)).find((each) => each.id === id);
+  if (assignment === undefined) return [];
+  const marks = await marksOfStudents(database, { courseId, studentIds });
+  return studentIds.filter((studentId) => {
+    const { isHandedIn, isExpected, ownDueAt } = marks.get(markKey(id, studentId)) ?? unmarked;
+    return isExpected && !isHandedIn && (ownDueAt ?? assignment.dueAt) === dueAt;
+  });
+}

@@ -1,0 +1,75 @@
+/**
+ * Late deductions that no longer match the dates. A deduction is fixed when the work is graded. If the due date, an
+ * extension or the late policy changes later, this finds the grades that would be different today.
+ */
+import type { Kysely } from "kysely";
+import { courseTimeZone } from "#slices/courses/api.ts";
+import { afterLateness } from "../grading/grade-writer.ts";
+import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
+import { datesOf } from "./extensions.ts";
+import { latePolicyOf, reductionPercent } from "./late-policy.ts";
+
+export interface OutdatedDeduction {
+  readonly grade: GradesTable;
+  /** The late deduction by today's dates and policy, in percent. */
+  readonly percent: number;
+  readonly dueAt: number | null;
+  /** The points after the deduction. */
+  readonly hundredths: number;
+}
+
+/**
+ * The grades of an assignment with an outdated late deduction, in a fixed order. None while names are hidden: by moving
+ * the due date and counting, graders could find out when each student submitted.
+ */
+export async function outdatedDeductions(
+  db: Kysely<AssignmentsTables>,
+  assignment: AssignmentsTable,
+): Promise<OutdatedDeduction[]> {
+  if ((await pseudonymKeyOf(db, assignment.id)) !== null) return [];
+  const rows = await db
+    .selectFrom("grades")
+    .innerJoin("submissions", "submissions.id", "grades.submission_id")
+    .innerJoin("submission_attempts", (join) =>
+      join
+        .onRef("submission_attempts.submission_id", "=", "grades.submission_id")
+        .onRef("submission_attempts.attempt", "=", "grades.attempt"),
+    )
+    .leftJoin("assignment_extensions", (join) =>
+      join
+        .onRef("assignment_extensions.assignment_id", "=", "grades.assignment_id")
+        .on((each) =>
+          each(
+            "assignment_extensions.owner_key",
+            "=",
+            each.fn.coalesce("submissions.group_id", "submissions.student_id"),
+          ),
+        ),
+    )
+    .selectAll("grades")
+    .select([
+      "submission_attempts.received_at as receivedAt",
+      "assignment_extensions.due_at as ownDueAt",
+      "assignment_extensions.until_at as ownUntilAt",
+    ])
+    .where("grades.assignment_id", "=", assignment.id)
+    .orderBy("grades.submission_id")
+    .orderBy("grades.student_id")
+    .execute();
+  const policy = latePolicyOf(assignment);
+  const timeZone = await courseTimeZone(db, assignment.course_id);
+  return rows.flatMap(({ receivedAt, ownDueAt, ownUntilAt, ...grade }) => {
+    const own = { due_at: ownDueAt, until_at: ownUntilAt, extra_attempts: 0 };
+    const { dueAt } = datesOf(assignment, own);
+    const percent = reductionPercent(policy, { dueAt, receivedAt, timeZone });
+    if (percent === grade.late_percent || isWaived(grade, percent)) return [];
+    const hundredths = afterLateness(grade.raw_hundredths ?? grade.points_hundredths, percent);
+    return [{ grade, percent, dueAt, hundredths }];
+  });
+}
+
+/** A grader's waiver stays. If we don't know whether there was one, nothing more is deducted. */
+function isWaived({ late_waived, late_percent }: GradesTable, percent: number): boolean {
+  return late_waived === 1 || (late_waived === null && late_percent === 0 && percent > 0);
+}

@@ -1,0 +1,68 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { groupsByIds } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { teachesAssignment } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import {
+  type AssignmentExtensionsTable,
+  type AssignmentsTable,
+  type AssignmentsTables,
+  operation,
+} from "../tables.ts";
+import { datesGained } from "./dates.ts";
+import { Extension } from "./extension-schema.ts";
+
+/** Lists the extensions of an assignment, in the order in which they were first granted. */
+export const listExtensions = operation({
+  name: "assignments.listExtensions",
+  summary: "Lists the extensions for an assignment.",
+  kind: "read",
+  input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
+  output: pageOf(Extension),
+  policy: teachesAssignment,
+  async handle({ input, found: { row: assignment }, db }) {
+    const select = db
+      .selectFrom("assignment_extensions")
+      .selectAll()
+      .where("assignment_id", "=", input.assignmentId);
+    const page = await pageById(select, input, "oldest first");
+    return { ...page, items: await extensionsAsSeen(db, assignment, page.items) };
+  },
+});
+
+/**
+ * The rows of one assignment for the API. They name people even if grading is anonymous, because an extension is given
+ * to a person for a personal reason. So nothing that graders see of anonymous work may be linked to them.
+ */
+export async function extensionsAsSeen(
+  db: Kysely<AssignmentsTables>,
+  assignment: Pick<AssignmentsTable, "group_set_id" | "due_at" | "until_at">,
+  rows: readonly AssignmentExtensionsTable[],
+): Promise<Extension[]> {
+  const isOfGroups = assignment.group_set_id !== null;
+  const everybodys = { dueAt: assignment.due_at, untilAt: assignment.until_at };
+  const owners = rows.map(({ owner_key }) => owner_key);
+  const groups = await groupsByIds(db, isOfGroups ? owners : []);
+  const people = await peopleByIds(db, [
+    ...(isOfGroups ? [] : owners),
+    ...rows.map(({ updated_by }) => updated_by),
+  ]);
+  const names = isOfGroups ? groups : people;
+  return rows.map((row) => {
+    return {
+      extensionId: row.id,
+      assignmentId: row.assignment_id,
+      studentId: isOfGroups ? null : row.owner_key,
+      groupId: isOfGroups ? row.owner_key : null,
+      name: names.get(row.owner_key)?.name ?? "",
+      ...datesGained(everybodys, { dueAt: row.due_at, untilAt: row.until_at }),
+      extraAttempts: row.extra_attempts,
+      reason: row.reason,
+      version: row.version,
+      updatedBy: { personId: row.updated_by, name: people.get(row.updated_by)?.name ?? "" },
+      updatedAt: row.updated_at,
+    };
+  });
+}

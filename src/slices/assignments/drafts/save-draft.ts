@@ -1,0 +1,40 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { handsInAssignment } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import { Draft, draftVersionField, textAnswerField } from "../submissions/submission-schema.ts";
+import { loadSubmissionContext, openRefusals, requireOpen } from "../submissions/submitting.ts";
+import { operation } from "../tables.ts";
+import { draftOf, draftRow, requireDraftVersion, touchDraft } from "./drafts.ts";
+
+/** Saves the text of a draft. The version protects changes from another window or device. */
+export const saveDraft = operation({
+  name: "assignments.saveDraft",
+  summary: "Saves the text of your draft.",
+  kind: "command",
+  input: z.strictObject({
+    assignmentId: assignmentIdField,
+    text: textAnswerField,
+    version: draftVersionField,
+  }),
+  output: Draft,
+  policy: handsInAssignment,
+  refusals: {
+    stale_version: "conflict",
+    no_text: "failed_precondition",
+    ...openRefusals,
+  },
+  async handle({ input, found, actor, tx, now }) {
+    const { personId } = personOf(actor);
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    requireOpen(submitter, now);
+    // A text from when it was still accepted can be removed.
+    if (submitter.assignment.accepts_text === 0 && input.text.trim() !== "")
+      throw new Refusal("no_text", "This assignment accepts only files, no text.");
+    const row = await draftRow(tx, submitter);
+    requireDraftVersion(row, input.version);
+    await touchDraft({ tx, now }, submitter, personId, row, input.text);
+    return draftOf(tx, submitter);
+  },
+});

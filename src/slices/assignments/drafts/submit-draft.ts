@@ -1,0 +1,85 @@
+import { z } from "zod";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { latePercentAt, requireSeen } from "../deadlines/late-now.ts";
+import { handsInAssignment } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import { signerOf } from "../submissions/signing.ts";
+import {
+  draftVersionField,
+  SubmissionReceipt,
+  seenLatePercentField,
+} from "../submissions/submission-schema.ts";
+import {
+  handInRefusals,
+  loadSubmissionContext,
+  requireOpen,
+  takeAttempt,
+} from "../submissions/submitting.ts";
+import { type AssignmentsTable, operation, type SubmissionDraftFilesTable } from "../tables.ts";
+import { requireAccepted } from "./accepted-files.ts";
+import { draftFiles, draftRow, filesInDraft, requireDraftVersion, touchDraft } from "./drafts.ts";
+
+/**
+ * Submits the draft as the next attempt and empties it. The version is the one on the screen, so a double click or
+ * another window doesn't create a second attempt.
+ */
+export const submitDraft = operation({
+  name: "assignments.submitDraft",
+  summary: "Submits your draft, and returns a signed receipt with hashes of the files and text.",
+  kind: "command",
+  input: z.strictObject({
+    assignmentId: assignmentIdField,
+    version: draftVersionField,
+    seenLatePercent: seenLatePercentField,
+  }),
+  output: SubmissionReceipt,
+  policy: handsInAssignment,
+  refusals: {
+    ...handInRefusals,
+    stale_version: "conflict",
+    late_now: "failed_precondition",
+    nothing_to_hand_in: "failed_precondition",
+    too_many_files: "failed_precondition",
+    no_text: "failed_precondition",
+    unsupported_type: "unsupported_type",
+    upload_expired: "failed_precondition",
+  },
+  prepare: async ({ services }) => ({ sign: signerOf(services) }),
+  async handle({ input, found, actor, tx, now, newId, random, emit, blobs, facts }) {
+    const { personId } = personOf(actor);
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    requireOpen(submitter, now);
+    const row = await draftRow(tx, submitter);
+    requireDraftVersion(row, input.version);
+    const files = await filesInDraft(tx, submitter);
+    const text = row === undefined || row.text.trim() === "" ? null : row.text;
+    requireWork(submitter.assignment, files, text);
+    if (input.seenLatePercent !== undefined)
+      requireSeen(await latePercentAt(tx, submitter, now), input.seenLatePercent);
+    const context = { tx, now, newId, random, emit, blobs };
+    const receipt = await takeAttempt(context, submitter, personId, { files, text }, facts.sign);
+    await draftFiles.remove({ tx, blobs }, files);
+    await touchDraft({ tx, now }, submitter, personId, row, "");
+    return receipt;
+  },
+});
+
+/** The draft may contain something that was allowed earlier but isn't now. */
+function requireWork(
+  assignment: AssignmentsTable,
+  files: readonly SubmissionDraftFilesTable[],
+  text: string | null,
+): void {
+  if (files.length === 0 && text === null)
+    throw new Refusal("nothing_to_hand_in", "Your draft is empty. Add a file or write something first.");
+  if (files.length > assignment.files_max)
+    throw new Refusal(
+      "too_many_files",
+      `This assignment now accepts only ${assignment.files_max} files. Remove some from your draft, then submit it.`,
+    );
+  if (text !== null && assignment.accepts_text === 0)
+    throw new Refusal("no_text", "This assignment now accepts only files. Delete the text, then submit.");
+  for (const file of files) requireAccepted(fileOf(file), assignment);
+}

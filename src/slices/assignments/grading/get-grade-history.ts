@@ -1,0 +1,90 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { gradesSubmission } from "../policy.ts";
+import { levelReader } from "../rubrics/rubrics.ts";
+import { submissionIdField } from "../submissions/submission-schema.ts";
+import { type AssignmentsTables, operation } from "../tables.ts";
+import { GradeChange } from "./grading-schema.ts";
+import { fromHundredths } from "./points.ts";
+import { nameView, pseudonymKeyOf } from "./pseudonyms.ts";
+
+/** The points before each change, without the late deduction, for graders who don't see names. */
+async function rawBefore(
+  db: Kysely<AssignmentsTables>,
+  submissionId: string,
+): Promise<ReadonlyMap<string, number>> {
+  const changes = await db
+    .selectFrom("grade_changes")
+    .select(["id", "student_id", "raw_hundredths"])
+    .where("submission_id", "=", submissionId)
+    .orderBy("id")
+    .execute();
+  const latest = new Map<string, number>();
+  const before = new Map<string, number>();
+  for (const { id, student_id, raw_hundredths } of changes) {
+    const raw = latest.get(student_id);
+    if (raw !== undefined) before.set(id, raw);
+    latest.set(student_id, raw_hundredths);
+  }
+  return before;
+}
+
+/** Lists the changes of a grade, newest first: who, when, from what to what, and why. */
+export const getGradeHistory = operation({
+  name: "assignments.getGradeHistory",
+  summary: "Lists all changes to a submission's grade: who made them, when, and why.",
+  kind: "read",
+  input: z.strictObject({ submissionId: submissionIdField, ...pageFields }),
+  output: pageOf(GradeChange),
+  policy: gradesSubmission,
+  async handle({ input, found: { row: work }, db }) {
+    const { student_id: studentId, assignment_id: assignmentId } = work;
+    let select = db.selectFrom("grade_changes").selectAll().where("submission_id", "=", input.submissionId);
+    // One line for each member would reveal the group.
+    if ((await pseudonymKeyOf(db, assignmentId)) !== null)
+      select = select.where("student_id", "=", studentId);
+    const page = await pageById(select, input, "newest first");
+    const [first] = page.items;
+    if (first === undefined) return { items: [], nextCursor: null };
+    const people = await peopleByIds(
+      db,
+      page.items.map((row) => row.changed_by),
+    );
+    const names = await nameView(
+      db,
+      first.assignment_id,
+      page.items.map((row) => row.student_id),
+    );
+    const levels = await levelReader(db, page.items);
+    const before = names.hidesNames ? await rawBefore(db, input.submissionId) : null;
+    const seen = page.items.map((row) =>
+      before === null
+        ? row
+        : {
+            ...row,
+            from_hundredths: row.from_hundredths === null ? null : (before.get(row.id) ?? null),
+            to_hundredths: row.raw_hundredths,
+            late_percent: 0,
+          },
+    );
+    return {
+      ...page,
+      items: seen.map((row) => ({
+        kind: row.kind,
+        studentId: names.idOf(row.student_id),
+        attempt: names.attemptOf(row.attempt),
+        pointsBefore: row.from_hundredths === null ? null : fromHundredths(row.from_hundredths),
+        points: fromHundredths(row.to_hundredths),
+        rawPoints: fromHundredths(row.raw_hundredths),
+        latePercent: row.late_percent,
+        levels: levels(row),
+        feedback: row.feedback,
+        reason: row.reason,
+        changedBy: { personId: row.changed_by, name: people.get(row.changed_by)?.name ?? "" },
+        changedAt: row.changed_at,
+      })),
+    };
+  },
+});

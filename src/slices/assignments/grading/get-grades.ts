@@ -1,0 +1,112 @@
+import { z } from "zod";
+import { isLookedAs } from "#kernel/access/view.ts";
+import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { courseIdField, idField, markKey, teaches } from "#slices/courses/api.ts";
+import { gradeOf, gradeParts } from "../assignment/assignments.ts";
+import { takesPartInCourse } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import { workThatCounts } from "../submissions/belonging.ts";
+import { GradeEntry } from "../submissions/submission-schema.ts";
+import { operation } from "../tables.ts";
+import { hiddenAssignments, hiddenNames, openNames, pseudonymKeys } from "./pseudonyms.ts";
+
+/** Lists grades: all of the course for instructors, and for students their own released ones. */
+export const getGrades = operation({
+  name: "assignments.getGrades",
+  summary: "Lists the grades of a course: all of them for instructors, your own released ones otherwise.",
+  kind: "read",
+  input: z.strictObject({
+    courseId: courseIdField,
+    assignmentId: assignmentIdField.optional(),
+    studentId: idField("one student, for instructors").optional(),
+    ...pageFields,
+  }),
+  output: pageOf(GradeEntry),
+  policy: takesPartInCourse,
+  async handle({ input, found: { access }, actor, db }) {
+    const { courseId, assignmentId, studentId } = input;
+    let select = db
+      .selectFrom("grades")
+      .innerJoin("assignments", "assignments.id", "grades.assignment_id")
+      .selectAll("grades")
+      .select(["assignments.title as title", "assignments.points_max_hundredths as hundredthsMax"])
+      .where("grades.course_id", "=", courseId)
+      .orderBy("grades.submission_id")
+      .orderBy("grades.student_id");
+    const isStaff = teaches(access);
+    if (!isStaff)
+      select = select
+        .where("grades.student_id", "=", personOf(actor).personId)
+        .where("grades.released_at", "is not", null);
+    if (isLookedAs(actor))
+      select = select.where("grades.assignment_id", "not in", hiddenAssignments(db, courseId));
+    if (studentId !== undefined) {
+      select = select.where("grades.student_id", "=", studentId);
+      // Asking for one student's grades would reveal whose they are.
+      if (isStaff) select = select.where("grades.assignment_id", "not in", hiddenAssignments(db, courseId));
+    }
+    if (isStaff)
+      // One grade for each member would reveal the group.
+      select = select.where((each) =>
+        each.or([
+          each("grades.assignment_id", "not in", hiddenAssignments(db, courseId)),
+          each.exists(
+            each
+              .selectFrom("submissions")
+              .select("submissions.id")
+              .whereRef("submissions.id", "=", "grades.submission_id")
+              .whereRef("submissions.student_id", "=", "grades.student_id"),
+          ),
+        ]),
+      );
+    if (assignmentId !== undefined) select = select.where("grades.assignment_id", "=", assignmentId);
+    if (input.cursor !== undefined) {
+      const [after, afterStudent] = decodeCursor(input.cursor, ["text", "text"]);
+      select = select.where((each) =>
+        each.or([
+          each("grades.submission_id", ">", after),
+          each.and([each("grades.submission_id", "=", after), each("grades.student_id", ">", afterStudent)]),
+        ]),
+      );
+    }
+    const rows = await select.limit(input.limit + 1).execute();
+    const parts = await gradeParts(
+      db,
+      rows,
+      rows.map((row) => row.student_id),
+    );
+    const open = openNames(parts.people);
+    const keys = isStaff
+      ? await pseudonymKeys(
+          db,
+          rows.map((row) => row.assignment_id),
+        )
+      : new Map<string, string>();
+    const namesOf = (assignmentId: string) => {
+      const key = keys.get(assignmentId);
+      return key === undefined ? open : hiddenNames(key);
+    };
+    const page = cutPage(
+      rows,
+      input.limit,
+      (row) => [row.submission_id, row.student_id],
+      ({ title, hundredthsMax, ...row }) => ({
+        assignmentId: row.assignment_id,
+        assignmentTitle: title,
+        submissionId: row.submission_id,
+        studentId: namesOf(row.assignment_id).idOf(row.student_id),
+        studentName: namesOf(row.assignment_id).nameOf(row.student_id),
+        grade: gradeOf(row, hundredthsMax, parts, namesOf(row.assignment_id)),
+      }),
+    );
+    if (isStaff) return page;
+    // Someone who has moved to another group can have two grades for an assignment. Only one counts.
+    const { personId } = personOf(actor);
+    const assignments = [...new Set(page.items.map((each) => each.assignmentId))];
+    const counted = await workThatCounts(db, { assignments, studentIds: [personId] });
+    const isCounted = (each: GradeEntry) =>
+      counted.get(markKey(each.assignmentId, personId))?.submissionId === each.submissionId;
+    return { ...page, items: page.items.filter(isCounted) };
+  },
+});

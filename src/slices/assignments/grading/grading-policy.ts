@@ -1,0 +1,85 @@
+/** Who may do what with grades, appeals and feedback files. */
+
+import { tablesOf } from "#engines/store/port.ts";
+import { withFact, withReasons } from "#kernel/access/explain-policy.ts";
+import {
+  allow,
+  both,
+  type Decision,
+  denyForbidden,
+  denyNotFound,
+  isPerson,
+  type Question,
+} from "#kernel/declare/policy.ts";
+import { type FoundRow, idField, studies, teaches } from "#slices/courses/api.ts";
+import { mayGradeSubmission, maySeeSubmission, submissionRows } from "../policy.ts";
+import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
+
+export const appealIdField = idField("the regrade request");
+export const feedbackFileIdField = idField("the returned file");
+
+/** The regrade requests for a submission. */
+export const appealRows = submissionRows.child({
+  table: "appeals",
+  noun: "appeal",
+  idField: "appealId",
+  called: "this regrade request",
+  parentId: (row) => row.submission_id,
+});
+
+const feedbackFileRows = submissionRows.child({
+  table: "feedback_files",
+  noun: "file",
+  idField: "feedbackFileId",
+  parentId: (row) => row.submission_id,
+});
+
+async function hasReleasedGrade(
+  found: FoundRow<SubmissionsTable>,
+  question: Question<unknown>,
+): Promise<Decision> {
+  const { row, access } = found;
+  const grades = await tablesOf<AssignmentsTables>(question.database)
+    .selectFrom("grades")
+    .select(["student_id", "released_at"])
+    .where("submission_id", "=", row.id)
+    .execute();
+  if (grades.length === 0) return denyNotFound("submission");
+  const seen = await maySeeSubmission(found, question);
+  if (!seen.allowed) return seen;
+  const own = grades.find(({ student_id }) => isPerson(question.actor, student_id));
+  const released = own !== undefined && own.released_at !== null;
+  const denial = teaches(access)
+    ? denyForbidden("Students request regrades, and instructors answer them.")
+    : denyNotFound("submission");
+  const decision = studies(access) && released ? allow : denial;
+  const facts = own === undefined ? { ownGrade: false } : { ownGrade: true, released };
+  return both(seen, withFact(decision, "submission", row.id, facts));
+}
+
+/** The student whose released grade it is. For them, a private grade doesn't exist. */
+export const ownsGrade = submissionRows.policy("is the student who got the released grade", hasReleasedGrade);
+
+/** Anyone who may grade the submission that the appeal is about. */
+export const gradesAppeal = appealRows.policy(
+  "teaches the course of the regrade request",
+  (found, question) => mayGradeSubmission({ ...found, row: found.parent }, question),
+);
+
+/** Anyone who may grade the submission that the file belongs to. */
+export const gradesFeedbackFile = feedbackFileRows.policy(
+  "teaches the submission's course",
+  (found, question) => mayGradeSubmission({ ...found, row: found.parent }, question),
+);
+
+/** Instructors, and the students it counts for once their grade is released. */
+export const seesFeedbackFile = feedbackFileRows.policy(
+  "teaches the submission's course, or got the file back with a released grade",
+  async (found, question) => {
+    const work = { ...found, row: found.parent };
+    const graded = await mayGradeSubmission(work, question);
+    if (graded.allowed) return graded;
+    const owned = withReasons(await hasReleasedGrade(work, question), graded);
+    return owned.allowed ? owned : withReasons(denyNotFound("file"), owned);
+  },
+);

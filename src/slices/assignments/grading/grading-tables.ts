@@ -1,0 +1,180 @@
+/** The rows of grading: rubrics, grades, releases, appeals and saved comments. Points are whole hundredths. */
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+import type { TableFacts } from "#kernel/declare/slice.ts";
+
+/** Each change of a rubric is a new row, so that old grades stay readable. */
+export interface RubricsTable {
+  assignment_id: string;
+  version: number;
+  course_id: string;
+  /** JSON: criteria with their levels. Empty if there is no rubric. */
+  criteria: string;
+  /** The sum of the best levels. */
+  points_max_hundredths: number;
+  /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
+  state: "proposed" | "applying" | "current" | "past";
+  /** Grades by the previous rubric: how many there are, and how many have been processed. */
+  marks: number;
+  marks_done: number;
+  made_by: string;
+  made_at: number;
+  applied_at: number | null;
+}
+
+/** How an assignment is graded. Without a row, the defaults apply. */
+export interface AssignmentGradingTable {
+  assignment_id: string;
+  course_id: string;
+  marking: "single" | "double_blind" | "second_reads_first";
+  /** Days after a release in which students may appeal. Null if they can't. */
+  appeal_days: number | null;
+  /** The key for pseudonyms. Null if names were never hidden. */
+  pseudonym_key: string | null;
+  names_shown_at: number | null;
+  names_shown_by: string | null;
+  names_shown_reason: string | null;
+  version: number;
+  updated_by: string;
+  updated_at: number;
+}
+
+/** The two graders of an assignment. If none are named, everyone who teaches the course can grade. */
+export interface AssignmentMarkersTable {
+  assignment_id: string;
+  place: "first" | "second";
+  marker_id: string;
+}
+
+/** The grade of one of two graders, kept apart from the other one and the final grade. */
+export interface MarksTable {
+  submission_id: string;
+  place: "first" | "second";
+  assignment_id: string;
+  course_id: string;
+  marker_id: string;
+  attempt: number;
+  points_hundredths: number;
+  /** JSON: the chosen levels with comments. Null if graded by points. */
+  levels: string | null;
+  rubric_version: number | null;
+  feedback: string;
+  marked_at: number;
+}
+
+/** The history of grades. Rows are only added, never changed. */
+export interface GradeChangesTable {
+  id: string;
+  submission_id: string;
+  student_id: string;
+  assignment_id: string;
+  course_id: string;
+  kind: "graded" | "agreed" | "rubric" | "released" | "hidden" | "lateness";
+  attempt: number;
+  from_hundredths: number | null;
+  to_hundredths: number;
+  raw_hundredths: number;
+  late_percent: number;
+  levels: string | null;
+  rubric_version: number | null;
+  feedback: string;
+  reason: string;
+  changed_by: string;
+  changed_at: number;
+}
+
+/** Grades that were released or hidden together. */
+export interface GradeReleasesTable {
+  id: string;
+  assignment_id: string;
+  course_id: string;
+  kind: "release" | "hide";
+  /** The release that a `hide` undoes. Null if it hides chosen grades. */
+  undoes: string | null;
+  /** JSON: the ids of the chosen submissions. Null for all. */
+  chosen: string | null;
+  reason: string;
+  total: number;
+  done: number;
+  finished_at: number | null;
+  made_by: string;
+  made_at: number;
+}
+
+export interface AppealsTable {
+  id: string;
+  submission_id: string;
+  student_id: string;
+  assignment_id: string;
+  course_id: string;
+  /** The release that the appeal is about. */
+  released_at: number;
+  points_hundredths: number;
+  reason: string;
+  state: "open" | "answered";
+  outcome: "changed" | "unchanged" | null;
+  answer: string;
+  opened_at: number;
+  answered_by: string | null;
+  answered_at: number | null;
+  /** Whether the student may appeal again against the same release. */
+  reopened: 0 | 1;
+  version: number;
+  updated_by: string;
+  updated_at: number;
+}
+
+/** A feedback file from a grader. */
+export interface FeedbackFilesTable extends FileColumns {
+  id: string;
+  submission_id: string;
+  assignment_id: string;
+  course_id: string;
+  added_by: string;
+  added_at: number;
+}
+
+/** A comment that a grader saved to use again. */
+export interface GradingCommentsTable {
+  id: string;
+  owner_id: string;
+  text: string;
+  created_at: number;
+}
+
+export interface GradingTables {
+  rubrics: RubricsTable;
+  assignment_grading: AssignmentGradingTable;
+  assignment_markers: AssignmentMarkersTable;
+  marks: MarksTable;
+  grade_changes: GradeChangesTable;
+  grade_releases: GradeReleasesTable;
+  appeals: AppealsTable;
+  feedback_files: FeedbackFilesTable;
+  grading_comments: GradingCommentsTable;
+}
+
+/** All tables, with the columns that contain personal data. */
+export const gradingTables: Readonly<Record<keyof GradingTables, TableFacts>> = {
+  rubrics: { personal: ["made_by"] },
+  assignment_grading: { personal: ["names_shown_by", "names_shown_reason", "updated_by"] },
+  assignment_markers: { personal: ["marker_id"] },
+  marks: { personal: ["marker_id", "points_hundredths", "levels", "feedback"] },
+  grade_changes: {
+    personal: [
+      "student_id",
+      "from_hundredths",
+      "to_hundredths",
+      "raw_hundredths",
+      "levels",
+      "feedback",
+      "reason",
+      "changed_by",
+    ],
+  },
+  grade_releases: { personal: ["reason", "made_by"] },
+  appeals: {
+    personal: ["student_id", "points_hundredths", "reason", "answer", "answered_by", "updated_by"],
+  },
+  feedback_files: { personal: ["file_name", "added_by"] },
+  grading_comments: { personal: ["owner_id", "text"] },
+};

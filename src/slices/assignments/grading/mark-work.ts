@@ -1,0 +1,123 @@
+/** What one grade and the final grade of two graders have in common. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { idField, nextVersion, versionField } from "#slices/courses/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
+import { requireUnchanged } from "../submissions/changed-work.ts";
+import {
+  feedbackField,
+  pointsField,
+  type SubmittedWork,
+  submissionIdField,
+} from "../submissions/submission-schema.ts";
+import { workOf } from "../submissions/work.ts";
+import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
+import {
+  adjustedBy,
+  type GivenMark,
+  type GradeContext,
+  type PlannedGrade,
+  putGrades,
+  requireGradable,
+} from "./grade-writer.ts";
+import {
+  adjustmentsMax,
+  ChosenLevelInput,
+  criteriaMax,
+  type Marking,
+  reasonField,
+} from "./grading-schema.ts";
+import { gradingRow } from "./grading-settings.ts";
+import { type NameView, nameView } from "./pseudonyms.ts";
+
+export const MarkInput = z.strictObject({
+  submissionId: submissionIdField,
+  studentId: idField("the student, to make sure that the grade goes to the right person").optional(),
+  points: pointsField.optional(),
+  levels: z
+    .array(ChosenLevelInput)
+    .max(criteriaMax)
+    .optional()
+    .meta({ description: "A level for each criterion of the rubric, instead of points." }),
+  feedback: feedbackField.default(""),
+  version: versionField("the submission"),
+  reason: reasonField.default(""),
+  replacesLevels: z.boolean().default(false).meta({
+    description: "With points: whether they can replace a grade given with the rubric.",
+  }),
+  waivesLateness: z.boolean().default(false).meta({
+    description: "Whether to skip the late deduction for this submission.",
+  }),
+  adjustments: z
+    .array(z.strictObject({ studentId: idField("the member"), points: pointsField }))
+    .max(adjustmentsMax)
+    .default([])
+    .meta({ description: "For group work: members whose points differ from the group's." }),
+});
+export type MarkInput = z.output<typeof MarkInput>;
+
+/** Reasons to refuse a grade. */
+export const markRefusals = {
+  stale_version: "conflict",
+  rubric_changing: "conflict",
+  withdrawn: "failed_precondition",
+  graded_by_rubric: "failed_precondition",
+  not_marker: "forbidden",
+} as const;
+
+export interface WorkToMark {
+  readonly work: SubmissionsTable;
+  readonly assignment: AssignmentsTable;
+  readonly names: NameView;
+  readonly marking: Marking;
+}
+
+/** The submission to grade. Refuses if there is nothing to grade, or if it has changed since the grader saw it. */
+export async function workToMark(
+  tx: Kysely<AssignmentsTables>,
+  work: SubmissionsTable,
+  { studentId, version }: MarkInput,
+): Promise<WorkToMark> {
+  const names = await nameView(tx, work.assignment_id, [work.student_id]);
+  requireGradable(work, { studentId, names });
+  await requireUnchanged(tx, work, { seen: version, names });
+  const assignment = await assignmentRow(tx, work.assignment_id);
+  const { marking } = await gradingRow(tx, assignment);
+  return { work, assignment, names, marking };
+}
+
+/** Makes this the grade of everyone the submission counts for. */
+export async function gradeWork(
+  context: GradeContext,
+  { work, assignment, names }: WorkToMark,
+  given: Pick<MarkInput, "adjustments" | "reason" | "waivesLateness"> & {
+    readonly mark: GivenMark;
+    readonly kind: PlannedGrade["kind"];
+  },
+): Promise<void> {
+  const hundredthsMax = assignment.points_max_hundredths;
+  const adjusted = await adjustedBy(context.tx, work, given.adjustments, { names, hundredthsMax });
+  await putGrades(context, { ...given, assignment, work, adjusted });
+}
+
+/** The graded submission with its version increased, so that others who have it open notice. */
+export async function markedWork(
+  { tx, by, now }: Pick<GradeContext, "tx" | "by" | "now">,
+  { work, assignment }: WorkToMark,
+): Promise<SubmittedWork> {
+  const moved = nextVersion(work, by, now);
+  await tx.updateTable("submissions").set(moved).where("id", "=", work.id).execute();
+  const [output] = await workOf(tx, assignment, [{ ...work, ...moved }]);
+  return present(output, "one row makes one submission");
+}
+
+/** Which of the two grades exist, who gave them and for which attempt. */
+export async function marksGiven(tx: Kysely<AssignmentsTables>, submissionId: string) {
+  return tx
+    .selectFrom("marks")
+    .select(["place", "marker_id as markerId", "attempt"])
+    .where("submission_id", "=", submissionId)
+    .orderBy("place")
+    .execute();
+}

@@ -1,0 +1,96 @@
+/** What is left to do in courses: submissions to grade, grades to release, and grades that someone hasn't seen yet. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import {
+  type GraderQuestion,
+  markKey,
+  type NewGrade,
+  type NewGradesQuestion,
+  type WaitingWork,
+} from "#slices/courses/api.ts";
+import { workThatCounts } from "../submissions/belonging.ts";
+import type { AssignmentsTables } from "../tables.ts";
+import { pseudonymKeys } from "./pseudonyms.ts";
+
+/** The assignments with something to do, longest waiting first. */
+export async function waitingWork(
+  database: Database,
+  { taught, managed, limit }: GraderQuestion,
+): Promise<WaitingWork[]> {
+  const rows = await tablesOf<AssignmentsTables>(database)
+    .selectFrom("assignments")
+    .innerJoin("submissions", "submissions.assignment_id", "assignments.id")
+    .leftJoin("grades", (join) =>
+      join
+        .onRef("grades.submission_id", "=", "submissions.id")
+        .onRef("grades.student_id", "=", "submissions.student_id")
+        .onRef("grades.attempt", "=", "submissions.attempt"),
+    )
+    .select((each) => [
+      "assignments.id as id",
+      "assignments.course_id as courseId",
+      "assignments.title as title",
+      each.fn.countAll<number>().as("all"),
+      each.fn.count<number>("grades.attempt").as("toRelease"),
+      each.fn.min<number>("submissions.updated_at").as("waitingSince"),
+    ])
+    .where("assignments.course_id", "in", taught)
+    .where("assignments.published", "=", 1)
+    .where("submissions.withdrawn_at", "is", null)
+    .where("grades.released_at", "is", null)
+    .where((each) =>
+      each.or([
+        each("grades.attempt", "is", null),
+        ...(managed.length === 0 ? [] : [each("assignments.course_id", "in", managed)]),
+      ]),
+    )
+    .groupBy(["assignments.id", "assignments.course_id", "assignments.title"])
+    .orderBy("waitingSince")
+    .limit(limit)
+    .execute();
+  return rows.map(({ all, toRelease, waitingSince, ...row }) => ({
+    ...row,
+    toGrade: Number(all) - Number(toRelease),
+    toRelease: Number(toRelease),
+    waitingSince: Number(waitingSince),
+  }));
+}
+
+/** The person's grades released after `since` in these courses, latest first. */
+export async function gradesReleasedSince(
+  database: Database,
+  { personId, courseIds, since, limit }: NewGradesQuestion,
+): Promise<NewGrade[]> {
+  const db = tablesOf<AssignmentsTables>(database);
+  const rows = await db
+    .selectFrom("grades")
+    .innerJoin("assignments", "assignments.id", "grades.assignment_id")
+    .select([
+      "assignments.id as assignmentId",
+      "assignments.course_id as courseId",
+      "assignments.title as title",
+      "grades.released_at as releasedAt",
+      "grades.submission_id as submissionId",
+    ])
+    .where("grades.course_id", "in", courseIds)
+    .where("grades.student_id", "=", personId)
+    .where("grades.released_at", ">", since)
+    .where("assignments.published", "=", 1)
+    .orderBy("grades.released_at", "desc")
+    .limit(limit)
+    .execute();
+  const hidden = await pseudonymKeys(
+    db,
+    rows.map(({ assignmentId }) => assignmentId),
+  );
+  const counted = await workThatCounts(db, {
+    assignments: rows.map(({ assignmentId }) => assignmentId),
+    studentIds: [personId],
+  });
+  const isCounted = ({ assignmentId, submissionId }: (typeof rows)[number]) =>
+    counted.get(markKey(assignmentId, personId))?.submissionId === submissionId;
+  return rows
+    .filter(isCounted)
+    .flatMap(({ assignmentId: id, courseId, title, releasedAt }) =>
+      releasedAt === null ? [] : [{ id, courseId, title, at: releasedAt, hidesNames: hidden.has(id) }],
+    );
+}

@@ -1,0 +1,33 @@
+/** The personal data in the grading tables. */
+import type { PersonTable } from "#kernel/declare/person-life.ts";
+import type { GradingTables } from "../grading/grading-tables.ts";
+
+export const gradingPersonTables: {
+  readonly [Table in keyof GradingTables]: PersonTable<GradingTables[Table]>;
+} = {
+  rubrics: { key: ["assignment_id", "version"], authored: ["made_by"] },
+  assignment_grading: { key: ["assignment_id"], authored: ["names_shown_by", "updated_by"] },
+  assignment_markers: {
+    key: ["assignment_id", "place", "marker_id"],
+    theirs: ["marker_id"],
+    shown: "Named as grader",
+  },
+  marks: { key: ["submission_id", "place"], authored: ["marker_id"] },
+  grade_changes: {
+    key: ["id"],
+    theirs: ["student_id"],
+    authored: ["changed_by"],
+    shown: {
+      never: "a grader's notes on the way to a grade. The grade itself is included once it's released",
+    },
+  },
+  grade_releases: { key: ["id"], authored: ["made_by"] },
+  appeals: {
+    key: ["id"],
+    theirs: ["student_id"],
+    authored: ["answered_by", "updated_by"],
+    shown: { by: "appeals" },
+  },
+  feedback_files: { key: ["id"], authored: ["added_by"] },
+  grading_comments: { key: ["id"], theirs: ["owner_id"], shown: "Saved comments" },
+};

@@ -1,0 +1,32 @@
+import { z } from "zod";
+import { changedBy } from "#slices/courses/api.ts";
+import { Rubric } from "../grading/grading-schema.ts";
+import { teachesAssignment } from "../policy.ts";
+import { operation } from "../tables.ts";
+import { proposalFields, requireProposal } from "./rubric-change.ts";
+import { applyRubricJob } from "./rubric-job.ts";
+import { rubricOf } from "./rubrics.ts";
+
+/** Applies a proposed rubric. Grades change in the background, and `getRubric` reports the progress. */
+export const applyRubric = operation({
+  name: "assignments.applyRubric",
+  summary: "Applies a proposed rubric and updates the grades that used the previous one.",
+  kind: "command",
+  input: z.strictObject(proposalFields),
+  output: Rubric,
+  policy: teachesAssignment,
+  refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
+  async handle({ input, found, actor, tx, enqueue }) {
+    const { assignmentId, version } = input;
+    const proposal = await requireProposal(tx, input);
+    await tx
+      .updateTable("rubrics")
+      .set({ state: "applying" })
+      .where("assignment_id", "=", assignmentId)
+      .where("version", "=", version)
+      .execute();
+    const courseId = found.row.course_id;
+    await enqueue(applyRubricJob, { assignmentId, version, by: changedBy(actor) }, { courseId });
+    return rubricOf(tx, { ...proposal, row: { ...proposal.row, state: "applying" } });
+  },
+});

@@ -1,0 +1,107 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
+import { afterLateness } from "../grading/grade-writer.ts";
+import { fromHundredths } from "../grading/points.ts";
+import { nameView, withoutLateness } from "../grading/pseudonyms.ts";
+import { teachesAssignment } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import { type GradesTable, operation } from "../tables.ts";
+import { moveMark } from "./rubric.ts";
+import { choicesOf, rubricsInForce } from "./rubrics.ts";
+
+const RubricMove = z
+  .object({
+    submissionId: z.string(),
+    studentId: z.string(),
+    studentName: z.string(),
+    outcome: z.enum(["moves", "regrade"]).meta({
+      id: "RubricMoveOutcome",
+      description:
+        "`regrade`: a selected level was removed, or a criterion was added. The old grade stays until someone grades the submission again.",
+    }),
+    pointsBefore: z.number(),
+    points: z
+      .number()
+      .nullable()
+      .meta({ description: "Null if someone needs to grade the submission again." }),
+    isReleased: z.boolean(),
+  })
+  .meta({ id: "RubricMove" });
+
+/** Shows how a proposed rubric changes each grade. Grades that stay the same are only counted. */
+export const previewRubric = operation({
+  name: "assignments.previewRubric",
+  summary: "Previews which grades a proposed rubric would change, and how.",
+  kind: "read",
+  input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
+  output: z
+    .object({
+      version: z
+        .int()
+        .meta({ description: "The version of the proposal. Send it when you apply the rubric." }),
+      moves: z.int(),
+      regrades: z.int(),
+      stays: z.int(),
+      releasedMoves: z.int().meta({ description: "How many of these grades students can already see." }),
+      items: z.array(RubricMove),
+      nextCursor: z.string().nullable(),
+    })
+    .meta({ id: "RubricPreview" }),
+  policy: teachesAssignment,
+  async handle({ input, db }) {
+    const { assignmentId } = input;
+    const { next } = await rubricsInForce(db, assignmentId);
+    if (next === null) throw new Refusal("not_found", "There is no proposed change to this rubric.");
+    const rows = await db
+      .selectFrom("grades")
+      .selectAll()
+      .where("assignment_id", "=", assignmentId)
+      .where("rubric_version", "is not", null)
+      .orderBy("submission_id")
+      .orderBy("student_id")
+      .execute();
+    const looked = rows.map((row) => {
+      const hundredths = row.raw_hundredths ?? row.points_hundredths;
+      return { row, move: moveMark(next.criteria, { choices: choicesOf(row), hundredths }) };
+    });
+    const changed = looked.flatMap(({ row, move }) =>
+      move.outcome === "stays" ? [] : [{ row, move, outcome: move.outcome }],
+    );
+    const regrades = changed.filter(({ outcome }) => outcome === "regrade").length;
+    const from = input.cursor === undefined ? 0 : decodeCursor(input.cursor, ["integer"])[0];
+    const slice = changed.slice(from, from + input.limit + 1).map((each, at) => ({ ...each, at: from + at }));
+    const names = await nameView(
+      db,
+      assignmentId,
+      slice.map(({ row }) => row.student_id),
+    );
+    const seen = (row: GradesTable) => (names.hidesNames ? withoutLateness(row) : row);
+    const page = cutPage(
+      slice,
+      input.limit,
+      ({ at }) => [at + 1],
+      ({ row, move, outcome }) => ({
+        submissionId: row.submission_id,
+        studentId: names.idOf(row.student_id),
+        studentName: names.nameOf(row.student_id),
+        outcome,
+        pointsBefore: fromHundredths(seen(row).points_hundredths),
+        points:
+          move.hundredths === null
+            ? null
+            : fromHundredths(afterLateness(move.hundredths, seen(row).late_percent)),
+        isReleased: row.released_at !== null,
+      }),
+    );
+    return {
+      version: next.row.version,
+      moves: changed.length - regrades,
+      regrades,
+      stays: rows.length - changed.length,
+      releasedMoves: changed.filter(({ row, outcome }) => outcome === "moves" && row.released_at !== null)
+        .length,
+      ...page,
+    };
+  },
+});

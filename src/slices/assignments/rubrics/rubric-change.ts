@@ -1,0 +1,144 @@
+/** Replaces a rubric: immediately if nothing was graded with the old one, otherwise as a proposal to confirm. */
+import type { Kysely } from "kysely";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { nextVersion, versionField } from "#slices/courses/api.ts";
+import { fromHundredths } from "../grading/points.ts";
+import { assignmentIdField } from "../schema.ts";
+import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
+import { bestOf, type Criterion, requireSound } from "./rubric.ts";
+import { latestVersion, refuseWhileApplying, rubricsInForce, type StoredRubric } from "./rubrics.ts";
+
+type Db = Kysely<AssignmentsTables>;
+
+export interface RubricInput {
+  readonly assignment: AssignmentsTable;
+  readonly criteria: readonly Criterion[];
+  /** The version of the rubric or proposal that was seen, 0 for none. */
+  readonly seen: number;
+  readonly takesPoints: boolean;
+  readonly by: string;
+  readonly now: number;
+}
+
+/** Refuses unless `seen` is the version of the newest rubric, current or proposed. */
+export async function requireRubricVersion(tx: Db, assignmentId: string, seen: number): Promise<void> {
+  const { current, next } = await rubricsInForce(tx, assignmentId);
+  const version = next?.row.version ?? current?.row.version ?? 0;
+  if (version !== seen)
+    throw new Refusal(
+      "stale_version",
+      `Someone changed the rubric in the meantime. Check the latest version (${version}), then try again.`,
+      { kind: "conflict" },
+    );
+}
+
+/** Stores the rubric and returns its row. It is `proposed` if it would change existing grades. */
+export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRubric> {
+  const { assignment, criteria } = options;
+  await requireRubricVersion(tx, assignment.id, options.seen);
+  refuseWhileApplying(await rubricsInForce(tx, assignment.id));
+  const best = criteria.length === 0 ? assignment.points_max_hundredths : bestOf(criteria);
+  requireSound(criteria, options.takesPoints ? best : assignment.points_max_hundredths);
+  if (best < assignment.points_max_hundredths) await requireNoGradeByPointsAbove(tx, assignment.id, best);
+  const marks = await marksByRubric(tx, assignment.id);
+  const version = (await latestVersion(tx, assignment.id)) + 1;
+  const row = {
+    assignment_id: assignment.id,
+    version,
+    course_id: assignment.course_id,
+    criteria: JSON.stringify(criteria),
+    points_max_hundredths: best,
+    state: marks === 0 ? "current" : "proposed",
+    marks,
+    marks_done: 0,
+    made_by: options.by,
+    made_at: options.now,
+    applied_at: marks === 0 ? options.now : null,
+  } as const;
+  await retire(tx, assignment.id, marks === 0 ? ["current", "proposed"] : ["proposed"]);
+  await tx.insertInto("rubrics").values(row).execute();
+  if (marks === 0) await takePoints(tx, assignment, { best, by: options.by, now: options.now });
+  return { row, criteria };
+}
+
+/** Ends rubrics in these states. Grades given with them stay readable. */
+export async function retire(
+  tx: Db,
+  assignmentId: string,
+  states: readonly ("current" | "proposed")[],
+): Promise<void> {
+  await tx
+    .updateTable("rubrics")
+    .set({ state: "past" })
+    .where("assignment_id", "=", assignmentId)
+    .where("state", "in", states)
+    .execute();
+}
+
+/** Sets the assignment's points to the rubric's. */
+export async function takePoints(
+  tx: Db,
+  assignment: Pick<AssignmentsTable, "id" | "version" | "points_max_hundredths">,
+  { best, by, now }: { readonly best: number; readonly by: string; readonly now: number },
+): Promise<void> {
+  if (best === assignment.points_max_hundredths) return;
+  await tx
+    .updateTable("assignments")
+    .set({
+      points_max_hundredths: best,
+      ...nextVersion(assignment, by, now),
+    })
+    .where("id", "=", assignment.id)
+    .execute();
+}
+
+/** The number of grades given with a rubric, including those of graders who haven't agreed yet. */
+async function marksByRubric(tx: Db, assignmentId: string): Promise<number> {
+  let count = 0;
+  for (const table of ["grades", "marks"] as const) {
+    const { marks } = await tx
+      .selectFrom(table)
+      .select(({ fn }) => fn.countAll<number>().as("marks"))
+      .where("assignment_id", "=", assignmentId)
+      .where("rubric_version", "is not", null)
+      .executeTakeFirstOrThrow();
+    count += Number(marks);
+  }
+  return count;
+}
+
+async function requireNoGradeByPointsAbove(tx: Db, assignmentId: string, best: number): Promise<void> {
+  const { highest } = await tx
+    .selectFrom("grades")
+    .select(({ fn }) => fn.max<number | null>("raw_hundredths").as("highest"))
+    .where("assignment_id", "=", assignmentId)
+    .where("rubric_version", "is", null)
+    .executeTakeFirstOrThrow();
+  if (highest !== null && Number(highest) > best)
+    throw new Refusal(
+      "points_below_mark",
+      `Someone already has ${fromHundredths(Number(highest))} points that were given without the rubric. Change that grade first.`,
+      { kind: "failed_precondition" },
+    );
+}
+
+/** The fields that identify a proposed rubric. */
+export const proposalFields = {
+  assignmentId: assignmentIdField,
+  version: versionField("the proposal"),
+} as const;
+
+/** The proposal that was seen. Refuses if there is none or another one. */
+export async function requireProposal(
+  tx: Kysely<AssignmentsTables>,
+  seen: { readonly assignmentId: string; readonly version: number },
+) {
+  const rubrics = await rubricsInForce(tx, seen.assignmentId);
+  refuseWhileApplying(rubrics);
+  if (rubrics.next === null)
+    throw new Refusal("no_proposal", "There is no proposed change to this rubric.", {
+      kind: "failed_precondition",
+    });
+  await requireRubricVersion(tx, seen.assignmentId, seen.version);
+  return rubrics.next;
+}

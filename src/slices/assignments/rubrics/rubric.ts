@@ -1,0 +1,120 @@
+/**
+ * Rubrics: criteria with levels that give points. The grade depends only on the chosen levels, so we can tell how a
+ * changed rubric affects each grade before we change anything.
+ */
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { fromHundredths } from "../grading/points.ts";
+
+export interface Level {
+  readonly levelId: string;
+  readonly title: string;
+  readonly description: string;
+  readonly hundredths: number;
+}
+
+export interface Criterion {
+  readonly criterionId: string;
+  readonly title: string;
+  readonly description: string;
+  readonly levels: readonly Level[];
+}
+
+/** The level that a grader chose for a criterion, with a comment. */
+export interface Choice {
+  readonly criterionId: string;
+  readonly levelId: string;
+  readonly note: string;
+}
+
+/** What a changed rubric does to a grade. */
+export type Move =
+  | { readonly outcome: "stays" | "moves"; readonly hundredths: number }
+  /** A chosen level is gone or a criterion is new, so someone has to grade again. */
+  | { readonly outcome: "regrade"; readonly hundredths: null };
+
+/** The maximum points of these criteria. */
+export function bestOf(criteria: readonly Criterion[]): number {
+  return criteria.reduce((sum, { levels }) => sum + Math.max(...levels.map((level) => level.hundredths)), 0);
+}
+
+/** Refuses duplicates in a rubric, and best levels that don't add up to the assignment's points. */
+export function requireSound(criteria: readonly Criterion[], hundredthsMax: number): void {
+  const byTitle = ({ title }: { readonly title: string }) => `named “${title}”`;
+  refuseTwice(criteria, "criteria", "criterion", byTitle);
+  criteria.forEach(({ levels }, at) => {
+    refuseTwice(levels, `criteria.${at}.levels`, "level of this criterion", byTitle);
+    refuseTwice(
+      levels,
+      `criteria.${at}.levels`,
+      "level of this criterion",
+      ({ hundredths }) => `with the same points (${fromHundredths(hundredths)})`,
+    );
+  });
+  const best = bestOf(criteria);
+  if (criteria.length > 0 && best !== hundredthsMax)
+    throw new Refusal(
+      "rubric_sum",
+      `The best levels add up to ${fromHundredths(best)} points, but the assignment has ${fromHundredths(hundredthsMax)}. Change a level, or set the assignment's points to the rubric's total.`,
+      { kind: "failed_precondition" },
+    );
+}
+
+/** Refuses two items that `trait` describes with the same words. */
+function refuseTwice<Each>(
+  list: readonly Each[],
+  field: string,
+  what: string,
+  trait: (each: Each) => string,
+): void {
+  const seen = new Set<string>();
+  list.forEach((each, at) => {
+    const key = trait(each).normalize("NFC").toLowerCase();
+    if (seen.has(key)) throw invalidField(`${field}.${at}`, `There is already a ${what} ${trait(each)}.`);
+    seen.add(key);
+  });
+}
+
+/** The points for these choices. Refuses unknown, missing and duplicate choices. */
+export function pointsOfChoices(criteria: readonly Criterion[], choices: readonly Choice[]): number {
+  const byCriterion = new Map<string, Choice>();
+  choices.forEach((choice, at) => {
+    const criterion = criteria.find(({ criterionId }) => criterionId === choice.criterionId);
+    if (criterion === undefined)
+      throw invalidField(`levels.${at}.criterionId`, "The rubric doesn't have this criterion.");
+    if (byCriterion.has(choice.criterionId))
+      throw invalidField(
+        `levels.${at}.criterionId`,
+        `You selected two levels for “${criterion.title}”. Select one.`,
+      );
+    if (!criterion.levels.some(({ levelId }) => levelId === choice.levelId))
+      throw invalidField(`levels.${at}.levelId`, `“${criterion.title}” doesn't have this level.`);
+    byCriterion.set(choice.criterionId, choice);
+  });
+  const open = criteria.filter(({ criterionId }) => !byCriterion.has(criterionId));
+  if (open.length > 0)
+    throw invalidField("levels", `Select a level for ${open.map(({ title }) => `“${title}”`).join(", ")}.`);
+  return sumOf(criteria, byCriterion) ?? 0;
+}
+
+/** What happens to a grade of `hundredths`, given with `choices`, under other criteria. */
+export function moveMark(
+  criteria: readonly Criterion[],
+  mark: { readonly choices: readonly Choice[]; readonly hundredths: number },
+): Move {
+  const byCriterion = new Map(mark.choices.map((choice) => [choice.criterionId, choice]));
+  const hundredths = sumOf(criteria, byCriterion);
+  if (hundredths === null) return { outcome: "regrade", hundredths };
+  return { outcome: hundredths === mark.hundredths ? "stays" : "moves", hundredths };
+}
+
+/** The sum of the chosen levels, or null if a criterion has none that still exists. */
+function sumOf(criteria: readonly Criterion[], chosen: ReadonlyMap<string, Choice>): number | null {
+  if (criteria.length === 0) return null;
+  let sum = 0;
+  for (const { criterionId, levels } of criteria) {
+    const level = levels.find(({ levelId }) => levelId === chosen.get(criterionId)?.levelId);
+    if (level === undefined) return null;
+    sum += level.hundredths;
+  }
+  return sum;
+}

@@ -1,0 +1,154 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { csvText } from "#kernel/csv/csv-text.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { Archive, type ArchiveEntry, archiveEntriesMax, textEntry } from "#kernel/files/archive.ts";
+import { attachmentsOf } from "../attachments/attachments.ts";
+import { hiddenNames, openNames, pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import { teachesAssignment } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import {
+  type AssignmentsTable,
+  type AssignmentsTables,
+  operation,
+  type SubmissionAttemptsTable,
+} from "../tables.ts";
+import { safeName, uniqueNames } from "./archive-names.ts";
+import { attemptKey, filesOfAttempts } from "./attempts.ts";
+import { submissionListFields } from "./list-submissions.ts";
+import { submissionListPage } from "./submission-list.ts";
+
+/** Submissions per query. */
+const perQuery = 500;
+const columns = [
+  "folder",
+  "student",
+  "student id",
+  "attempt",
+  "received (UTC)",
+  "late",
+  "state",
+  "points",
+  "file",
+  "bytes",
+  "sha256",
+];
+
+/** Returns all files of the latest attempts as an archive, with a folder for each student and a list. */
+export const downloadSubmissions = operation({
+  name: "assignments.downloadSubmissions",
+  summary:
+    "Downloads the submissions for an assignment as a ZIP archive, with a folder for each student and a list of all files.",
+  kind: "read",
+  returns: "archive",
+  input: z.strictObject({ assignmentId: assignmentIdField, ...submissionListFields }),
+  output: Archive,
+  policy: teachesAssignment,
+  refusals: { archive_too_long: "failed_precondition" },
+  async handle({ input, found: { row: assignment }, db, now }) {
+    const key = await pseudonymKeyOf(db, assignment.id);
+    const names = key === null ? openNames(new Map()) : hiddenNames(key);
+    const { filter, sort, search } = input;
+    const entries = await submissionListPage(db, assignment, {
+      ...{ filter, sort, search, after: null, limit: null },
+      onlyWork: true,
+    });
+    const attempts = await latestAttempts(
+      db,
+      entries.flatMap(({ line }) => line.submissionId ?? []),
+    );
+    const files = await filesOfAttempts(db, [...attempts.values()]);
+    const folderName = uniqueNames();
+    const found = await descriptionEntries(db, assignment, folderName(descriptionFolder));
+    const list: string[][] = [columns];
+    for (const { line, studentId } of entries) {
+      const attempt = attempts.get(line.submissionId ?? "");
+      if (attempt === undefined) continue;
+      const folder = folderName(line.studentName === "" ? line.studentId : line.studentName);
+      const fileName = uniqueNames();
+      // The time of submission would reveal the student.
+      const modifiedAt = names.hidesNames ? now : attempt.received_at;
+      const inFolder: ArchiveEntry[] = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
+        path: `${folder}/${fileName(names.fileNameOf(studentId, file.fileName, at + 1))}`,
+        bytes: file.bytes,
+        sha256: file.sha256,
+        text: null,
+        modifiedAt,
+      }));
+      if (attempt.text_answer !== null && attempt.text_answer !== "")
+        inFolder.push(textEntry(`${folder}/${fileName("answer.md")}`, attempt.text_answer, modifiedAt));
+      for (const entry of inFolder)
+        list.push([
+          folder,
+          line.studentName,
+          line.studentId,
+          String(line.attempt),
+          names.hidesNames ? "" : new Date(modifiedAt).toISOString(),
+          line.isLate ? "late" : "",
+          line.state,
+          line.points === null ? "" : String(line.points),
+          entry.path.slice(folder.length + 1),
+          String(entry.bytes),
+          entry.sha256 ?? "",
+        ]);
+      found.push(...inFolder);
+    }
+    if (found.length >= archiveEntriesMax)
+      throw new Refusal(
+        "archive_too_long",
+        `A ZIP archive can have ${archiveEntriesMax - 1} files, and these are ${found.length}. Filter the list and download it in parts.`,
+      );
+    return {
+      fileName: `${safeName(assignment.title)}.zip`,
+      entries: [textEntry("manifest.csv", csvText(list, { bom: true }), now), ...found],
+    };
+  },
+});
+
+/** The folder of the assignment itself. */
+const descriptionFolder = "assignment";
+
+/** The instructions and their files, so that the archive still makes sense years later. */
+async function descriptionEntries(
+  db: Kysely<AssignmentsTables>,
+  assignment: AssignmentsTable,
+  folder: string,
+): Promise<ArchiveEntry[]> {
+  const attachments = await attachmentsOf(db, assignment.id);
+  if (attachments.length === 0) return [];
+  const fileName = uniqueNames();
+  const { instructions, updated_at: modifiedAt } = assignment;
+  const text = instructions.trim() === "" ? [] : [`${folder}/${fileName("instructions.md")}`];
+  return [
+    ...text.map((path) => textEntry(path, instructions, modifiedAt)),
+    ...attachments.map(({ file: { fileName: name, bytes, sha256 }, addedAt }) => ({
+      path: `${folder}/${fileName(name)}`,
+      bytes,
+      sha256,
+      text: null,
+      modifiedAt: addedAt,
+    })),
+  ];
+}
+
+/** The latest attempt of each submission, by the submission's id. */
+async function latestAttempts(
+  db: Kysely<AssignmentsTables>,
+  submissionIds: readonly string[],
+): Promise<ReadonlyMap<string, SubmissionAttemptsTable>> {
+  const attempts = new Map<string, SubmissionAttemptsTable>();
+  for (let at = 0; at < submissionIds.length; at += perQuery) {
+    const rows = await db
+      .selectFrom("submissions")
+      .innerJoin("submission_attempts", (join) =>
+        join
+          .onRef("submission_attempts.submission_id", "=", "submissions.id")
+          .onRef("submission_attempts.attempt", "=", "submissions.attempt"),
+      )
+      .selectAll("submission_attempts")
+      .where("submissions.id", "in", submissionIds.slice(at, at + perQuery))
+      .execute();
+    for (const row of rows) attempts.set(row.submission_id, row);
+  }
+  return attempts;
+}

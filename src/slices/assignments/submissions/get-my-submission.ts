@@ -1,0 +1,189 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { personOf } from "#kernel/declare/policy.ts";
+import { markKey } from "#slices/courses/api.ts";
+import { type Person, peopleByIds } from "#slices/identity/api.ts";
+import { appealsForStudent, mayAppeal } from "../appeals/appeal.ts";
+import { gradeOf, gradeParts } from "../assignment/assignments.ts";
+import { isLate, windowAt } from "../deadlines/dates.ts";
+import { datesOfWork } from "../deadlines/extensions.ts";
+import { latePercentAt } from "../deadlines/late-now.ts";
+import { draftOf } from "../drafts/drafts.ts";
+import { gradingRow } from "../grading/grading-settings.ts";
+import { handsInAssignment } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import {
+  type AssignmentsTable,
+  type AssignmentsTables,
+  type GradesTable,
+  operation,
+  type SubmissionsTable,
+} from "../tables.ts";
+import { attemptKey, filesOfAttempts } from "./attempts.ts";
+import { workThatCounts } from "./belonging.ts";
+import { submissionOf } from "./owners.ts";
+import { handIn, refusalOf } from "./submission.ts";
+import { Draft, MySubmission, MyTerms } from "./submission-schema.ts";
+import {
+  allowanceOf,
+  loadSubmissionContext,
+  requireOpen,
+  type SubmissionContext,
+  stateOf,
+} from "./submitting.ts";
+import { withdrawn } from "./withdrawal.ts";
+
+/**
+ * Returns the student's own attempts with receipts, the draft, the dates that apply, and the grade once it is released.
+ * Before that, nothing reveals that there is one.
+ */
+export const getMySubmission = operation({
+  name: "assignments.getMySubmission",
+  summary: "Returns your submission, your draft, your due dates and, once released, your grade.",
+  kind: "read",
+  input: z.strictObject({ assignmentId: assignmentIdField }),
+  output: z
+    .object({
+      submission: MySubmission.nullable().meta({ description: "Null if you haven't submitted anything." }),
+      draft: Draft,
+      terms: MyTerms,
+    })
+    .meta({ id: "MySubmissionAnswer" }),
+  // The late deduction grows with time.
+  recheckMs: () => 60_000,
+  policy: handsInAssignment,
+  async handle({ input, found, actor, db, now }) {
+    const { personId } = personOf(actor);
+    const submitter = await loadSubmissionContext(db, found.row, personId);
+    const { assignmentId } = input;
+    const counted = await workThatCounts(db, { assignments: [assignmentId], studentIds: [personId] });
+    const submissionId = counted.get(markKey(assignmentId, personId))?.submissionId;
+    const row =
+      submissionId === undefined
+        ? undefined
+        : await db.selectFrom("submissions").selectAll().where("id", "=", submissionId).executeTakeFirst();
+    return {
+      submission: row === undefined ? null : await mySubmissionOf(db, submitter, row, { personId, now }),
+      draft: await draftOf(db, submitter),
+      // What may still be submitted depends on what the group has submitted, with or without this student.
+      terms: await termsOf(db, submitter, await submissionOf(db, assignmentId, submitter.owner), {
+        now,
+        countedId: submissionId,
+      }),
+    };
+  },
+});
+
+async function mySubmissionOf(
+  db: Kysely<AssignmentsTables>,
+  { assignment }: Pick<SubmissionContext, "assignment">,
+  row: SubmissionsTable,
+  { personId, now }: { readonly personId: string; readonly now: number },
+): Promise<MySubmission> {
+  const attempts = await db
+    .selectFrom("submission_attempts")
+    .selectAll()
+    .where("submission_id", "=", row.id)
+    .orderBy("attempt", "desc")
+    .execute();
+  const { dueAt } = await datesOfWork(db, assignment, row);
+  const files = await filesOfAttempts(db, attempts);
+  const grade = await db
+    .selectFrom("grades")
+    .selectAll()
+    .where("submission_id", "=", row.id)
+    .where("student_id", "=", personId)
+    .where("released_at", "is not", null)
+    .executeTakeFirst();
+  const people = await peopleByIds(db, [
+    row.student_id,
+    ...attempts.flatMap(({ handed_in_by }) => handed_in_by ?? []),
+  ]);
+  const parts = await gradeParts(db, grade === undefined ? [] : [grade]);
+  return {
+    submissionId: row.id,
+    assignmentId: assignment.id,
+    isHandedIn: row.withdrawn_at === null,
+    attempts: attempts.map((each) => {
+      const ofAttempt = files.get(attemptKey(each)) ?? [];
+      return {
+        attempt: each.attempt,
+        file: ofAttempt[0] ?? null,
+        files: [...ofAttempt],
+        text: each.text_answer,
+        receivedAt: each.received_at,
+        late: isLate(dueAt, each.received_at),
+        handedInBy: personName(each.handed_in_by ?? row.student_id, people),
+        withdrawnAt: each.withdrawn_at,
+        receipt: each.receipt_text,
+      };
+    }),
+    grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, parts),
+    ...(await myAppeals(db, { assignment, submissionId: row.id, personId, grade, now })),
+  };
+}
+
+/** The student's appeals, and how long they can still appeal. */
+async function myAppeals(
+  db: Kysely<AssignmentsTables>,
+  facts: {
+    readonly assignment: AssignmentsTable;
+    readonly submissionId: string;
+    readonly personId: string;
+    readonly grade: GradesTable | undefined;
+    readonly now: number;
+  },
+): Promise<Pick<MySubmission, "appeals" | "appealUntil">> {
+  const { assignment, submissionId, personId, grade, now } = facts;
+  const rows = await db
+    .selectFrom("appeals")
+    .selectAll()
+    .where("submission_id", "=", submissionId)
+    .where("student_id", "=", personId)
+    .orderBy("id", "desc")
+    .execute();
+  const decision = mayAppeal({
+    releasedAt: grade?.released_at ?? null,
+    appealDays: (await gradingRow(db, assignment)).appeal_days,
+    earlier: rows[0] ?? null,
+    now,
+  });
+  return { appeals: await appealsForStudent(db, rows), appealUntil: decision.may ? decision.until : null };
+}
+
+const joinedLater =
+  "Your group submitted this before you joined, so it doesn't count for you. Ask your instructor what to do.";
+
+async function termsOf(
+  db: Kysely<AssignmentsTables>,
+  submitter: SubmissionContext,
+  row: SubmissionsTable | undefined,
+  { now, countedId }: { readonly now: number; readonly countedId: string | undefined },
+): Promise<MyTerms> {
+  const { assignment, owner, extension, dates } = submitter;
+  const state = row === undefined ? null : await stateOf(db, row);
+  const allowance = await allowanceOf(db, assignment, extension, dates, row);
+  const whyNot = refusalOf(() => {
+    requireOpen(submitter, now);
+    handIn(state, allowance);
+  });
+  const isOfOthers = row !== undefined && row.withdrawn_at === null && row.id !== countedId;
+  const people = await peopleByIds(db, [...owner.memberIds]);
+  const { dueAt, untilAt } = dates;
+  return {
+    ...dates,
+    isOwnDate: dueAt !== assignment.due_at || untilAt !== assignment.until_at,
+    attemptsUsed: allowance.used,
+    window: windowAt(dates, now),
+    latePercentNow: (await latePercentAt(db, submitter, now)) ?? 0,
+    mayHandIn: whyNot === null,
+    whyNot: whyNot !== null && isOfOthers ? joinedLater : whyNot,
+    mayWithdraw:
+      state !== null && !isOfOthers && refusalOf(() => withdrawn(submitter, state, allowance, now)) === null,
+    members: owner.memberIds.map((id) => personName(id, people)),
+  };
+}
+
+function personName(personId: string, people: ReadonlyMap<string, Person>) {
+  return { personId, name: people.get(personId)?.name ?? "" };
+}

@@ -1,0 +1,132 @@
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { courseTimeZone } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { appealsForGraders } from "../appeals/appeal.ts";
+import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
+import { feedbackFilesOf } from "../grading/feedback-files.ts";
+import { latenessOf, membersOf } from "../grading/grade-writer.ts";
+import { Appeal, FeedbackFile, GradingSettings, Mark, Rubric } from "../grading/grading-schema.ts";
+import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
+import { placesSeenBy } from "../grading/marking.ts";
+import { fromHundredths } from "../grading/points.ts";
+import { nameView } from "../grading/pseudonyms.ts";
+import { gradesSubmission } from "../policy.ts";
+import { currentRubric, levelReader, rubricOf } from "../rubrics/rubrics.ts";
+import { Assignment } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { submissionListFields } from "./list-submissions.ts";
+import { neighboursOf } from "./submission-list.ts";
+import { SubmittedWork, submissionIdField } from "./submission-schema.ts";
+import { workOf } from "./work.ts";
+
+/** Returns a submission with its rubric, grades, appeals and feedback files, and the ones before and after it. */
+export const getSubmission = operation({
+  name: "assignments.getSubmission",
+  summary:
+    "Returns a submission for grading, with the rubric, its grades, and the previous and next submissions in the list.",
+  kind: "read",
+  input: z.strictObject({ submissionId: submissionIdField, ...submissionListFields }),
+  output: z
+    .object({
+      assignment: Assignment,
+      grading: GradingSettings,
+      rubric: Rubric.nullable(),
+      work: SubmittedWork,
+      isWithdrawn: z.boolean(),
+      latePercent: z
+        .int()
+        .meta({ description: "The percentage deducted for being late, by the current dates." }),
+      memberPoints: z
+        .array(z.object({ studentId: z.string(), name: z.string(), points: z.number().nullable() }))
+        .meta({
+          description:
+            "For group work: each member's points before late deductions. Empty while names are hidden.",
+        }),
+      marks: z.array(Mark).meta({ description: "The graders' grades that you can see, of up to two." }),
+      marksGiven: z.int().meta({ description: "How many of the two graders have graded this attempt." }),
+      feedbackFiles: z.array(FeedbackFile),
+      appeals: z.array(Appeal).meta({ description: "Newest first." }),
+      place: z.int().meta({
+        description: "Its position in the filtered list, starting at 1. 0 if it isn't in the list.",
+      }),
+      count: z.int(),
+      previousSubmissionId: z.string().nullable(),
+      nextSubmissionId: z.string().nullable(),
+    })
+    .meta({ id: "SubmissionToGrade" }),
+  policy: gradesSubmission,
+  async handle({ input, found: { row }, actor, db, now }) {
+    const assignment = await assignmentRow(db, row.assignment_id);
+    const settings = await gradingRow(db, assignment);
+    const rubric = await currentRubric(db, assignment.id);
+    const marks = await db
+      .selectFrom("marks")
+      .selectAll()
+      .where("submission_id", "=", row.id)
+      .orderBy("place")
+      .execute();
+    const viewerId = actor.kind === "person" ? actor.personId : "";
+    const given = marks.map((mark) => ({ place: mark.place, markerId: mark.marker_id }));
+    const seen = new Set(placesSeenBy(viewerId, { marking: settings.marking, given }));
+    const levels = await levelReader(db, marks);
+    const people = await peopleByIds(
+      db,
+      marks.map((mark) => mark.marker_id),
+    );
+    const members = await membersOf(db, row);
+    const names = await nameView(db, assignment.id, members);
+    const memberGrades = await db
+      .selectFrom("grades")
+      .select(["student_id", "raw_hundredths", "points_hundredths"])
+      .where("submission_id", "=", row.id)
+      .execute();
+    const appeals = await db
+      .selectFrom("appeals")
+      .selectAll()
+      .where("submission_id", "=", row.id)
+      .orderBy("id", "desc")
+      .execute();
+    const [work] = await workOf(db, assignment, [row]);
+    const timeZone = await courseTimeZone(db, assignment.course_id);
+    return {
+      assignment: assignmentOf(assignment, { now, timeZone, sight: "everything" }),
+      grading: await gradingSettingsOf(db, settings),
+      rubric: rubric === null ? null : await rubricOf(db, rubric),
+      work: present(work, "one row makes one submission"),
+      isWithdrawn: row.withdrawn_at !== null,
+      latePercent: names.hidesNames ? 0 : (await latenessOf(db, assignment, row)).percent,
+      memberPoints:
+        row.group_id === null || names.hidesNames
+          ? []
+          : members.map((studentId) => {
+              const grade = memberGrades.find((each) => each.student_id === studentId);
+              const raw = grade === undefined ? null : (grade.raw_hundredths ?? grade.points_hundredths);
+              return {
+                studentId: names.idOf(studentId),
+                name: names.nameOf(studentId),
+                points: raw === null ? null : fromHundredths(raw),
+              };
+            }),
+      marks: marks
+        .filter(({ place }) => seen.has(place))
+        .map((mark) => ({
+          place: mark.place,
+          marker: { personId: mark.marker_id, name: people.get(mark.marker_id)?.name ?? "" },
+          attempt: names.attemptOf(mark.attempt),
+          points: fromHundredths(mark.points_hundredths),
+          levels: levels(mark),
+          feedback: mark.feedback,
+          markedAt: mark.marked_at,
+        })),
+      marksGiven: marks.filter((mark) => mark.attempt === row.attempt).length,
+      feedbackFiles: [...((await feedbackFilesOf(db, [row.id])).get(row.id) ?? [])],
+      appeals: await appealsForGraders(db, appeals),
+      ...(await neighboursOf(db, assignment, row.id, {
+        filter: input.filter,
+        sort: input.sort,
+        search: input.search,
+      })),
+    };
+  },
+});

@@ -1,0 +1,50 @@
+/** Which groups can submit an assignment, and who is in them. */
+import type { Kysely } from "kysely";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { groupSetById, membersBySet } from "#slices/courses/api.ts";
+import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
+
+/** Refuses a group set that doesn't exist or belongs to another course. */
+export async function requireGroupSet(
+  tx: Kysely<AssignmentsTables>,
+  courseId: string,
+  groupSetId: string | null,
+): Promise<void> {
+  if (groupSetId === null) return;
+  const set = await groupSetById(tx, groupSetId);
+  if (set?.courseId !== courseId)
+    throw invalidField("groupSetId", "This course doesn't have this group set.");
+}
+
+/** Refuses to switch between individual and group work once there are submissions. */
+export async function requireNoWorkOfOthers(
+  tx: Kysely<AssignmentsTables>,
+  before: Pick<AssignmentsTable, "id" | "course_id" | "group_set_id">,
+  groupSetId: string | null,
+): Promise<void> {
+  if (before.group_set_id === groupSetId) return;
+  await requireGroupSet(tx, before.course_id, groupSetId);
+  const work = await tx
+    .selectFrom("submissions")
+    .select("id")
+    .where("assignment_id", "=", before.id)
+    .limit(1)
+    .executeTakeFirst();
+  if (work !== undefined)
+    throw new Refusal(
+      "has_submissions",
+      "Someone has already submitted, so you can't change whether students or groups submit.",
+    );
+}
+
+/** The group of each student, by group set and student. */
+export async function groupsOfStudents(
+  db: Kysely<AssignmentsTables>,
+  assignments: readonly Pick<AssignmentsTable, "group_set_id">[],
+): Promise<ReadonlyMap<string, string>> {
+  const groupOf = new Map<string, string>();
+  for (const setId of new Set(assignments.flatMap(({ group_set_id }) => group_set_id ?? [])))
+    for (const [groupId, members] of await membersBySet(db, setId))
+      for (const studentId of members) groupOf.set(`${setId} ${studentId}`, groupId);
+  return groupOf;
+}

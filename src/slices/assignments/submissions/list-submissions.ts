@@ -1,0 +1,67 @@
+import { z } from "zod";
+import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
+import { courseTimeZone } from "#slices/courses/api.ts";
+import { assignmentOf } from "../assignment/assignments.ts";
+import { searchLengthMax } from "../grading/grading-schema.ts";
+import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import { teachesAssignment } from "../policy.ts";
+import { Assignment, assignmentIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { countMatching, submissionListCounts, submissionListPage } from "./submission-list.ts";
+import {
+  SubmissionListCounts,
+  SubmissionListFilter,
+  SubmissionListLine,
+  SubmissionListSort,
+} from "./submission-list-schema.ts";
+
+export const submissionListFields = {
+  filter: SubmissionListFilter.default("all"),
+  sort: SubmissionListSort.default("name"),
+  search: z
+    .string()
+    .trim()
+    .max(searchLengthMax)
+    .default("")
+    .meta({ description: "Part of a name or email address, or of a pseudonym while names are hidden." }),
+} as const;
+
+/** Lists all students or groups with the state of their work, including students without a submission. */
+export const listSubmissions = operation({
+  name: "assignments.listSubmissions",
+  summary:
+    "Lists everyone an assignment is for, and the state of their work: missing, submitted, graded or released.",
+  kind: "read",
+  input: z.strictObject({ assignmentId: assignmentIdField, ...submissionListFields, ...pageFields }),
+  output: z
+    .object({
+      assignment: Assignment,
+      hidesNames: z.boolean().meta({ description: "Whether the names and ids of students are pseudonyms." }),
+      counts: SubmissionListCounts,
+      matching: z.int().meta({ description: "The number of results after filtering." }),
+      items: z.array(SubmissionListLine),
+      nextCursor: z.string().nullable(),
+    })
+    .meta({ id: "SubmissionList" }),
+  policy: teachesAssignment,
+  async handle({ input, found: { row: assignment }, db, now }) {
+    const { filter, sort, search, limit } = input;
+    const options = { filter, sort, search };
+    const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);
+    const { of, ...counts } = await submissionListCounts(db, assignment);
+    const page = cutPage(
+      await submissionListPage(db, assignment, { ...options, after, limit: limit + 1 }),
+      limit,
+      ({ place }) => place,
+      ({ line }) => line,
+    );
+    const timeZone = await courseTimeZone(db, assignment.course_id);
+    return {
+      assignment: assignmentOf(assignment, { now, timeZone, sight: "everything" }),
+      hidesNames: (await pseudonymKeyOf(db, assignment.id)) !== null,
+      counts,
+      matching: search === "" ? of(filter) : await countMatching(db, assignment, options),
+      ...page,
+    };
+  },
+});

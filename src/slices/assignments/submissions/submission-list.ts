@@ -1,0 +1,332 @@
+/** Everyone an assignment is for, with their submission and its grade: counted, in pages, and before and after one. */
+
+import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
+import { foldText } from "#base/folding.ts";
+import { courseStudents } from "#slices/courses/api.ts";
+import { namesQuery } from "#slices/identity/api.ts";
+import { fromHundredths } from "../grading/points.ts";
+import { type NameView, nameView, pseudonymKeyOf, pseudonymOf } from "../grading/pseudonyms.ts";
+import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
+import { type StatedRow, submissionListLines } from "./submission-list-query.ts";
+import type {
+  SubmissionListCounts,
+  SubmissionListFilter,
+  SubmissionListLine,
+  SubmissionListSort,
+  SubmissionListState,
+} from "./submission-list-schema.ts";
+
+type Db = Kysely<AssignmentsTables>;
+
+/** Which rows to return, and in which order. */
+export interface SubmissionListOptions {
+  readonly filter: SubmissionListFilter;
+  readonly sort: SubmissionListSort;
+  readonly search: string;
+}
+
+/** The position of a row in the order. Pages and neighbors continue from here. */
+export type SubmissionListCursor = readonly [sortKey: number, nameKey: string, lineKey: string];
+
+export interface PlacedLine {
+  readonly line: SubmissionListLine;
+  /** The real id, which graders may not see. */
+  readonly studentId: string;
+  readonly place: SubmissionListCursor;
+}
+
+interface NamedRow extends StatedRow {
+  readonly sortKey: number;
+  readonly nameKey: string;
+  readonly searchKey: string;
+  readonly lineKey: string;
+}
+
+type Lines = SelectQueryBuilder<{ lines: NamedRow }, "lines", NamedRow>;
+
+const states: readonly SubmissionListState[] = [
+  "handed_in",
+  "one_mark",
+  "to_agree",
+  "graded",
+  "released",
+  "draft",
+  "withdrawn",
+  "missing",
+];
+const toGrade: readonly SubmissionListState[] = ["handed_in", "one_mark", "to_agree"];
+const work: readonly SubmissionListState[] = [...toGrade, "graded", "released"];
+
+/** The states that match a filter. */
+function statesFor(
+  filter: Exclude<SubmissionListFilter, "all" | "late" | "appeal">,
+): readonly SubmissionListState[] {
+  if (filter === "work") return work;
+  return filter === "to_grade" ? toGrade : [filter];
+}
+
+/** The number of rows of each kind, regardless of the filter. */
+export async function submissionListCounts(
+  db: Db,
+  assignment: AssignmentsTable,
+): Promise<SubmissionListCounts & { readonly of: (filter: SubmissionListFilter) => number }> {
+  const hidesNames = (await pseudonymKeyOf(db, assignment.id)) !== null;
+  const rows = await db
+    .selectFrom(submissionListLines(db, assignment, { hidesNames }).as("lines"))
+    .select(({ fn }) => [
+      "state",
+      fn.countAll<number>().as("count"),
+      fn.sum<number>("isLate").as("late"),
+      fn.sum<number>("hasAppeal").as("appeals"),
+    ])
+    .groupBy("state")
+    .execute();
+  const sum = (of: "count" | "late" | "appeals", among: readonly SubmissionListState[] = states) =>
+    rows.filter(({ state }) => among.includes(state)).reduce((total, row) => total + Number(row[of]), 0);
+  const of = (filter: SubmissionListFilter): number => {
+    if (filter === "all") return sum("count");
+    if (filter === "late") return sum("late");
+    if (filter === "appeal") return sum("appeals");
+    return sum("count", statesFor(filter));
+  };
+  return {
+    all: of("all"),
+    work: of("work"),
+    toGrade: of("to_grade"),
+    graded: of("graded"),
+    released: of("released"),
+    missing: of("missing"),
+    late: of("late"),
+    appeals: of("appeal"),
+    of,
+  };
+}
+
+/** The matching rows after `after`, in order. */
+export async function submissionListPage(
+  db: Db,
+  assignment: AssignmentsTable,
+  {
+    after,
+    limit,
+    onlyWork = false,
+    ...options
+  }: SubmissionListOptions & {
+    readonly after: SubmissionListCursor | null;
+    readonly limit: number | null;
+    /** Leaves out students without a current submission, whatever the filter. */
+    readonly onlyWork?: boolean;
+  },
+): Promise<PlacedLine[]> {
+  let select = filtered(await namedLines(db, assignment, options.sort), options);
+  if (onlyWork) select = select.where("state", "in", work);
+  if (after !== null) select = beyond(select, after);
+  select = inOrder(select);
+  const rows = await (limit === null ? select : select.limit(limit)).execute();
+  return placed(db, assignment, rows);
+}
+
+/** The number of matching rows. */
+export async function countMatching(
+  db: Db,
+  assignment: AssignmentsTable,
+  options: SubmissionListOptions,
+): Promise<number> {
+  const select = filtered(await namedLines(db, assignment, options.sort), options);
+  const { count } = await select
+    .clearSelect()
+    .select(({ fn }) => fn.countAll<number>().as("count"))
+    .executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+export interface Neighbours {
+  /** Starts at 1. It is 0 if the filter leaves this submission out. */
+  readonly place: number;
+  readonly count: number;
+  readonly previousSubmissionId: string | null;
+  readonly nextSubmissionId: string | null;
+}
+
+/** The submissions before and after this one, among those that match. */
+export async function neighboursOf(
+  db: Db,
+  assignment: AssignmentsTable,
+  submissionId: string,
+  options: SubmissionListOptions,
+): Promise<Neighbours> {
+  const named = await namedLines(db, assignment, options.sort);
+  const there = filtered(named, options).where("submissionId", "is not", null);
+  const inLine = there.clearSelect().select(({ fn }) => [
+    "submissionId",
+    fn
+      .agg<number>("row_number")
+      .over((over) => over.orderBy("sortKey").orderBy("nameKey").orderBy("lineKey"))
+      .as("place"),
+    fn.countAll<number>().over().as("count"),
+    fn
+      .agg<string | null>("lag", ["submissionId"])
+      .over((over) => over.orderBy("sortKey").orderBy("nameKey").orderBy("lineKey"))
+      .as("previousSubmissionId"),
+    fn
+      .agg<string | null>("lead", ["submissionId"])
+      .over((over) => over.orderBy("sortKey").orderBy("nameKey").orderBy("lineKey"))
+      .as("nextSubmissionId"),
+  ]);
+  const found = await db
+    .selectFrom(inLine.as("inLine"))
+    .selectAll()
+    .where("submissionId", "=", submissionId)
+    .executeTakeFirst();
+  if (found !== undefined) {
+    const { place, count, previousSubmissionId, nextSubmissionId } = found;
+    return { place: Number(place), count: Number(count), previousSubmissionId, nextSubmissionId };
+  }
+  // A submission that no longer matches because it was just graded leads to those that still wait: first after it, then
+  // before it.
+  const own = await named.where("submissionId", "=", submissionId).executeTakeFirstOrThrow();
+  const first = async (select: Lines) =>
+    (await inOrder(select).limit(1).executeTakeFirst())?.submissionId ?? null;
+  return {
+    place: 0,
+    count: await countMatching(db, assignment, options),
+    previousSubmissionId: null,
+    nextSubmissionId: (await first(beyond(there, placeOf(own)))) ?? (await first(there)),
+  };
+}
+
+/** The rows with their sort keys and names, as graders see them. They may be pseudonyms. */
+async function namedLines(db: Db, assignment: AssignmentsTable, sort: SubmissionListSort): Promise<Lines> {
+  const key = await pseudonymKeyOf(db, assignment.id);
+  const names = key === null ? namesQuery(db) : pseudonymsQuery(db, await everybodysIds(db, assignment), key);
+  const named = db
+    .selectFrom(submissionListLines(db, assignment, { hidesNames: key !== null }).as("stated"))
+    .leftJoin(names.as("names"), "names.personId", "stated.studentId")
+    .selectAll("stated")
+    .select([
+      sortKeys[sort].as("sortKey"),
+      sql<string>`coalesce("names"."nameKey", '')`.as("nameKey"),
+      sql<string>`coalesce("names"."searchKey", '')`.as("searchKey"),
+      sql<string>`coalesce("stated"."submissionId", "names"."shownId", '')`.as("lineKey"),
+    ]);
+  return db.selectFrom(named.as("lines")).selectAll("lines") as unknown as Lines;
+}
+
+const last = sql.lit(Number.MAX_SAFE_INTEGER);
+const sortKeys = {
+  name: sql<number>`0`,
+  state: sql<number>`case "stated"."state" ${sql.join(
+    states.map((state, at) => sql`when ${sql.lit(state)} then ${sql.lit(at)}`),
+    sql` `,
+  )} end`,
+  received: sql<number>`coalesce("stated"."receivedAt", ${last})`,
+  // Highest first, ungraded last.
+  points: sql<number>`coalesce(-"stated"."hundredths", ${last})`,
+} as const satisfies Record<SubmissionListSort, unknown>;
+
+/** Everyone who can have a row. */
+async function everybodysIds(db: Db, assignment: AssignmentsTable): Promise<readonly string[]> {
+  const students = await courseStudents(db, assignment.course_id);
+  const work = await db
+    .selectFrom("submissions")
+    .select("student_id")
+    .where("assignment_id", "=", assignment.id)
+    .execute();
+  return [
+    ...new Set([...students.map(({ personId }) => personId), ...work.map(({ student_id }) => student_id)]),
+  ];
+}
+
+/** Replaces `namesQuery` with pseudonyms. The database can't compute them, so we pass them in. */
+function pseudonymsQuery(db: Db, studentIds: readonly string[], key: string) {
+  const rows = studentIds.map((studentId) => {
+    const { id, name } = pseudonymOf(key, studentId);
+    return sql`(${studentId}, ${id}, ${foldText(name)})`;
+  });
+  // Both engines name the columns of a value list like this. The list is never empty.
+  const values = sql<{
+    column1: string;
+    column2: string;
+    column3: string;
+  }>`(values ${sql.join([...rows, sql`('', '', '')`])})`;
+  return db
+    .selectFrom(values.as("pseudonyms"))
+    .select(["column1 as personId", "column2 as shownId", "column3 as nameKey", "column3 as searchKey"]);
+}
+
+function filtered(select: Lines, { filter, search }: SubmissionListOptions): Lines {
+  const found =
+    search === ""
+      ? select
+      : select.where("searchKey", "like", sql<string>`${`%${escaped(foldText(search))}%`} escape '\\'`);
+  switch (filter) {
+    case "all":
+      return found;
+    case "late":
+      return found.where("isLate", "=", 1);
+    case "appeal":
+      return found.where("hasAppeal", "=", 1);
+    default:
+      return found.where("state", "in", statesFor(filter));
+  }
+}
+
+function escaped(text: string): string {
+  return text.replaceAll(/[\\%_]/g, (sign) => `\\${sign}`);
+}
+
+function placeOf(row: NamedRow): SubmissionListCursor {
+  return [Number(row.sortKey), row.nameKey, row.lineKey];
+}
+
+/** The rows after a position. */
+function beyond(select: Lines, [sortKey, key, lineKey]: SubmissionListCursor): Lines {
+  return select.where((each) =>
+    each.or([
+      each("sortKey", ">", sortKey),
+      each.and([each("sortKey", "=", sortKey), each("nameKey", ">", key)]),
+      each.and([each("sortKey", "=", sortKey), each("nameKey", "=", key), each("lineKey", ">", lineKey)]),
+    ]),
+  );
+}
+
+function inOrder(select: Lines): Lines {
+  return select.orderBy("sortKey").orderBy("nameKey").orderBy("lineKey");
+}
+
+async function placed(
+  db: Db,
+  assignment: AssignmentsTable,
+  rows: readonly NamedRow[],
+): Promise<PlacedLine[]> {
+  const names = await nameView(
+    db,
+    assignment.id,
+    rows.map(({ studentId }) => studentId),
+  );
+  const pointsMax = fromHundredths(assignment.points_max_hundredths);
+  return rows.map((row) => ({
+    line: lineOf(row, names, pointsMax),
+    studentId: row.studentId,
+    place: placeOf(row),
+  }));
+}
+
+function lineOf(row: NamedRow, names: NameView, pointsMax: number): SubmissionListLine {
+  const hundredths = row.hundredths === null ? null : Number(row.hundredths);
+  return {
+    studentId: names.idOf(row.studentId),
+    studentName: names.nameOf(row.studentId),
+    submissionId: row.submissionId,
+    state: row.state,
+    isLate: Number(row.isLate) === 1,
+    isRegrade: row.gradeAttempt !== null && Number(row.gradeAttempt) < Number(row.attempt),
+    hasAppeal: Number(row.hasAppeal) === 1,
+    isEnrolled: Number(row.isEnrolled) === 1,
+    members: names.hidesNames ? 1 : Number(row.members),
+    attempt: names.attemptOf(Number(row.attempt)),
+    receivedAt: row.receivedAt === null ? null : Number(row.receivedAt),
+    points: hundredths === null ? null : fromHundredths(hundredths),
+    pointsMax,
+  };
+}

@@ -1,0 +1,245 @@
+/** The API's types and limits for drafts, submissions, their receipts and their grades. */
+
+import { z } from "zod";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { idField, PersonName, WorkState } from "#slices/courses/api.ts";
+import { pointsMaxMax } from "../assignment/settings-schema.ts";
+import { Appeal, ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
+import { hasTwoDecimals } from "../grading/points.ts";
+import { Assignment } from "../schema.ts";
+
+export const feedbackLengthMax = 10_000;
+/** Grades that one call releases, to keep the command small. The answer says how many are left. */
+export const releaseMax = 200;
+
+export const submissionIdField = idField("the submission");
+export const textAnswerLengthMax = 100_000;
+export const receiptLengthMax = 20_000;
+export const textAnswerField = z
+  .string()
+  .max(textAnswerLengthMax)
+  .meta({ description: "The answer, in plain text or Markdown." });
+export const draftVersionField = z.int().min(0).meta({
+  description:
+    "The version of the draft you last read, or 0 if there is none yet. The request fails if the draft has changed since.",
+});
+export const seenLatePercentField = z.int().min(0).max(100).nullable().optional().meta({
+  description:
+    "The late deduction you know about, as a percentage. Null if you expect to be on time. If it's later or costs more by now, nothing is submitted.",
+});
+export const draftFileIdField = idField("the file in your draft");
+export const receiptTextField = z
+  .string()
+  .min(1)
+  .max(receiptLengthMax)
+  .meta({ description: "The full text of the receipt, including the signature." });
+
+export const pointsField = z
+  .number()
+  .min(0)
+  .max(pointsMaxMax)
+  .refine(hasTwoDecimals, "Use at most two decimals.")
+  .meta({ description: "From 0 to the assignment's maximum points, with at most two decimals." });
+export const feedbackField = z
+  .string()
+  .max(feedbackLengthMax)
+  .meta({ description: "Feedback for the student, in plain text or Markdown." });
+
+/** Proof of what was submitted, and when. */
+export const SubmissionReceipt = z
+  .object({
+    submissionId: z.string(),
+    assignmentId: z.string(),
+    attempt: z.int().meta({ description: "1 for the first attempt, 2 for the second, and so on." }),
+    fileName: z
+      .string()
+      .meta({ description: "The name of the first file. Empty if only text was submitted." }),
+    bytes: z.int(),
+    sha256: z.string().meta({ description: "The SHA-256 hash of the received file, to compare with yours." }),
+    receivedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    late: z.boolean().meta({ description: "Whether the attempt was late when it arrived." }),
+    files: z.array(FileReference),
+    textSha256: z
+      .string()
+      .nullable()
+      .meta({ description: "The SHA-256 hash of the text in UTF-8. Null if there is no text." }),
+    receipt: z.string().meta({
+      description: "A receipt signed by the school. Check it with `assignments.verifyReceipt`.",
+    }),
+  })
+  .meta({ id: "SubmissionReceipt" });
+export type SubmissionReceipt = z.output<typeof SubmissionReceipt>;
+
+export const SubmissionAttempt = z
+  .object({
+    attempt: z.int(),
+    file: FileReference.nullable().meta({
+      description: "The first file. Null if only text was submitted.",
+    }),
+    receivedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    late: z.boolean().meta({ description: "Whether the attempt is late by your current due date." }),
+    files: z.array(FileReference),
+    text: z.string().nullable().meta({ description: "The submitted text. Null if there is none." }),
+    handedInBy: PersonName,
+    withdrawnAt: z
+      .int()
+      .nullable()
+      .meta({ description: "Milliseconds UTC. Null unless the submission was withdrawn." }),
+    receipt: z.string().nullable().meta({
+      description: "The signed receipt. Null for attempts from before receipts existed.",
+    }),
+  })
+  .meta({ id: "SubmissionAttempt" });
+export type SubmissionAttempt = z.output<typeof SubmissionAttempt>;
+
+/** What the student is about to submit. */
+export const Draft = z
+  .object({
+    text: z.string(),
+    files: z.array(z.object({ fileId: z.string(), file: FileReference }).meta({ id: "DraftFile" })),
+    version: z.int().meta({ description: "Increases with every change. 0 if there is no draft yet." }),
+    savedAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null if there is no draft yet." }),
+  })
+  .meta({ id: "Draft" });
+export type Draft = z.output<typeof Draft>;
+
+export const SubmissionWindow = z
+  .enum(["upcoming", "open", "late", "closed"])
+  .meta({ id: "SubmissionWindow" });
+
+/** The dates and attempts that apply to the student, including an extension. */
+export const MyTerms = z
+  .object({
+    availableFrom: z.int().nullable(),
+    dueAt: z.int().nullable(),
+    untilAt: z.int().nullable(),
+    isOwnDate: z.boolean().meta({ description: "Whether you have an extension." }),
+    attemptsUsed: z.int(),
+    attemptsMax: z.int().nullable().meta({ description: "Null for unlimited." }),
+    window: SubmissionWindow,
+    latePercentNow: z.int().meta({
+      description: "The percentage deducted if you submit now. 0 if you're on time.",
+    }),
+    mayHandIn: z.boolean(),
+    whyNot: z.string().nullable().meta({ description: "Why you can't submit. Null if you can." }),
+    mayWithdraw: z.boolean().meta({ description: "Whether you can withdraw your submission." }),
+    members: z
+      .array(PersonName)
+      .meta({ description: "The people the submission counts for: you, or your group." }),
+  })
+  .meta({ id: "MyTerms" });
+export type MyTerms = z.output<typeof MyTerms>;
+
+export const Grade = z
+  .object({
+    points: z.number(),
+    pointsMax: z.number(),
+    feedback: z.string(),
+    attempt: z.int().meta({ description: "The attempt that was graded." }),
+    gradedBy: PersonName,
+    gradedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    releasedAt: z
+      .int()
+      .nullable()
+      .meta({ description: "Milliseconds UTC. Null until the student can see it." }),
+    rawPoints: z.number().meta({ description: "The points before the late deduction." }),
+    latePercent: z.int().meta({ description: "The late deduction, as a percentage." }),
+    lateDueAt: z.int().nullable().meta({
+      description: "The student's due date, in milliseconds UTC. Null if there is no late deduction.",
+    }),
+    levels: z
+      .array(ChosenLevel)
+      .meta({ description: "The selected levels of the rubric. Empty if the grade was given in points." }),
+    feedbackFiles: z.array(FeedbackFile).meta({ description: "Files returned with the submission." }),
+  })
+  .meta({ id: "Grade" });
+export type Grade = z.output<typeof Grade>;
+
+/** A student's own work for an assignment. Doesn't mention a grade before its release. */
+export const MySubmission = z
+  .object({
+    submissionId: z.string(),
+    assignmentId: z.string(),
+    attempts: z.array(SubmissionAttempt).meta({ description: "Newest first." }),
+    grade: Grade.nullable().meta({ description: "Null until the grade is released." }),
+    isHandedIn: z
+      .boolean()
+      .meta({ description: "Whether the latest attempt counts. False if it was withdrawn." }),
+    appeals: z.array(Appeal).meta({ description: "Your regrade requests, newest first." }),
+    appealUntil: z.int().nullable().meta({
+      description: "Until when you can request a regrade, in milliseconds UTC. Null if you can't.",
+    }),
+  })
+  .meta({ id: "MySubmission" });
+export type MySubmission = z.output<typeof MySubmission>;
+
+/** A student's state as an observer sees it. */
+export const ObservedWork = z
+  .object({
+    assignmentId: z.string(),
+    title: z.string(),
+    pointsMax: z.number(),
+    state: WorkState,
+    dueAt: z.int().nullable().meta({ description: "The student's due date, in milliseconds UTC." }),
+    untilAt: z.int().nullable().meta({ description: "The student's closing date, in milliseconds UTC." }),
+    isOwnDate: z.boolean().meta({ description: "Whether the student has an extension." }),
+    receivedAt: z
+      .int()
+      .nullable()
+      .meta({ description: "When the student last submitted. Null if they haven't." }),
+    isLate: z.boolean().meta({ description: "Whether the submission is late." }),
+    grade: Grade.nullable().meta({ description: "Null until the grade is released." }),
+  })
+  .meta({ id: "ObservedWork" });
+
+/** A student's work as graders see it. */
+export const SubmittedWork = z
+  .object({
+    submissionId: z.string(),
+    studentId: z.string(),
+    studentName: z.string(),
+    attempt: z.int().meta({ description: "Always 1 while names are hidden." }),
+    file: FileReference.nullable().meta({
+      description: "The first file. Null if only text was submitted.",
+    }),
+    receivedAt: z.int().meta({
+      description: "Milliseconds UTC. 0 while names are hidden, because the time could reveal the student.",
+    }),
+    late: z.boolean().meta({ description: "Always false while names are hidden." }),
+    grade: Grade.nullable(),
+    version: z.int().meta({
+      description: "Changes with each attempt and each change of the grade. Send it when you grade.",
+    }),
+    files: z.array(FileReference),
+    text: z.string().nullable().meta({ description: "The submitted text. Null if there is none." }),
+    dueAt: z.int().nullable().meta({ description: "The student's due date, in milliseconds UTC." }),
+    groupId: z.string().nullable(),
+    members: z.array(PersonName).meta({
+      description:
+        "The people the submission counts for: the student, or the group. Only one while names are hidden.",
+    }),
+  })
+  .meta({ id: "SubmittedWork" });
+export type SubmittedWork = z.output<typeof SubmittedWork>;
+
+export const SubmittedAssignment = z
+  .object({
+    assignment: Assignment,
+    blobs: z
+      .record(z.string(), SubmittedWork)
+      .meta({ description: "Each student's latest submission, ordered by student id." }),
+    nextCursor: z.string().nullable(),
+  })
+  .meta({ id: "SubmittedAssignment" });
+
+export const GradeEntry = z
+  .object({
+    assignmentId: z.string(),
+    assignmentTitle: z.string(),
+    submissionId: z.string(),
+    studentId: z.string(),
+    studentName: z.string(),
+    grade: Grade,
+  })
+  .meta({ id: "GradeEntry" });
+export type GradeEntry = z.output<typeof GradeEntry>;

@@ -1,0 +1,120 @@
+/**
+ * The life of a submission as a state machine: submitted, graded, released, and some of that again. A step returns the
+ * next state or throws the refusal that the person sees.
+ */
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { attemptsMax, type Withdrawal } from "../assignment/settings-schema.ts";
+import { fromHundredths } from "../grading/points.ts";
+
+export interface SubmissionState {
+  /** The number of the latest attempt. */
+  readonly attempt: number;
+  /** Whether the latest attempt was withdrawn, so that nothing is submitted. */
+  readonly withdrawn: boolean;
+  /** Increases with every step that changes what graders see, so that they never overwrite each other. */
+  readonly version: number;
+  readonly grade: GradeState | null;
+}
+
+export interface GradeState {
+  /** The attempt that was graded. */
+  readonly attempt: number;
+  readonly hundredths: number;
+  readonly releasedAt: number | null;
+}
+
+/** How often someone can submit, and whether a grade ends that. */
+export interface Allowance {
+  /** Attempts that weren't withdrawn. */
+  readonly used: number;
+  /** Null for unlimited. */
+  readonly attemptsMax: number | null;
+  /** Whether students can submit again after a grade was released. */
+  readonly mayFollowGrade: boolean;
+}
+
+/** Submits work: for the first time, again until it is graded, or after the grade if that is allowed. */
+export function handIn(state: SubmissionState | null, allowance: Allowance): SubmissionState {
+  if (state === null) return { attempt: 1, withdrawn: false, version: 1, grade: null };
+  const { grade, attempt } = state;
+  const isOpenGrade = grade !== null && grade.releasedAt === null && grade.attempt === attempt;
+  if (grade !== null && (isOpenGrade || !allowance.mayFollowGrade))
+    throw new Refusal(
+      "already_graded",
+      "Your submission is already being graded, so you can't submit again.",
+    );
+  if (allowance.attemptsMax !== null && allowance.used >= allowance.attemptsMax)
+    throw new Refusal("attempts_exhausted", `You've used ${attemptsText(allowance.attemptsMax)}.`);
+  if (attempt >= attemptsMax)
+    throw new Refusal("attempts_exhausted", `You've submitted ${attemptsMax} times, which is the maximum.`);
+  return { attempt: attempt + 1, withdrawn: false, version: state.version + 1, grade };
+}
+
+function attemptsText(count: number): string {
+  return count === 1 ? "the only attempt for this assignment" : `all ${count} attempts`;
+}
+
+export interface WithdrawalTerms {
+  readonly rule: Withdrawal;
+  readonly isPastDue: boolean;
+  /** Whether something else can still be submitted. Otherwise the student would end up with nothing. */
+  readonly isReplaceable: boolean;
+}
+
+/** Withdraws the latest attempt. It stays in the history but no longer counts. */
+export function withdraw(
+  state: SubmissionState,
+  { rule, isPastDue, isReplaceable }: WithdrawalTerms,
+): SubmissionState {
+  if (state.withdrawn) throw new Refusal("nothing_handed_in", "You haven't submitted anything to withdraw.");
+  if (rule === "never")
+    throw new Refusal("withdrawal_closed", "You can't withdraw submissions for this assignment.");
+  if (rule === "until_due" && isPastDue)
+    throw new Refusal("withdrawal_closed", "The due date has passed, so you can't withdraw your submission.");
+  if (state.grade !== null && state.grade.attempt === state.attempt)
+    throw new Refusal("already_graded", "Your submission is already being graded, so you can't withdraw it.");
+  if (!isReplaceable)
+    throw new Refusal(
+      "withdrawal_closed",
+      "You can't submit anything else for this assignment, so you can't withdraw your submission.",
+    );
+  return { ...state, withdrawn: true, version: state.version + 1 };
+}
+
+/** The refusal that the person would get for this step, or null if it would work. */
+export function refusalOf(step: () => void): string | null {
+  try {
+    step();
+    return null;
+  } catch (error) {
+    if (error instanceof Refusal) return error.message;
+    throw error;
+  }
+}
+
+/** Grades the latest attempt. A released grade can still be corrected. */
+export function grade(
+  state: SubmissionState,
+  { hundredths, hundredthsMax }: { readonly hundredths: number; readonly hundredthsMax: number },
+): SubmissionState {
+  if (state.withdrawn)
+    throw new Refusal("withdrawn", "The student withdrew this submission, so there is nothing to grade.");
+  if (hundredths < 0 || hundredths > hundredthsMax)
+    throw invalidField("points", `Enter 0 to ${fromHundredths(hundredthsMax)} points.`);
+  const releasedAt = state.grade?.releasedAt ?? null;
+  return { ...state, version: state.version + 1, grade: { attempt: state.attempt, hundredths, releasedAt } };
+}
+
+/** Shows the grade to the student. Releasing it again changes nothing. */
+export function release(state: SubmissionState, now: number): SubmissionState {
+  if (state.grade === null) throw new Refusal("not_graded", "Grade the submission before you release it.");
+  return state.grade.releasedAt === null ? { ...state, grade: { ...state.grade, releasedAt: now } } : state;
+}
+
+/** For a grader who comes after the two have agreed. */
+export function alreadyAgreed(): Refusal {
+  return new Refusal(
+    "already_agreed",
+    "The graders agreed on this grade. To change it, agree on a new one and enter a reason.",
+  );
+}

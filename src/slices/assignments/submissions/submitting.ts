@@ -1,0 +1,256 @@
+/** Accepts work as the next attempt of a student or group, with a receipt. Every way to submit ends up here. */
+import { createHash } from "node:crypto";
+import { uuidv4 } from "#base/ids.ts";
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { CommandContext } from "#kernel/declare/operation.ts";
+import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
+import { holderOfAttempt } from "../assignment/assignments.ts";
+import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
+import { datesOf, extensionOf } from "../deadlines/extensions.ts";
+import { submissionReceived } from "../events.ts";
+import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import type {
+  AssignmentExtensionsTable,
+  AssignmentsTable,
+  AssignmentsTables,
+  SubmissionsTable,
+} from "../tables.ts";
+import { type Owner, ownerOf, submissionOf } from "./owners.ts";
+import { type Sign, writeReceipt } from "./receipt.ts";
+import { type Allowance, handIn, type SubmissionState } from "./submission.ts";
+import type { SubmissionReceipt } from "./submission-schema.ts";
+
+/** Reasons to refuse a submission, apart from its files. */
+export const handInRefusals = {
+  already_graded: "failed_precondition",
+  attempts_exhausted: "failed_precondition",
+  not_open: "failed_precondition",
+  closed: "failed_precondition",
+  no_group: "failed_precondition",
+} as const;
+
+/** Reasons to refuse a change of a draft. */
+export const openRefusals = {
+  not_open: handInRefusals.not_open,
+  closed: handInRefusals.closed,
+  no_group: handInRefusals.no_group,
+} as const;
+
+type Context = Pick<
+  CommandContext<AssignmentsTables, unknown, unknown>,
+  "tx" | "now" | "newId" | "random" | "emit"
+> & {
+  readonly blobs: HeldBlobs;
+};
+
+/** The state of one student or group in an assignment. */
+export interface SubmissionContext {
+  readonly assignment: AssignmentsTable;
+  readonly owner: Owner;
+  readonly extension: AssignmentExtensionsTable | undefined;
+  readonly dates: AssignmentDates;
+}
+
+/** Who the person submits as, and which dates apply to them. */
+export async function loadSubmissionContext(
+  tx: Context["tx"],
+  assignment: AssignmentsTable,
+  personId: string,
+): Promise<SubmissionContext> {
+  const owner = await ownerOf(tx, assignment, personId);
+  const extension = await extensionOf(tx, assignment.id, owner.key);
+  return { assignment, owner, extension, dates: datesOf(assignment, extension) };
+}
+
+/** Refuses work before the assignment opens, after it closes for this student, and from students without a group. */
+export function requireOpen({ owner, dates }: Pick<SubmissionContext, "owner" | "dates">, now: number): void {
+  const window = windowAt(dates, now);
+  if (window === "upcoming")
+    throw new Refusal("not_open", "This assignment isn't open yet. Nothing was submitted.");
+  if (window === "closed")
+    throw new Refusal(
+      "closed",
+      "This assignment is closed. Your draft is saved. If you need more time, ask your instructor.",
+    );
+  if (owner.lacksGroup)
+    throw new Refusal(
+      "no_group",
+      "You need a group to submit this assignment. See if you can join one under Groups, or ask your instructor.",
+    );
+}
+
+export interface Work {
+  readonly files: readonly FileColumns[];
+  readonly text: string | null;
+}
+
+/** Makes `work` the next attempt. The caller has checked the content; this checks whether it can be submitted now. */
+export async function takeAttempt(
+  { tx, now, newId, random, emit, blobs }: Context,
+  { assignment, owner, extension, dates }: SubmissionContext,
+  personId: string,
+  { files, text }: Work,
+  sign: Sign,
+): Promise<SubmissionReceipt> {
+  requireOpen({ owner, dates }, now);
+  const earlier = await submissionOf(tx, assignment.id, owner);
+  const state = earlier === undefined ? null : await stateOf(tx, earlier);
+  const next = handIn(state, await allowanceOf(tx, assignment, extension, dates, earlier));
+  const { attempt } = next;
+  // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
+  const freshId = () => (assignment.anonymous === 1 ? uuidv4(random(16)) : newId());
+  const submissionId = earlier?.id ?? freshId();
+  // Graders find the grade of a group's submission by this student, who must therefore still be in the group.
+  const isStillMember = earlier !== undefined && owner.memberIds.includes(earlier.student_id);
+  const moved = {
+    student_id: isStillMember ? earlier.student_id : personId,
+    attempt,
+    withdrawn_at: null,
+    version: next.version,
+    updated_by: personId,
+    updated_at: now,
+  };
+  if (earlier === undefined)
+    await tx
+      .insertInto("submissions")
+      .values({
+        id: submissionId,
+        course_id: assignment.course_id,
+        assignment_id: assignment.id,
+        group_id: owner.groupId,
+        ...moved,
+      })
+      .execute();
+  else await tx.updateTable("submissions").set(moved).where("id", "=", submissionId).execute();
+
+  for (const file of files) await blobs.hold(file, holderOfAttempt(submissionId, attempt));
+  const late = isLate(dates.dueAt, now);
+  const textFacts = text === null ? null : factsOfText(text);
+  const receipt = writeReceipt(
+    {
+      submissionId,
+      assignmentId: assignment.id,
+      assignmentTitle: assignment.title,
+      attempt,
+      handedInBy: personId,
+      receivedAt: now,
+      late,
+      files: files.map(fileOf),
+      text: textFacts,
+    },
+    sign,
+  );
+  const [first, ...further] = files;
+  await tx
+    .insertInto("submission_attempts")
+    .values({
+      submission_id: submissionId,
+      attempt,
+      ...(first === undefined ? noFile : fileColumnsOf(first)),
+      received_at: now,
+      late: late ? 1 : 0,
+      handed_in_by: personId,
+      text_answer: text,
+      text_sha256: textFacts?.sha256 ?? null,
+      receipt_text: receipt,
+      withdrawn_at: null,
+    })
+    .execute();
+  if (further.length > 0)
+    await tx
+      .insertInto("submission_files")
+      .values(
+        further.map((file, at) => ({
+          submission_id: submissionId,
+          attempt,
+          place: at + 2,
+          ...fileColumnsOf(file),
+        })),
+      )
+      .execute();
+  if (owner.groupId !== null)
+    await tx
+      .insertInto("submission_members")
+      .values(
+        owner.memberIds.map((student_id) => ({
+          submission_id: submissionId,
+          attempt,
+          student_id,
+          assignment_id: assignment.id,
+        })),
+      )
+      .execute();
+  emit(submissionReceived, {
+    assignmentId: assignment.id,
+    courseId: assignment.course_id,
+    submissionId,
+    studentId: personId,
+    studentIds: owner.groupId === null ? [personId] : [...owner.memberIds],
+    attempt,
+    hidesNames: (await pseudonymKeyOf(tx, assignment.id)) !== null,
+  });
+  return {
+    submissionId,
+    assignmentId: assignment.id,
+    attempt,
+    fileName: first?.file_name ?? "",
+    bytes: first?.bytes ?? 0,
+    sha256: first?.sha256 ?? "",
+    receivedAt: now,
+    late,
+    files: files.map(fileOf),
+    textSha256: textFacts?.sha256 ?? null,
+    receipt,
+  };
+}
+
+const noFile: FileColumns = { file_name: "", media_type: "", bytes: 0, sha256: "" };
+
+function fileColumnsOf({ file_name, media_type, bytes, sha256 }: FileColumns): FileColumns {
+  return { file_name, media_type, bytes, sha256 };
+}
+
+function factsOfText(text: string) {
+  const bytes = Buffer.from(text);
+  return { bytes: bytes.length, sha256: createHash("sha256").update(bytes).digest("hex") };
+}
+
+/** The state of a submission, with its grade. */
+export async function stateOf(tx: Context["tx"], row: SubmissionsTable): Promise<SubmissionState> {
+  const grade = await tx
+    .selectFrom("grades")
+    .select(["attempt", "points_hundredths as hundredths", "released_at as releasedAt"])
+    .where("submission_id", "=", row.id)
+    .orderBy("attempt", "desc")
+    .limit(1)
+    .executeTakeFirst();
+  const { attempt, version } = row;
+  return { attempt, withdrawn: row.withdrawn_at !== null, version, grade: grade ?? null };
+}
+
+/** How often this student or group can still submit. */
+export async function allowanceOf(
+  tx: Context["tx"],
+  assignment: AssignmentsTable,
+  extension: AssignmentExtensionsTable | undefined,
+  dates: AssignmentDates,
+  submission: Pick<SubmissionsTable, "id"> | undefined,
+): Promise<Allowance> {
+  const used =
+    submission === undefined
+      ? 0
+      : await tx
+          .selectFrom("submission_attempts")
+          .select((each) => each.fn.countAll<number>().as("count"))
+          .where("submission_id", "=", submission.id)
+          .where("withdrawn_at", "is", null)
+          .executeTakeFirstOrThrow()
+          .then(({ count }) => Number(count));
+  return {
+    used,
+    attemptsMax: dates.attemptsMax,
+    mayFollowGrade: assignment.resubmission === "after_release" || (extension?.extra_attempts ?? 0) > 0,
+  };
+}

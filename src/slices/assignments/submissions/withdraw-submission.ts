@@ -1,0 +1,116 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { markKey } from "#slices/courses/api.ts";
+import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "../drafts/drafts.ts";
+import { submissionWithdrawn } from "../events.ts";
+import { handsInAssignment } from "../policy.ts";
+import { assignmentIdField } from "../schema.ts";
+import {
+  type AssignmentsTables,
+  operation,
+  type SubmissionAttemptsTable,
+  type SubmissionsTable,
+} from "../tables.ts";
+import { workThatCounts } from "./belonging.ts";
+import { submissionOf } from "./owners.ts";
+import { Draft } from "./submission-schema.ts";
+import { allowanceOf, loadSubmissionContext, stateOf } from "./submitting.ts";
+import { withdrawn } from "./withdrawal.ts";
+
+/**
+ * Withdraws the latest attempt. It stays in the student's history, and its content goes back into the draft if that is
+ * empty.
+ */
+export const withdrawSubmission = operation({
+  name: "assignments.withdrawSubmission",
+  summary: "Withdraws your submission, if the assignment allows it.",
+  kind: "command",
+  input: z.strictObject({
+    assignmentId: assignmentIdField,
+    attempt: z.int().min(1).meta({ description: "The attempt to withdraw, which must be the latest one." }),
+  }),
+  output: Draft,
+  policy: handsInAssignment,
+  refusals: {
+    stale_version: "conflict",
+    already_graded: "failed_precondition",
+    nothing_handed_in: "failed_precondition",
+    withdrawal_closed: "failed_precondition",
+    upload_expired: "failed_precondition",
+  },
+  async handle({ input, found, actor, tx, now, newId, emit, blobs }) {
+    const { personId } = personOf(actor);
+    const submitter = await loadSubmissionContext(tx, found.row, personId);
+    const { assignment, owner, extension, dates } = submitter;
+    const row = await submissionOf(tx, assignment.id, owner);
+    const counted = await workThatCounts(tx, { assignments: [assignment.id], studentIds: [personId] });
+    if (row === undefined || counted.get(markKey(assignment.id, personId))?.submissionId !== row.id)
+      throw new Refusal("nothing_handed_in", "You haven't submitted anything to withdraw.");
+    if (row.attempt !== input.attempt)
+      throw new Refusal(
+        "stale_version",
+        `Attempt ${row.attempt} was submitted in the meantime. Check it first.`,
+      );
+    const allowance = await allowanceOf(tx, assignment, extension, dates, row);
+    const next = withdrawn(submitter, await stateOf(tx, row), allowance, now);
+    const changes = { withdrawn_at: now, version: next.version, updated_by: personId, updated_at: now };
+    await tx.updateTable("submissions").set(changes).where("id", "=", row.id).execute();
+    const ofAttempt = { submission_id: row.id, attempt: row.attempt };
+    const attempt = await tx
+      .updateTable("submission_attempts")
+      .set({ withdrawn_at: now })
+      .where("submission_id", "=", row.id)
+      .where("attempt", "=", row.attempt)
+      .returningAll()
+      .executeTakeFirstOrThrow();
+    const facts = { assignmentId: assignment.id, courseId: assignment.course_id, submissionId: row.id };
+    const studentIds = await studentsOfAttempt(tx, row, personId);
+    emit(submissionWithdrawn, { ...facts, studentId: personId, studentIds, attempt: row.attempt });
+
+    const draft = await draftRow(tx, submitter);
+    const isEmpty = (draft?.text ?? "") === "" && (await filesInDraft(tx, submitter)).length === 0;
+    if (isEmpty) {
+      const further = await tx
+        .selectFrom("submission_files")
+        .selectAll()
+        .where("submission_id", "=", ofAttempt.submission_id)
+        .where("attempt", "=", ofAttempt.attempt)
+        .orderBy("place")
+        .execute();
+      const inDraft = {
+        assignment_id: assignment.id,
+        owner_key: owner.key,
+        added_by: personId,
+        added_at: now,
+      };
+      for (const file of [...firstOf(attempt), ...further].map(fileOf))
+        await draftFiles.insert({ tx, blobs }, { id: newId(), ...inDraft, ...columnsOfFile(file) });
+      await touchDraft({ tx, now }, submitter, personId, draft, attempt.text_answer ?? "");
+    }
+    return draftOf(tx, submitter);
+  },
+});
+
+function firstOf(attempt: SubmissionAttemptsTable): SubmissionAttemptsTable[] {
+  return attempt.file_name === "" ? [] : [attempt];
+}
+
+/** Everyone it belonged to. The group may have other members now. */
+async function studentsOfAttempt(
+  tx: Kysely<AssignmentsTables>,
+  { id, attempt, group_id }: Pick<SubmissionsTable, "id" | "attempt" | "group_id">,
+  personId: string,
+): Promise<string[]> {
+  if (group_id === null) return [personId];
+  const members = await tx
+    .selectFrom("submission_members")
+    .select("student_id")
+    .where("submission_id", "=", id)
+    .where("attempt", "=", attempt)
+    .orderBy("student_id")
+    .execute();
+  return members.map(({ student_id }) => student_id);
+}

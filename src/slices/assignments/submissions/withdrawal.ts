@@ -1,0 +1,23 @@
+/** Whether a submission can be withdrawn. The page that offers it and the command both ask here. */
+import { isLate } from "../deadlines/dates.ts";
+import { type Allowance, handIn, refusalOf, type SubmissionState, withdraw } from "./submission.ts";
+import { requireOpen, type SubmissionContext } from "./submitting.ts";
+
+/** Returns the next state, or throws the refusal that the person sees. */
+export function withdrawn(
+  submitter: SubmissionContext,
+  state: SubmissionState,
+  allowance: Allowance,
+  now: number,
+): SubmissionState {
+  const { assignment, dates } = submitter;
+  const whyNoOther = refusalOf(() => {
+    requireOpen(submitter, now);
+    handIn(state, { ...allowance, used: allowance.used - 1 });
+  });
+  return withdraw(state, {
+    rule: assignment.withdrawal,
+    isPastDue: isLate(dates.dueAt, now),
+    isReplaceable: whyNoOther === null,
+  });
+}

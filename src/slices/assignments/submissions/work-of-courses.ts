@@ -1,0 +1,140 @@
+/**
+ * Work for progress reports: one person's in several courses, or a whole course's by student. Always in sets, never one
+ * by one.
+ */
+import type { Kysely } from "kysely";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import {
+  type ClassQuestion,
+  type CourseWork,
+  groupsOfPersonAnywhere,
+  joinedAt,
+  markKey,
+  type OwnWork,
+  type PersonQuestion,
+} from "#slices/courses/api.ts";
+import { isExpectedOf, isLate, windowAt } from "../deadlines/dates.ts";
+import { datesOf, extensionKey } from "../deadlines/extensions.ts";
+import { hiddenAssignments } from "../grading/pseudonyms.ts";
+import type { MyState } from "../schema.ts";
+import type { AssignmentsTables } from "../tables.ts";
+import { workThatCounts } from "./belonging.ts";
+import { groupsOfStudents } from "./group-work.ts";
+import { type AssignmentFacts, factColumns, statesAnywhere } from "./work-states.ts";
+
+type Db = Kysely<AssignmentsTables>;
+
+/** More than anyone has in a term. If there are more, the earliest due ones count. */
+const assignmentsMax = 1_000;
+
+/** The published assignments of these courses, earliest due first, with the state of `personId`. */
+export async function workOfPerson(
+  database: Database,
+  { personId, courseIds, now }: PersonQuestion,
+): Promise<(OwnWork & MyState)[]> {
+  const db = tablesOf<AssignmentsTables>(database);
+  const rows = await db
+    .selectFrom("assignments")
+    .select(factColumns)
+    .where("course_id", "in", courseIds)
+    .where("published", "=", 1)
+    .orderBy("due_key")
+    .orderBy("id")
+    .limit(assignmentsMax)
+    .execute();
+  const isAnyOfGroups = rows.some(({ group_set_id }) => group_set_id !== null);
+  const groupOfSet = isAnyOfGroups ? await groupsOfPersonAnywhere(db, personId) : new Map<string, string>();
+  const states = await statesAnywhere(db, rows, { groupOfSet, personId, now });
+  const hidden = await hiddenOf(db, rows);
+  return rows.flatMap(({ id, course_id, title }) => {
+    const state = states.get(id);
+    if (state === undefined) return [];
+    return [{ id, courseId: course_id, title, hidesNames: hidden.has(id), ...state }];
+  });
+}
+
+async function hiddenOf(db: Db, rows: readonly AssignmentFacts[]): Promise<ReadonlySet<string>> {
+  const hidden = new Set<string>();
+  for (const courseId of new Set(rows.filter(({ anonymous }) => anonymous === 1).map((row) => row.course_id)))
+    for (const row of await hiddenAssignments(db, courseId).execute()) hidden.add(row.assignment_id);
+  return hidden;
+}
+
+/**
+ * The progress of these students with the published assignments of a course. `excused` contains keys from `markKey`.
+ * Takes a fixed number of queries and one row per submission.
+ */
+export async function workOfCourse(
+  database: Database,
+  { courseId, studentIds, excused, now }: ClassQuestion,
+): Promise<CourseWork> {
+  const db = tablesOf<AssignmentsTables>(database);
+  const hidden = new Set((await hiddenAssignments(db, courseId).execute()).map((row) => row.assignment_id));
+  const all = await db
+    .selectFrom("assignments")
+    .select(factColumns)
+    .where("course_id", "=", courseId)
+    .where("published", "=", 1)
+    .execute();
+  const assignments = all.filter(({ id }) => !hidden.has(id));
+  const counted = await workThatCounts(db, { assignments: assignments.map(({ id }) => id) });
+  const extensions = await extensionsOfCourse(db, courseId);
+  const groupOf = await groupsOfStudents(db, assignments);
+  const since = await joinedAt(db, { courseIds: [courseId], personIds: studentIds });
+  const over = new Map(assignments.map((row) => [row.id, isOver(row, undefined, now)]));
+  return {
+    unnamed: all.length - assignments.length,
+    students: new Map(
+      studentIds.map((studentId) => {
+        const work = { expected: 0, handedIn: 0, late: 0, missing: 0, due: 0, lastHandedInAt: 0 };
+        for (const row of assignments) {
+          const owner =
+            row.group_set_id === null ? studentId : groupOf.get(`${row.group_set_id} ${studentId}`);
+          const extension = extensions.get(extensionKey(row.id, owner ?? studentId));
+          const own = counted.get(markKey(row.id, studentId));
+          const receivedAt = own?.isWithdrawn === false ? own.receivedAt : undefined;
+          const isPast = extension === undefined ? over.get(row.id) === true : isOver(row, extension, now);
+          if (receivedAt !== undefined) work.lastHandedInAt = Math.max(work.lastHandedInAt, receivedAt);
+          if (excused.has(markKey(row.id, studentId))) continue;
+          work.expected++;
+          const membership = {
+            since: since(courseId, studentId),
+            lacksGroup: row.group_set_id !== null && owner === undefined,
+          };
+          const isDue =
+            isPast && (receivedAt !== undefined || isExpectedOf(membership, datesOf(row, extension)));
+          if (isDue) work.due++;
+          if (receivedAt === undefined) {
+            if (isDue) work.missing++;
+            continue;
+          }
+          work.handedIn++;
+          // The group that submitted it. The student may be in another one now.
+          const dates = datesOf(row, extensions.get(extensionKey(row.id, own?.groupId ?? studentId)));
+          if (isLate(dates.dueAt, receivedAt)) work.late++;
+        }
+        return [
+          studentId,
+          { ...work, lastHandedInAt: work.lastHandedInAt === 0 ? null : work.lastHandedInAt },
+        ];
+      }),
+    ),
+  };
+}
+
+type Extension = AssignmentsTables["assignment_extensions"];
+
+function isOver(row: AssignmentFacts, extension: Extension | undefined, now: number): boolean {
+  return ["late", "closed"].includes(windowAt(datesOf(row, extension), now));
+}
+
+async function extensionsOfCourse(db: Db, courseId: string): Promise<ReadonlyMap<string, Extension>> {
+  const rows = await db
+    .selectFrom("assignment_extensions")
+    .selectAll()
+    .where("assignment_id", "in", (each) =>
+      each.selectFrom("assignments").select("assignments.id").where("assignments.course_id", "=", courseId),
+    )
+    .execute();
+  return new Map(rows.map((row) => [extensionKey(row.assignment_id, row.owner_key), row]));
+}

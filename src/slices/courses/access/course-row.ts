@@ -1,0 +1,157 @@
+/**
+ * A kind of row that belongs to a course, declared once. Its policies look up the row, answer "not found", load the
+ * person's role and hand all that to the handler:
+ *
+ *     const sectionRows = courseRow<CoursesTables>()({ table: "course_sections", noun: "section", idField: "sectionId" });
+ *
+ *     policy: sectionRows.policy("teaches the section's course", onlyStaff),
+ *     async handle({ input, found: { row }, actor, tx, now }) {
+ *       await sectionRows.requireVersion(tx, row, input.version);
+ *       return sectionOfRow(await sectionRows.update({ tx, actor, now }, row, { title: input.title }));
+ *     }
+ */
+
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { withReasons } from "#kernel/access/explain-policy.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { denyNotFound, type Policy, signedInPolicy } from "#kernel/declare/policy.ts";
+import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
+import { changedBy, nextVersion, requireVersion, type Versioned } from "../versions.ts";
+import { type CourseRule, decideInCourse, type InCourse } from "./decide-in-course.ts";
+
+/** What the policy of a row finds for its rule and the handler. */
+export interface FoundRow<Row> extends InCourse {
+  readonly row: Row;
+}
+
+/** The same for a row that belongs to another, such as an answer to a question. */
+export interface FoundChild<Row, Parent> extends FoundRow<Row> {
+  readonly parent: Parent;
+}
+
+interface RowOptions<Table, IdField> {
+  readonly table: Table;
+  /** Its name in "There is no section with this id". */
+  readonly noun: string;
+  /** The field of the input that has its id. */
+  readonly idField: IdField;
+  /** Its name in "Ada changed the section", if that isn't "the" and the noun. */
+  readonly called?: string;
+}
+
+interface RowKind<Row, IdField extends string, Found> {
+  /** A policy for operations on one row. A row that fails `exists`, such as a removed one, is not found by anyone. */
+  policy(
+    claim: string,
+    rule: CourseRule<Found>,
+    options?: { readonly exists?: (found: Omit<Found, "access">) => boolean },
+  ): Policy<Readonly<Record<IdField, string>>, Found>;
+  /** Refuses with `stale_version` unless the row still has the version that was `seen`. */
+  requireVersion(database: Database, row: Row & Versioned, seen: number): Promise<void>;
+  /** Saves `changes` as the next version, records who made them and when, and returns the new row. */
+  update(
+    context: { readonly tx: Database; readonly actor: Actor; readonly now: number },
+    row: Row & Versioned & WithId,
+    changes: Partial<Omit<Row, "id" | "course_id" | keyof Versioned>>,
+  ): Promise<Row>;
+}
+
+interface CourseRowKind<Tables, Row, IdField extends string> extends RowKind<Row, IdField, FoundRow<Row>> {
+  /** Declares rows that belong to one of these, and so to its course. Their rules can reuse the parent's. */
+  child<Table extends NamesOf<Tables, WithId>, ChildIdField extends string>(
+    options: RowOptions<Table, ChildIdField> & { readonly parentId: (row: Tables[Table]) => string },
+  ): RowKind<Tables[Table], ChildIdField, FoundChild<Tables[Table], Row>>;
+}
+
+type WithId = { readonly id: string };
+type WithCourse = WithId & { readonly course_id: string };
+/** The names of the tables that have these columns. */
+type NamesOf<Tables, Columns> = {
+  [Name in keyof Tables]: Tables[Name] extends Columns ? Name : never;
+}[keyof Tables] &
+  string;
+
+/** Declares a kind of row in one of `Tables` that has an `id` and a `course_id`. */
+export function courseRow<Tables>() {
+  return <Table extends NamesOf<Tables, WithCourse>, IdField extends string>(
+    options: RowOptions<Table, IdField>,
+  ): CourseRowKind<Tables, Tables[Table], IdField> => {
+    const byId = lookUpIn<Tables[Table] & WithCourse>(options.table);
+    return {
+      ...versionsOf<Tables[Table]>(options),
+      policy: policiesOf(options, async (database, id) => {
+        const row = await byId(database, id);
+        return row && { row, courseId: row.course_id };
+      }),
+      child(child) {
+        type Row = Tables[typeof child.table];
+        const childById = lookUpIn<Row>(child.table);
+        const policy = policiesOf(child, async (database, id) => {
+          const row = await childById(database, id);
+          if (row === undefined) return undefined;
+          const parent = await byId(database, child.parentId(row));
+          return parent && { row, parent, courseId: parent.course_id };
+        });
+        return {
+          ...versionsOf<Row>(child),
+          policy: (claim, rule, more) => policy(claim, notFoundAs(child.noun, rule), more),
+        };
+      },
+    };
+  };
+}
+
+function lookUpIn<Row>(table: string): (database: Database, id: string) => Promise<Row | undefined> {
+  const byId = prepared<Record<string, WithId>>()((db, p: Parameter<WithId>) =>
+    db.selectFrom(table).selectAll().where("id", "=", p("id")),
+  );
+  return async (database, id) => (await byId(database, { id }))[0] as Row | undefined;
+}
+
+function policiesOf<IdField extends string, Rows extends { readonly courseId: string }>(
+  { noun, idField }: RowOptions<string, IdField>,
+  find: (database: Database, id: string) => Promise<Rows | undefined>,
+) {
+  return (
+    claim: string,
+    rule: CourseRule<Rows & InCourse>,
+    { exists }: { readonly exists?: (rows: Rows) => boolean } = {},
+  ) =>
+    signedInPolicy<Readonly<Record<IdField, string>>, Rows & InCourse>(claim, async (question) => {
+      const rows = await find(question.database, question.input[idField]);
+      if (rows === undefined || exists?.(rows) === false) return denyNotFound(noun);
+      const decision = await decideInCourse(question, { courseId: rows.courseId, noun }, (inCourse) =>
+        rule({ ...rows, ...inCourse }, question),
+      );
+      return decision.allowed ? { ...decision, found: { ...rows, ...decision.found } } : decision;
+    });
+}
+
+/** "There is no question" for the id of an answer would reveal that the answer exists. */
+function notFoundAs<Found>(noun: string, rule: CourseRule<Found>): CourseRule<Found> {
+  return async (found, question) => {
+    const decision = await rule(found, question);
+    return decision.allowed || decision.kind !== "not_found"
+      ? decision
+      : withReasons(denyNotFound(noun), decision);
+  };
+}
+
+function versionsOf<Row>({
+  table,
+  noun,
+  called = `the ${noun}`,
+}: RowOptions<string, string>): Omit<RowKind<Row, never, never>, "policy"> {
+  return {
+    requireVersion: (database, row, seen) => requireVersion(database, called, row, seen),
+    async update({ tx, actor, now }, row, changes) {
+      const columns: Versioned = { ...changes, ...nextVersion(row, changedBy(actor), now) };
+      await tablesOf<Record<string, WithId & Versioned>>(tx)
+        .updateTable(table)
+        .set(columns)
+        .where("id", "=", row.id)
+        .execute();
+      return { ...row, ...columns };
+    },
+  };
+}

@@ -1,0 +1,50 @@
+/** Posts scheduled announcements. People are notified then, not earlier. */
+import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { announcementPosted } from "../events.ts";
+import type { CoursesTables } from "../tables.ts";
+
+const atOnceMax = 100;
+
+/** Announcements in drafts, archived courses and the trash keep waiting, without blocking others. */
+export const postScheduled = scheduleFor<CoursesTables>()({
+  name: "courses.postScheduled",
+  everyMs: 5_000,
+  async run({ read, write, now }) {
+    const due = await read((db) =>
+      db
+        .selectFrom("announcements")
+        .innerJoin("courses", "courses.id", "announcements.course_id")
+        .select("announcements.id as id")
+        .where("announcements.posted", "=", 0)
+        .where("announcements.posted_at", "<=", now)
+        .where("announcements.removed_at", "is", null)
+        .where("courses.published", "=", 1)
+        .where("courses.staged", "=", 0)
+        .where("courses.archived_at", "is", null)
+        .where("courses.trashed_at", "is", null)
+        .orderBy("announcements.posted_at")
+        .limit(atOnceMax)
+        .execute(),
+    );
+    if (due.length === 0) return false;
+    await write(async ({ tx, emit, now: postedAt }) => {
+      // It may have been removed or postponed a moment ago.
+      const posted = await tx
+        .updateTable("announcements")
+        .set((each) => ({ posted: 1, posted_at: postedAt, version: each("version", "+", 1) }))
+        .where(
+          "id",
+          "in",
+          due.map(({ id }) => id),
+        )
+        .where("posted", "=", 0)
+        .where("posted_at", "<=", postedAt)
+        .where("removed_at", "is", null)
+        .returning(["id", "course_id", "posted_by"])
+        .execute();
+      for (const { id, course_id, posted_by } of posted)
+        emit(announcementPosted, { announcementId: id, courseId: course_id, postedBy: posted_by });
+    });
+    return due.length === atOnceMax;
+  },
+});

@@ -1,0 +1,57 @@
+/** Plans the copy of a course: reads everything that was chosen on one snapshot. */
+import type { CopyNote, CourseDate, CoursePart } from "#kernel/declare/course-life.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { copyChoice } from "../contributions/course-setup.ts";
+
+/** One part of one slice, with the rows to copy. */
+export interface PlannedPart {
+  readonly part: CoursePart;
+  readonly rows: readonly unknown[];
+}
+
+/** Everything that was chosen, read on one snapshot so that it fits together. */
+export async function planCopy(
+  db: unknown,
+  source: {
+    readonly slices: readonly Slice[];
+    readonly courseId: string;
+    readonly choices: readonly string[];
+  },
+): Promise<PlannedPart[]> {
+  const wanted = copyChoice
+    .of(source.slices)
+    .filter(({ name }) => source.choices.includes(name))
+    .flatMap(({ name, needs = [] }) => [name, ...needs]);
+  const planned: PlannedPart[] = [];
+  for (const { course } of source.slices)
+    for (const part of course?.parts ?? [])
+      if (wanted.includes(part.choice))
+        planned.push({ part, rows: await part.read({ db: db as never, courseId: source.courseId }) });
+  return planned;
+}
+
+/** All dates that change, in order. */
+export function datesOf(plan: readonly PlannedPart[]): CourseDate[] {
+  return plan
+    .flatMap(({ part, rows }) => rows.flatMap((row) => part.dates(row as never)))
+    .sort((one, other) => one.at - other.at);
+}
+
+/** The ids of everything to copy. New ids are created in this order, so that lists by id keep theirs. */
+export function idsOf(plan: readonly PlannedPart[]): string[] {
+  return plan.flatMap(({ part, rows }) => rows.flatMap((row) => part.idOf(row as never) ?? []));
+}
+
+/** What will be different in the copy. */
+export function notesOf(plan: readonly PlannedPart[]): CopyNote[] {
+  const copied = new Set(idsOf(plan));
+  const isCopied = (id: string) => copied.has(id);
+  return plan.flatMap(({ part, rows }) => rows.flatMap((row) => part.notes(row as never, isCopied)));
+}
+
+const uuid = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g;
+
+/** Replaces all known ids in `text`, so that links within the course lead to the copy. */
+export function relinked(text: string, newIds: ReadonlyMap<string, string>): string {
+  return text.replaceAll(uuid, (id) => newIds.get(id) ?? id);
+}

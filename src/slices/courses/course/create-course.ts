@@ -1,0 +1,106 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { preparedForRow } from "#kernel/declare/prepared.ts";
+import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
+import { schoolSettings } from "#slices/identity/api.ts";
+import { courseCreated } from "../events.ts";
+import { enrol } from "../members/enrolments.ts";
+import { newJoinCode } from "../members/join-code.ts";
+import { mayCreateCourses } from "../policy.ts";
+import { Course, codeField, summaryField, termField, titleField } from "../schema.ts";
+import { type CoursesTables, operation } from "../tables.ts";
+import { changedBy } from "../versions.ts";
+import { courseOf, freshLife } from "./courses.ts";
+import { foldKey } from "./keys.ts";
+
+const insertCourse = preparedForRow<CoursesTables, CoursesTables["courses"]>()((db, row) =>
+  db
+    .insertInto("courses")
+    .values(row)
+    .onConflict((conflict) => conflict.columns(["code_key", "term_key"]).doNothing())
+    .returning("id"),
+);
+
+/** Creates a course. Instructors teach the courses they create. Admins who aren't instructors only manage them. */
+export const createCourse = operation({
+  name: "courses.createCourse",
+  summary: "Creates a course. Instructors who create a course also teach it.",
+  kind: "command",
+  input: z.strictObject({
+    code: codeField,
+    term: termField,
+    title: titleField,
+    summary: summaryField.default(""),
+    published: z
+      .boolean()
+      .default(true)
+      .meta({ description: "False for a draft, which only the people who teach it can see." }),
+    timeZone: timeZoneField.optional().meta({ description: "Default: the school's time zone." }),
+  }),
+  output: Course,
+  policy: mayCreateCourses,
+  refusals: { course_code_taken: "conflict" },
+  examples: [
+    {
+      summary: "A course this autumn",
+      input: {
+        code: "ASTRO-101",
+        term: "Autumn 2026",
+        title: "Measuring the sky",
+        summary: "How we measure the distance to the stars.",
+      },
+    },
+  ],
+  async handle(context) {
+    const { input, actor, tx, now, newId, random, emit } = context;
+    const by = changedBy(actor);
+    const school = await schoolSettings(tx);
+    const row = {
+      id: newId(),
+      code: cleanLine(input.code),
+      code_key: foldKey(input.code),
+      term: cleanLine(input.term),
+      term_key: foldKey(input.term),
+      title: cleanLine(input.title),
+      summary: input.summary,
+      join_code: newJoinCode(random),
+      time_zone: input.timeZone ?? school?.timeZone ?? "UTC",
+      ...freshLife(input.published),
+      version: 1,
+      created_by: by,
+      created_at: now,
+      updated_by: by,
+      updated_at: now,
+    };
+    const [inserted] = await insertCourse(tx, row);
+    if (inserted === undefined) throw await codeTaken(tx, row.code, row.term);
+    emit(courseCreated, { courseId: row.id });
+    if (actor.kind !== "person" || !actor.roles.includes("instructor")) return courseOf(row, actor, null);
+    await enrol(context, {
+      courseId: row.id,
+      personId: actor.personId,
+      role: "instructor",
+      origin: "creator",
+      by,
+    });
+    return courseOf(row, actor, "instructor");
+  },
+});
+
+/** The refusal if another course in the term has this code. */
+export async function codeTaken(tx: Kysely<CoursesTables>, code: string, term: string): Promise<Refusal> {
+  const other = await tx
+    .selectFrom("courses")
+    .select("trashed_at")
+    .where("code_key", "=", foldKey(code))
+    .where("term_key", "=", foldKey(term))
+    .executeTakeFirst();
+  const where = other == null || other.trashed_at === null ? "" : ", in the trash";
+  const message = `${code} already exists in ${term}${where}.`;
+  return new Refusal("course_code_taken", message, {
+    kind: "conflict",
+    problems: [{ field: "code", message: "Choose another code or term." }],
+  });
+}

@@ -1,0 +1,40 @@
+/** Changes the state of a course, for the operations that do so. */
+import type { Actor } from "#kernel/declare/actor.ts";
+import type { CommandContext } from "#kernel/declare/operation.ts";
+import { courseStateChanged } from "../events.ts";
+import type { Course } from "../schema.ts";
+import type { CoursesTable, CoursesTables } from "../tables.ts";
+import { changedBy, nextVersion } from "../versions.ts";
+import { findCourse } from "./courses.ts";
+
+type LifeColumns = Pick<
+  CoursesTable,
+  "published" | "archived_at" | "archived_by" | "trashed_at" | "trashed_by"
+>;
+
+/**
+ * Changes the state unless the course already has it. Then neither version nor events change, so it's safe to repeat.
+ */
+export async function setCourseState(
+  {
+    tx,
+    actor,
+    now,
+    emit,
+  }: Pick<CommandContext<CoursesTables, unknown, unknown>, "tx" | "now" | "emit"> & {
+    readonly actor: Actor;
+  },
+  courseId: string,
+  step: { readonly isThere: (row: CoursesTable) => boolean; readonly changes: Partial<LifeColumns> },
+): Promise<Course> {
+  const row = await tx.selectFrom("courses").selectAll().where("id", "=", courseId).executeTakeFirstOrThrow();
+  if (!step.isThere(row)) {
+    await tx
+      .updateTable("courses")
+      .set({ ...step.changes, ...nextVersion(row, changedBy(actor), now) })
+      .where("id", "=", courseId)
+      .execute();
+    emit(courseStateChanged, { courseId });
+  }
+  return findCourse(tx, actor, courseId);
+}

@@ -1,0 +1,26 @@
+import { z } from "zod";
+import { personOf } from "#kernel/declare/policy.ts";
+import { operation } from "../tables.ts";
+import { leaveGroup } from "./group-members.ts";
+import { studiesInCourseOfSet } from "./group-policy.ts";
+import { GroupSet, groupSetIdField } from "./group-schema.ts";
+import { groupSetOf, requireSignUpOpen } from "./groups.ts";
+
+/** Takes you out of your group in a set while sign-up is open. */
+export const leaveMyGroup = operation({
+  name: "courses.leaveMyGroup",
+  summary: "Leaves your group, while students can choose groups themselves.",
+  kind: "command",
+  input: z.strictObject({ groupSetId: groupSetIdField }),
+  output: GroupSet,
+  policy: studiesInCourseOfSet,
+  refusals: { sign_up_closed: "failed_precondition" },
+  async handle(context) {
+    const { actor, tx, now } = context;
+    const { row: set } = context.found;
+    const { personId } = personOf(actor);
+    requireSignUpOpen(set, now);
+    await leaveGroup(context, { courseId: set.course_id, groupSetId: set.id, personId }, personId);
+    return groupSetOf(tx, set, { actor, now });
+  },
+});

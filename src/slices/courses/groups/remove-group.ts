@@ -1,0 +1,33 @@
+import { z } from "zod";
+import { groupRemoved } from "../events.ts";
+import { operation } from "../tables.ts";
+import { changedBy } from "../versions.ts";
+import { teachesCourseOfGroup } from "./group-policy.ts";
+import { GroupSet, groupIdField } from "./group-schema.ts";
+import { groupSetOf } from "./groups.ts";
+
+/** Removes a group. Its members are then without a group in the set. Former members and submissions are kept. */
+export const removeGroup = operation({
+  name: "courses.removeGroup",
+  summary: "Removes a group. Its members no longer have a group, and their work is kept.",
+  kind: "command",
+  input: z.strictObject({ groupId: groupIdField }),
+  output: GroupSet,
+  policy: teachesCourseOfGroup,
+  async handle({ found: { row: group, parent: set }, actor, tx, now, newId, emit }) {
+    const members = await tx
+      .deleteFrom("group_members")
+      .where("group_id", "=", group.id)
+      .returningAll()
+      .execute();
+    const by = changedBy(actor);
+    if (members.length > 0)
+      await tx
+        .insertInto("former_group_members")
+        .values(members.map((member) => ({ id: newId(), ...member, until: now, ended_by: by })))
+        .execute();
+    await tx.updateTable("course_groups").set({ removed_at: now }).where("id", "=", group.id).execute();
+    emit(groupRemoved, { groupId: group.id, groupSetId: set.id, courseId: set.course_id });
+    return groupSetOf(tx, set, { actor, now });
+  },
+});

@@ -1,0 +1,99 @@
+/** Someone's courses, for calendars and the home page. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import {
+  belongs,
+  type CourseAccess,
+  courseAccessOf,
+  limitByCourseState,
+  manages,
+  studies,
+  teaches,
+} from "../access/course-access.ts";
+import { loadCourseAccess } from "../access/load-course-access.ts";
+import { withTimeZone } from "../course/courses.ts";
+import type { CourseRole } from "../schema.ts";
+import type { CoursesTables } from "../tables.ts";
+
+export interface AttendedCourse {
+  readonly courseId: string;
+  readonly code: string;
+  readonly title: string;
+  readonly timeZone: string;
+  readonly isArchived: boolean;
+  readonly teaches: boolean;
+  /** Whether they can also release grades and change the course. Assistants can't. */
+  readonly manages: boolean;
+  readonly studies: boolean;
+  /** Their role, which decides what they can read. */
+  readonly access: CourseAccess;
+}
+
+/** The courses of `actor`, or only the given one, with their role in each. */
+export async function attendedCourses(
+  database: Database,
+  actor: Actor,
+  courseId?: string,
+): Promise<AttendedCourse[]> {
+  if (actor.kind === "anonymous") return [];
+  const db = tablesOf<CoursesTables>(database);
+  if (courseId !== undefined) {
+    const access = await loadCourseAccess(database, actor, courseId);
+    const row = await db.selectFrom("courses").selectAll().where("id", "=", courseId).executeTakeFirst();
+    if (row === undefined || !belongs(access)) return [];
+    return (await withTimeZone(db, [row])).map((course) => attendedOf(course, access));
+  }
+  if (actor.kind !== "person") return [];
+  return enrolledCourses(database, actor.personId, (role) => courseAccessOf(actor, role));
+}
+
+/** The courses that someone currently takes, whatever their session allows. */
+export async function coursesStudiedBy(database: Database, personId: string): Promise<AttendedCourse[]> {
+  const all = await enrolledCourses(database, personId, (role) => ({ kind: "member", role }));
+  return all.filter((course) => course.studies);
+}
+
+async function enrolledCourses(
+  database: Database,
+  personId: string,
+  accessFor: (role: CourseRole) => CourseAccess,
+): Promise<AttendedCourse[]> {
+  const db = tablesOf<CoursesTables>(database);
+  const rows = await db
+    .selectFrom("enrolments")
+    .innerJoin("courses", "courses.id", "enrolments.course_id")
+    .selectAll("courses")
+    .select("enrolments.role as role")
+    .where("enrolments.person_id", "=", personId)
+    .where("enrolments.ended_at", "is", null)
+    .orderBy("courses.id")
+    .execute();
+  return (await withTimeZone(db, rows)).flatMap((row) => {
+    const facts = { published: row.published, staged: row.staged, trashedAt: row.trashed_at };
+    const access = limitByCourseState(accessFor(row.role), facts);
+    return belongs(access) ? [attendedOf(row, access)] : [];
+  });
+}
+
+function attendedOf(
+  row: {
+    readonly id: string;
+    readonly code: string;
+    readonly title: string;
+    readonly time_zone: string;
+    readonly archived_at: number | null;
+  },
+  access: CourseAccess,
+): AttendedCourse {
+  return {
+    courseId: row.id,
+    code: row.code,
+    title: row.title,
+    timeZone: row.time_zone,
+    isArchived: row.archived_at !== null,
+    teaches: teaches(access),
+    manages: manages(access),
+    studies: studies(access),
+    access,
+  };
+}

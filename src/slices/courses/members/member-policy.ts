@@ -1,0 +1,31 @@
+/** Who may change the members of a course: its instructors, and admins. */
+
+import { courseRow } from "../access/course-row.ts";
+import { onlyManagers } from "../access/decide-in-course.ts";
+import type { CoursesTables } from "../tables.ts";
+
+const enrolmentRows = courseRow<CoursesTables>()({
+  table: "enrolments",
+  noun: "enrolment",
+  idField: "enrolmentId",
+});
+
+/** People who manage the course of the enrollment. */
+export const managesCourseOfEnrolment = enrolmentRows.policy(
+  "manages the course of the enrolment",
+  onlyManagers,
+);
+
+const linkRows = courseRow<CoursesTables>()({ table: "course_links", noun: "link", idField: "linkId" });
+
+/** People who manage the course of the link. */
+export const managesCourseOfLink = linkRows.policy("manages the course of the link", onlyManagers);
+
+const importRows = courseRow<CoursesTables>()({
+  table: "roster_imports",
+  noun: "import",
+  idField: "importId",
+});
+
+/** People who manage the course of the import. */
+export const managesCourseOfImport = importRows.policy("manages the course of the import", onlyManagers);

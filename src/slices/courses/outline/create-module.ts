@@ -1,0 +1,65 @@
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { outlineChanged } from "../events.ts";
+import { teachesCourse } from "../policy.ts";
+import {
+  CourseModule,
+  courseIdField,
+  idField,
+  modulesMax,
+  moduleTitleField,
+  publishedField,
+  summaryField,
+} from "../schema.ts";
+import { operation } from "../tables.ts";
+import { changedBy } from "../versions.ts";
+import { moduleOfRow } from "./outline.ts";
+import { lastModulePosition, requireSection } from "./outline-order.ts";
+
+/** Adds a module to the end of a section, or before the first section. */
+export const createModule = operation({
+  name: "courses.createModule",
+  summary: "Adds a module to a course, at the end of a section.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    sectionId: idField("the section to add it to. Leave out for none").nullable().default(null),
+    title: moduleTitleField,
+    summary: summaryField.default(""),
+    published: publishedField.default(true),
+  }),
+  output: CourseModule,
+  policy: teachesCourse,
+  refusals: { outline_full: "failed_precondition" },
+  async handle({ input, actor, tx, now, newId, emit }) {
+    const { courseId, sectionId } = input;
+    if (sectionId !== null) await requireSection(tx, courseId, sectionId);
+    const { count } = await tx
+      .selectFrom("course_modules")
+      .select((each) => each.fn.countAll<number>().as("count"))
+      .where("course_id", "=", courseId)
+      .executeTakeFirstOrThrow();
+    if (Number(count) >= modulesMax)
+      throw new Refusal(
+        "outline_full",
+        `A course can have at most ${modulesMax} modules, including removed ones.`,
+      );
+    const row = {
+      id: newId(),
+      course_id: courseId,
+      section_id: sectionId,
+      title: cleanLine(input.title),
+      summary: input.summary,
+      published: input.published ? 1 : 0,
+      position: (await lastModulePosition(tx, courseId, sectionId)) + 1,
+      version: 1,
+      updated_by: changedBy(actor),
+      updated_at: now,
+      removed_at: null,
+    } as const;
+    await tx.insertInto("course_modules").values(row).execute();
+    emit(outlineChanged, { courseId });
+    return moduleOfRow(row);
+  },
+});

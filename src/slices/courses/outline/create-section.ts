@@ -1,0 +1,50 @@
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { outlineChanged } from "../events.ts";
+import { teachesCourse } from "../policy.ts";
+import { CourseSection, courseIdField, publishedField, sectionsMax, sectionTitleField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { changedBy } from "../versions.ts";
+import { sectionOfRow } from "./outline.ts";
+
+/** Adds a section to the end of the outline. */
+export const createSection = operation({
+  name: "courses.createSection",
+  summary: "Adds a section, which is a heading for modules, at the end of a course.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    title: sectionTitleField,
+    published: publishedField.default(true),
+  }),
+  output: CourseSection,
+  policy: teachesCourse,
+  refusals: { outline_full: "failed_precondition" },
+  async handle({ input, actor, tx, now, newId, emit }) {
+    const { courseId } = input;
+    const { count, last } = await tx
+      .selectFrom("course_sections")
+      .select((each) => [
+        each.fn.countAll<number>().as("count"),
+        each.fn.max<number | null>("position").as("last"),
+      ])
+      .where("course_id", "=", courseId)
+      .executeTakeFirstOrThrow();
+    if (Number(count) >= sectionsMax)
+      throw new Refusal("outline_full", `A course can have at most ${sectionsMax} sections.`);
+    const row = {
+      id: newId(),
+      course_id: courseId,
+      title: cleanLine(input.title),
+      published: input.published ? 1 : 0,
+      position: Number(last ?? 0) + 1,
+      version: 1,
+      updated_by: changedBy(actor),
+      updated_at: now,
+    } as const;
+    await tx.insertInto("course_sections").values(row).execute();
+    emit(outlineChanged, { courseId });
+    return sectionOfRow(row);
+  },
+});

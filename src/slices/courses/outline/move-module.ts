@@ -1,0 +1,35 @@
+import { z } from "zod";
+import { outlineChanged } from "../events.ts";
+import { CourseOutline, idField, moduleIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { outlineOf } from "./outline.ts";
+import { placeModule, requirePresent, requireSection } from "./outline-order.ts";
+import { changesModule } from "./outline-policy.ts";
+
+/** Moves a module into a section, after another module or to the front. Returns the new outline. */
+export const moveModule = operation({
+  name: "courses.moveModule",
+  summary: "Moves a module within its section or to another one.",
+  kind: "command",
+  input: z.strictObject({
+    moduleId: moduleIdField,
+    sectionId: idField("the section to move it to, or null for none").nullable(),
+    afterModuleId: idField("the module to place it after, or null to put it first").nullable(),
+  }),
+  output: CourseOutline,
+  policy: changesModule,
+  refusals: { module_removed: "failed_precondition" },
+  async handle({ input, found: { row, courseId }, tx, emit }) {
+    const { moduleId, sectionId, afterModuleId } = input;
+    requirePresent(row);
+    if (sectionId !== null) await requireSection(tx, courseId, sectionId);
+    await placeModule(tx, { courseId, moduleId, sectionId, after: afterModuleId });
+    await tx
+      .updateTable("course_modules")
+      .set({ section_id: sectionId })
+      .where("id", "=", moduleId)
+      .execute();
+    emit(outlineChanged, { courseId });
+    return outlineOf(tx, courseId, { drafts: true });
+  },
+});

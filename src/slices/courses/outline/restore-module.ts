@@ -1,0 +1,26 @@
+import { z } from "zod";
+import { outlineChanged } from "../events.ts";
+import { CourseModule, moduleIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { moduleOfRow } from "./outline.ts";
+import { lastModulePosition } from "./outline-order.ts";
+import { changesModule, moduleRows } from "./outline-policy.ts";
+
+/** Restores a module to the end of its section, or to the top of the outline if that is gone. It's safe to repeat. */
+export const restoreModule = operation({
+  name: "courses.restoreModule",
+  summary: "Restores a removed module and its contents.",
+  kind: "command",
+  input: z.strictObject({ moduleId: moduleIdField }),
+  output: CourseModule,
+  policy: changesModule,
+  async handle({ found: { row }, actor, tx, now, emit }) {
+    if (row.removed_at === null) return moduleOfRow(row);
+    const updated = await moduleRows.update({ tx, actor, now }, row, {
+      position: (await lastModulePosition(tx, row.course_id, row.section_id)) + 1,
+      removed_at: null,
+    });
+    emit(outlineChanged, { courseId: row.course_id });
+    return moduleOfRow(updated);
+  },
+});

@@ -1,0 +1,78 @@
+/**
+ * Access tokens, with which programs sign in. The text starts with `lyc_`, so that scanners for leaked secrets find it.
+ * Then come a sealed token, `~`, and the last four characters of the id to recognize it by. They stay the same each
+ * time the token is created, although the seal differs.
+ */
+import type { Selectable } from "kysely";
+import type { TokenLimits } from "#kernel/declare/actor.ts";
+import type { CommandContext } from "#kernel/declare/operation.ts";
+import type { TokenSealer } from "#kernel/declare/services.ts";
+import { accessTokenRevoked } from "../events.ts";
+import type { AccessToken } from "../schema.ts";
+import type { AccessTokensTable, IdentityTables } from "../tables.ts";
+
+const prefix = "lyc_";
+const noLimits: TokenLimits = { readOnly: false, areas: [], courseIds: [] };
+
+/** The limits as stored in the row. Null if there are none. */
+export function limitsColumn({ readOnly, areas, courseIds }: TokenLimits): string | null {
+  if (!readOnly && areas.length === 0 && courseIds.length === 0) return null;
+  return JSON.stringify({ readOnly, areas: [...new Set(areas)], courseIds: [...new Set(courseIds)] });
+}
+
+/** The last four characters of the token with this id. */
+export function lastFourOf(id: string): string {
+  return id.slice(-4);
+}
+
+/** The token's text. */
+export async function sealAccessToken(tokens: TokenSealer, { id, expiresAt }: AccessToken): Promise<string> {
+  return `${prefix}${await tokens.seal("access-token", { sid: id, until: expiresAt }, expiresAt)}~${lastFourOf(id)}`;
+}
+
+/** Whether `text` looks like an access token. */
+export function looksLikeAccessToken(text: string): boolean {
+  return text.startsWith(prefix);
+}
+
+/** The sealed part of an access token, and its last four characters. */
+export function splitAccessToken(text: string): { readonly sealed: string; readonly lastFour: string } {
+  const cut = text.lastIndexOf("~");
+  return { sealed: text.slice(prefix.length, cut), lastFour: text.slice(cut + 1) };
+}
+
+/** The row as its owner sees it. */
+export function accessTokenOfRow(row: Selectable<AccessTokensTable>): AccessToken {
+  return {
+    id: row.id,
+    name: row.name,
+    scope: row.scope,
+    lastFour: row.last_four,
+    createdAt: row.created_at,
+    expiresAt: row.expires_at,
+    seenAt: row.seen_at,
+    ...limitsOf(row),
+  };
+}
+
+function limitsOf({ limits }: Pick<AccessTokensTable, "limits">) {
+  const { readOnly, areas, courseIds } = limits === null ? noLimits : (JSON.parse(limits) as TokenLimits);
+  return { readOnly, areas: [...areas], courseIds: [...courseIds] };
+}
+
+/** Ends the access tokens of `personId`. Returns how many. */
+export async function revokeAccessTokensOf(
+  { tx, now, emit }: Pick<CommandContext<IdentityTables, unknown, unknown>, "tx" | "now" | "emit">,
+  personId: string,
+): Promise<number> {
+  const revoked = await tx
+    .updateTable("access_tokens")
+    .set({ revoked_at: now })
+    .where("person_id", "=", personId)
+    .where("revoked_at", "is", null)
+    .where("expires_at", ">", now)
+    .returning("id")
+    .execute();
+  for (const { id } of revoked) emit(accessTokenRevoked, { accessTokenId: id, personId });
+  return revoked.length;
+}

@@ -1,0 +1,142 @@
+/** Sends queued emails (`mails.ts`), each once, at a limited rate. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { type Mail, MailRefused } from "#engines/mail/port.ts";
+import { FinalFailure, lanes } from "#kernel/declare/job.ts";
+import type { Services } from "#kernel/declare/services.ts";
+import { invitationLink } from "../invitations/invitations.ts";
+import { resetLink } from "../passwords/password-resets.ts";
+import { confirmationLink } from "../people/email-changes.ts";
+import { findSchool } from "../school/school.ts";
+import { type IdentityTables, job, type MailKind } from "../tables.ts";
+import {
+  addressChangedMail,
+  confirmAddressMail,
+  invitationMail,
+  passwordChangedMail,
+  passwordResetMail,
+} from "./mail-texts.ts";
+import { sendMailType } from "./send-mail-type.ts";
+
+/** The kernel waits up to an hour between attempts, so the mail server can be down for most of a day. */
+const attemptsMax = 24;
+
+type Db = Kysely<IdentityTables>;
+
+/** An email that is ready to send, except for what is sealed. */
+type Draft = NonNullable<Awaited<ReturnType<typeof draftOf>>>;
+
+/**
+ * Sends one email. If we're interrupted before we can record that it was sent, the message id identifies the second
+ * copy.
+ */
+export const sendMail = job({
+  name: sendMailType.name,
+  title: "Send an email",
+  lane: lanes.mail,
+  inputSchema: z.strictObject({ mailId: z.string() }),
+  attemptsMax,
+  async run({ input: { mailId }, read, services, now }) {
+    const draft = await read((db) => draftOf(db, mailId, now));
+    if (draft === null) return { sent: false };
+    const { subject, text } = await wordsOf(draft, services);
+    const mail: Mail = {
+      to: draft.address ?? draft.email,
+      toName: draft.name,
+      subject,
+      text,
+      messageId: `${mailId}@${services.mailer.domain}`,
+    };
+    try {
+      await services.mailer.send(mail);
+    } catch (error) {
+      throw error instanceof MailRefused ? new FinalFailure(error.message, { cause: error }) : error;
+    }
+    return { sent: true };
+  },
+  async finish({ tx, now, input, result }) {
+    // We delete the text, but keep the fact that it was sent.
+    const sent = result.sent === true ? { sent_at: now, failed_at: null, reason: null } : {};
+    await note(tx, input.mailId, { ...sent, subject: null, body: null });
+  },
+  fail: ({ tx, now, input, reason }) => note(tx, input.mailId, { failed_at: now, reason }),
+  discard: ({ tx, now, input, reason }) =>
+    note(tx, input.mailId, { failed_at: now, reason, subject: null, body: null }),
+});
+
+async function note(tx: Db, mailId: string, change: Partial<IdentityTables["mails"]>): Promise<void> {
+  await tx.updateTable("mails").set(change).where("id", "=", mailId).execute();
+}
+
+/** The email, or null if it was already sent or is no longer needed. */
+async function draftOf(db: Db, mailId: string, now: number) {
+  const row = await db
+    .selectFrom("mails")
+    .innerJoin("people", "people.id", "mails.person_id")
+    .select([
+      "mails.kind as kind",
+      "mails.address as address",
+      "mails.about_id as aboutId",
+      "mails.subject as subject",
+      "mails.body as body",
+      "mails.sent_at as sentAt",
+      "people.name as name",
+      "people.email as email",
+      "people.active as active",
+    ])
+    .where("mails.id", "=", mailId)
+    .executeTakeFirst();
+  const school = await findSchool(db);
+  if (row === undefined || school === null || row.sentAt !== null || row.active !== 1) return null;
+  const about = await aboutOf(db, row, now);
+  return about === null ? null : { ...row, about, schoolName: school.name };
+}
+
+/** What the email's link opens, or null if it is no longer open. Emails without a link don't have this. */
+async function aboutOf(
+  db: Db,
+  { kind, aboutId }: { readonly kind: MailKind; readonly aboutId: string | null },
+  now: number,
+): Promise<Opening | null> {
+  const table = linkTables[kind];
+  if (table === undefined || aboutId === null) return { id: "", personId: "", expiresAt: 0 };
+  const row = await db
+    .selectFrom(table)
+    .select(["id", "person_id", "expires_at", "used_at"])
+    .where("id", "=", aboutId)
+    .executeTakeFirst();
+  if (row === undefined || row.used_at !== null || row.expires_at <= now) return null;
+  return { id: row.id, personId: row.person_id, expiresAt: row.expires_at };
+}
+
+interface Opening {
+  readonly id: string;
+  readonly personId: string;
+  readonly expiresAt: number;
+}
+
+/** The tables for emails with a link. */
+const linkTables: Readonly<Partial<Record<MailKind, "invitations" | "password_resets" | "email_changes">>> = {
+  invitation: "invitations",
+  password_reset: "password_resets",
+  confirm_address: "email_changes",
+};
+
+/** The text of the email, with its link sealed just now. */
+async function wordsOf(draft: Draft, services: Services): Promise<{ subject: string; text: string }> {
+  const { about } = draft;
+  switch (draft.kind) {
+    case "message":
+      return { subject: draft.subject ?? "", text: draft.body ?? "" };
+    case "invitation":
+      return invitationMail(draft, await invitationLink({ invitation: about }, services), about.expiresAt);
+    case "password_reset":
+      return passwordResetMail(draft, await resetLink({ reset: about }, services));
+    case "password_changed":
+      return passwordChangedMail(draft);
+    case "confirm_address":
+      return confirmAddressMail(draft, await confirmationLink(about, services), about.expiresAt);
+    case "address_changed":
+      return addressChangedMail(draft, draft.email);
+  }
+}

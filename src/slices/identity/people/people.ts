@@ -1,0 +1,199 @@
+/** Reads and writes the rows of people for the operations of this slice. */
+
+import type { Kysely } from "kysely";
+import { cleanLine } from "#base/folding.ts";
+import type { SchoolRole } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { erasedPersonId } from "#kernel/declare/person-life.ts";
+import { leavesNoAdmin } from "../policy.ts";
+import type { Person } from "../schema.ts";
+import type { IdentityTables, PeopleTable } from "../tables.ts";
+import { foldEmail, nameKey, searchKey } from "./names.ts";
+
+type Db = Kysely<IdentityTables>;
+
+const roleOrder: Readonly<Record<SchoolRole, number>> = { admin: 0, instructor: 1, student: 2 };
+
+export interface NewPerson {
+  readonly id: string;
+  readonly name: string;
+  readonly email: string;
+  readonly roles: readonly SchoolRole[];
+  readonly passwordHash: string | null;
+}
+
+/** Adds a person. Refuses with `email_taken` if someone has the normalized address. */
+export async function insertPerson(db: Db, person: NewPerson, now: number): Promise<Person> {
+  const inserted = await tryInsertPerson(db, person, now);
+  if (inserted === null) throw emailTaken();
+  return inserted;
+}
+
+/** Adds a person. Returns null if someone has the normalized address. */
+export async function tryInsertPerson(db: Db, person: NewPerson, now: number): Promise<Person | null> {
+  const name = cleanLine(person.name);
+  const email = foldEmail(person.email);
+  const row: PeopleTable = {
+    id: person.id,
+    name,
+    name_key: nameKey(name),
+    search_key: searchKey(name, email),
+    email,
+    active: 1,
+    password_hash: person.passwordHash,
+    password_version: 1,
+    demo: 0,
+    added_at: now,
+    version: 1,
+    merged_into: null,
+  };
+  const inserted = await db
+    .insertInto("people")
+    .values(row)
+    .onConflict((conflict) => conflict.column("email").doNothing())
+    .returning("id")
+    .executeTakeFirst();
+  if (inserted === undefined) return null;
+  return personOfRow(row, await setRoles(db, row.id, person.roles));
+}
+
+/** Gives the person exactly these roles. Returns them sorted. */
+export async function setRoles(
+  db: Db,
+  personId: string,
+  wanted: readonly SchoolRole[],
+): Promise<SchoolRole[]> {
+  const roles = sortedRoles(wanted);
+  await db.deleteFrom("person_roles").where("person_id", "=", personId).execute();
+  await db
+    .insertInto("person_roles")
+    .values(roles.map((role) => ({ person_id: personId, role })))
+    .execute();
+  return roles;
+}
+
+/** Each role once, in the order in which people read them. */
+export function sortedRoles(roles: readonly SchoolRole[]): SchoolRole[] {
+  return [...new Set(roles)].sort((a, b) => roleOrder[a] - roleOrder[b]);
+}
+
+export async function isAdmin(db: Db, personId: string): Promise<boolean> {
+  const row = await db
+    .selectFrom("person_roles")
+    .select("role")
+    .where("person_id", "=", personId)
+    .where("role", "=", "admin")
+    .executeTakeFirst();
+  return row !== undefined;
+}
+
+/** Refuses with `last_admin` if the school would have no admin without this person. */
+export async function requireAnotherAdmin(db: Db, person: Pick<Person, "id" | "roles">): Promise<void> {
+  if (!person.roles.includes("admin")) return;
+  const admins = await db
+    .selectFrom("person_roles")
+    .innerJoin("people", "people.id", "person_roles.person_id")
+    .select("people.id as id")
+    .where("person_roles.role", "=", "admin")
+    .where("people.active", "=", 1)
+    .where("people.password_hash", "is not", null)
+    .execute();
+  if (
+    leavesNoAdmin(
+      person.id,
+      admins.map(({ id }) => id),
+    )
+  )
+    throw new Refusal("last_admin", "This is the only admin. Make someone else an admin first.");
+}
+
+export function emailTaken(): Refusal {
+  return new Refusal("email_taken", "Someone at this school already uses this email address.", {
+    kind: "conflict",
+    problems: [{ field: "email", message: "This email address is already used." }],
+  });
+}
+
+/**
+ * The id of the person with this normalized address, or null. The address of a merged account leads to the kept one.
+ */
+export async function personIdOfEmail(db: Db, email: string): Promise<string | null> {
+  const row = await db
+    .selectFrom("people")
+    .select(["id", "merged_into"])
+    .where("email", "=", email)
+    .executeTakeFirst();
+  return row?.merged_into ?? row?.id ?? null;
+}
+
+/** Refuses to change a merged account. */
+export function requireNotMerged(person: Pick<Person, "mergedIntoId">): void {
+  if (person.mergedIntoId !== null)
+    throw new Refusal("person_merged", "This account was merged into another one. Change that one instead.");
+}
+
+/** The person with this id, or null. */
+export async function findPerson(db: Db, id: string): Promise<Person | null> {
+  // The stand-in for all erased people has a name, but nothing else can be done with it.
+  if (id === erasedPersonId) return null;
+  const [person] = await peopleWhere(db, [id]);
+  return person ?? null;
+}
+
+/** The people among `ids`, in any order. All erased people share one id. */
+export async function peopleWhere(db: Db, ids: readonly string[]): Promise<Person[]> {
+  if (ids.length === 0) return [];
+  const rows = await db.selectFrom("people").selectAll().where("id", "in", ids).execute();
+  const people = await withRoles(db, rows);
+  return ids.includes(erasedPersonId) ? [...people, erasedPerson] : people;
+}
+
+/** The name shown in place of an erased person. */
+export const erasedPersonName = "Erased person";
+
+/** Represents everyone who was erased: a name for what they left behind. No one can find it or sign in as it. */
+const erasedPerson: Person = {
+  id: erasedPersonId,
+  name: erasedPersonName,
+  email: "",
+  roles: [],
+  active: false,
+  hasJoined: false,
+  addedAt: 0,
+  mergedIntoId: null,
+};
+
+/** The rows as people, in the given order. */
+export async function withRoles(db: Db, rows: readonly PeopleTable[]): Promise<Person[]> {
+  if (rows.length === 0) return [];
+  const roleRows = await db
+    .selectFrom("person_roles")
+    .selectAll()
+    .where(
+      "person_id",
+      "in",
+      rows.map((row) => row.id),
+    )
+    .execute();
+  const rolesBy = Map.groupBy(roleRows, (row) => row.person_id);
+  return rows.map((row) => {
+    const roles = (rolesBy.get(row.id) ?? []).map(({ role }) => role);
+    return personOfRow(
+      row,
+      roles.sort((a, b) => roleOrder[a] - roleOrder[b]),
+    );
+  });
+}
+
+function personOfRow(row: PeopleTable, roles: SchoolRole[]): Person {
+  return {
+    id: row.id,
+    name: row.name,
+    email: row.email,
+    roles,
+    active: row.active === 1,
+    hasJoined: row.password_hash !== null,
+    addedAt: row.added_at,
+    mergedIntoId: row.merged_into,
+  };
+}

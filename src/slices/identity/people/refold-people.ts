@@ -1,0 +1,65 @@
+/**
+ * People are found by keys stored with their names and email addresses. When the rules for these keys improve, this
+ * updates older rows, a few at a time.
+ */
+import { cleanLine } from "#base/folding.ts";
+import type { SliceSchedule } from "#kernel/declare/slice-schedule.ts";
+import { type PeopleTable, schedule } from "../tables.ts";
+import { foldEmail, nameKey, searchKey } from "./names.ts";
+
+const peopleAtOnce = 200;
+
+type Keyed = Pick<PeopleTable, "id" | "name" | "email" | "name_key" | "search_key">;
+
+/** Goes through everyone, then waits for a day. */
+export function refoldPeople(): SliceSchedule {
+  let after = "";
+  return schedule({
+    name: "identity.refoldPeople",
+    everyMs: 24 * 3_600_000,
+    async run({ read, write }) {
+      const people: Keyed[] = await read((db) =>
+        db
+          .selectFrom("people")
+          .select(["id", "name", "email", "name_key", "search_key"])
+          .where("id", ">", after)
+          .orderBy("id")
+          .limit(peopleAtOnce)
+          .execute(),
+      );
+      const stale = people.filter((person) => isStale(person, keysOf(person, foldEmail(person.email))));
+      if (stale.length > 0)
+        await write(async ({ tx }) => {
+          for (const person of stale) {
+            const wanted = foldEmail(person.email);
+            const taken = await tx.selectFrom("people").select("id").where("email", "=", wanted).execute();
+            // An admin has to merge two accounts with the same mailbox. Until then, each keeps its address.
+            const email = taken.every(({ id }) => id === person.id) ? wanted : person.email;
+            await tx
+              .updateTable("people")
+              .set(keysOf(person, email))
+              .where("id", "=", person.id)
+              .where("name", "=", person.name)
+              .where("email", "=", person.email)
+              .execute();
+          }
+        });
+      after = people.length < peopleAtOnce ? "" : (people.at(-1)?.id ?? "");
+      return after !== "";
+    },
+  });
+}
+
+function keysOf({ name }: Keyed, email: string): Omit<Keyed, "id"> {
+  const clean = cleanLine(name);
+  return { name: clean, email, name_key: nameKey(clean), search_key: searchKey(clean, email) };
+}
+
+function isStale(person: Keyed, keys: Omit<Keyed, "id">): boolean {
+  return (
+    person.name !== keys.name ||
+    person.email !== keys.email ||
+    person.name_key !== keys.name_key ||
+    person.search_key !== keys.search_key
+  );
+}

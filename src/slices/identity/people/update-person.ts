@@ -1,0 +1,97 @@
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { denyNotFound, hasRole, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { demandSignInForAdmins, renewLinksOfNewAdmin } from "../access-tokens/admins-by-token.ts";
+import { personUpdated } from "../events.ts";
+import { emailField, idField, nameField, PersonDetails, rolesField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { askAddress, changeEmail, forgetEmailChange } from "./email-changes.ts";
+import { foldEmail, nameKey, searchKey } from "./names.ts";
+import { emailTaken, findPerson, requireAnotherAdmin, requireNotMerged, setRoles } from "./people.ts";
+import { personDetails } from "./person-details.ts";
+
+/**
+ * Changes the given fields. If the school sends email, people who can already sign in keep the old address until they
+ * confirm the new one. Otherwise a typo would lock them out and let a stranger in.
+ */
+export const updatePerson = operation({
+  name: "identity.updatePerson",
+  summary:
+    "Changes a person's name, email address or roles. If the school sends email, the person must confirm a new address.",
+  kind: "command",
+  input: z.strictObject({
+    personId: idField,
+    version: z.int().meta({ description: "The version that `getPerson` returned." }),
+    name: nameField.optional(),
+    email: emailField.optional().meta({
+      description: "Send the current address to cancel a change that isn't confirmed yet.",
+    }),
+    roles: rolesField.optional(),
+  }),
+  output: PersonDetails,
+  policy: hasRole("admin"),
+  refusals: {
+    stale_version: "conflict",
+    email_taken: "conflict",
+    last_admin: "failed_precondition",
+    person_merged: "failed_precondition",
+  },
+  async prepare({ services }) {
+    return { sendsMail: services.mailer.kind === "smtp" };
+  },
+  async handle(context) {
+    const { input, tx, now, actor, facts, emit } = context;
+    const { personId } = input;
+    const row = await tx.selectFrom("people").selectAll().where("id", "=", personId).executeTakeFirst();
+    const person = await findPerson(tx, personId);
+    if (row === undefined || person === null) throw refusalOfDecision(denyNotFound("person"));
+    requireNotMerged(person);
+    if (row.version !== input.version)
+      throw new Refusal(
+        "stale_version",
+        "Someone else changed this person in the meantime. Reload to see the changes.",
+        {
+          kind: "conflict",
+        },
+      );
+
+    if (input.email !== undefined || input.roles !== undefined)
+      demandSignInForAdmins(actor, [...person.roles, ...(input.roles ?? [])]);
+
+    const name = input.name === undefined ? row.name : cleanLine(input.name);
+    await tx
+      .updateTable("people")
+      .set({
+        name,
+        name_key: nameKey(name),
+        search_key: searchKey(name, row.email),
+        version: row.version + 1,
+      })
+      .where("id", "=", personId)
+      .execute();
+    if (input.roles !== undefined) {
+      if (!input.roles.includes("admin")) await requireAnotherAdmin(tx, person);
+      else if (!person.roles.includes("admin")) await renewLinksOfNewAdmin(context, person, facts.sendsMail);
+      await setRoles(tx, personId, input.roles);
+    }
+    if (input.email !== undefined) {
+      const email = foldEmail(input.email);
+      if (email === row.email) await forgetEmailChange(tx, personId);
+      else if (facts.sendsMail && person.hasJoined) {
+        const taken = await tx
+          .selectFrom("people")
+          .select("id")
+          .where("email", "=", email)
+          .executeTakeFirst();
+        if (taken !== undefined) throw emailTaken();
+        await askAddress(context, { personId, email, askedBy: personOf(actor).personId });
+      } else {
+        await forgetEmailChange(tx, personId);
+        await changeEmail(context, { id: personId, name, email: row.email }, email);
+      }
+    }
+    emit(personUpdated, { personId });
+    return personDetails(tx, personId, now);
+  },
+});

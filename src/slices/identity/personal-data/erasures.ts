@@ -1,0 +1,108 @@
+/** Reads erasures for the operations. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import type { JobType } from "#kernel/declare/job.ts";
+import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
+import type { ErasedShare } from "#kernel/person/person-erasure.ts";
+import type { IdentityTables, PersonErasuresTable } from "../tables.ts";
+import { ErasureRemains } from "./erasure-remains.ts";
+
+export const erasureStates = ["counting", "ready", "erasing", "done", "failed"] as const;
+export type ErasureState = (typeof erasureStates)[number];
+
+/** How long a preview can be confirmed. After that, it has to be repeated. */
+export const erasureConfirmMs = 24 * 3_600_000;
+
+export const countErasureType: JobType<{ erasureId: string }> = { name: "identity.countErasure" };
+export const erasePersonType: JobType<{ erasureId: string }> = { name: "identity.eraseEverywhere" };
+
+const count = z.int().nonnegative();
+
+export const ErasureShare = z
+  .object({
+    slice: z.string().meta({ description: "The area of the school, such as `assignments`." }),
+    removed: count.meta({ description: "Entries that are deleted or emptied." }),
+    kept: count.meta({ description: "Entries that stay, without the person's name." }),
+    files: count.meta({ description: "Files that are deleted. Known when the erasure is done." }),
+  })
+  .meta({ id: "ErasureShare" });
+
+export const Erasure = z
+  .object({
+    id: z.string(),
+    state: z.enum(erasureStates).meta({ id: "ErasureState" }),
+    personId: z.string().nullable().meta({ description: "Null when the erasure is done." }),
+    name: z
+      .string()
+      .nullable()
+      .meta({ description: "The person being erased. Null when the erasure is done." }),
+    email: z.string().nullable(),
+    shares: z
+      .array(ErasureShare)
+      .meta({ description: "What will happen in each area or, after confirmation, what did." }),
+    remains: z.array(ErasureRemains).meta({
+      description: "When the erasure is done: where traces of the person remain, and until when.",
+    }),
+    reason: z.string().nullable().meta({ description: "Why the erasure couldn't be finished." }),
+    askedAt: z.int(),
+    confirmedAt: z.int().nullable(),
+    endedAt: z.int().nullable(),
+    job: jobField,
+  })
+  .meta({ id: "Erasure" });
+export type Erasure = z.output<typeof Erasure>;
+
+export function sharesOf(row: Pick<PersonErasuresTable, "shares">): ErasedShare[] {
+  return JSON.parse(row.shares) as ErasedShare[];
+}
+
+export async function erasureOfRow(db: Kysely<IdentityTables>, row: PersonErasuresTable): Promise<Erasure> {
+  return {
+    id: row.id,
+    state: row.state,
+    personId: row.person_id,
+    name: row.name,
+    email: row.email,
+    shares: sharesOf(row),
+    remains: JSON.parse(row.remains) as ErasureRemains[],
+    reason: row.reason,
+    askedAt: row.asked_at,
+    confirmedAt: row.confirmed_at,
+    endedAt: row.ended_at,
+    job: row.state === "done" ? null : await jobAbout(db, [countErasureType, erasePersonType], row.id),
+  };
+}
+
+/** The row of an erasure. Refuses if there is none. */
+export async function erasureById(db: Kysely<IdentityTables>, id: string): Promise<PersonErasuresTable> {
+  const row = await db.selectFrom("person_erasures").selectAll().where("id", "=", id).executeTakeFirst();
+  if (row === undefined) throw refusalOfDecision(denyNotFound("erasure"));
+  return row;
+}
+
+/** Removes the last data about the person from the row. */
+export async function forgetErased(
+  tx: Kysely<IdentityTables>,
+  ids: readonly string[],
+  now: number,
+): Promise<void> {
+  if (ids.length === 0) return;
+  await tx
+    .updateTable("person_erasures")
+    .set({ person_id: null, name: null, email: null, known_as: null, forgotten_at: now })
+    .where("id", "in", ids)
+    .where("state", "=", "done")
+    .execute();
+}
+
+/** Whether the person is being erased. Then the account can't be activated again. */
+export async function isBeingErased(db: Kysely<IdentityTables>, personId: string): Promise<boolean> {
+  const row = await db
+    .selectFrom("person_erasures")
+    .select("id")
+    .where("person_id", "=", personId)
+    .where("state", "in", ["erasing", "failed"])
+    .executeTakeFirst();
+  return row !== undefined;
+}

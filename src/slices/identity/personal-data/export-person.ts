@@ -1,0 +1,67 @@
+import { z } from "zod";
+import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { findPerson } from "../people/people.ts";
+import { exportsPerson } from "../people/person-policy.ts";
+import { idField } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/** How long the archive can be downloaded. It is created for each download, so no copy is stored. */
+export const exportHoldsMs = 24 * 3_600_000;
+/** Expired permissions deleted with the next one. */
+const endedAtOnce = 100;
+
+/**
+ * Allows you to download everything the school stores about you. Admins can do it for anyone. It is a command, so that
+ * the audit trail records it. `getPersonExport` then returns the data.
+ */
+export const exportPerson = operation({
+  name: "identity.exportPerson",
+  summary:
+    "Starts an export of all the data that the school keeps about you or, for admins, about someone else.",
+  kind: "command",
+  input: z.strictObject({
+    personId: idField.optional().meta({ description: "The person to export. Admins only. Default: you." }),
+  }),
+  output: z
+    .object({
+      exportId: z.string().meta({ description: "Download the archive with `getPersonExport`." }),
+      personId: z
+        .string()
+        .meta({ description: "The person whose data this is. For a merged account, the one that was kept." }),
+      expiresAt: z.int().meta({ description: "When the download expires, in milliseconds UTC." }),
+    })
+    .meta({ id: "PersonExport" }),
+  policy: exportsPerson,
+  async handle({ input, actor, tx, now, newId }) {
+    const by = personOf(actor).personId;
+    const person = await findPerson(tx, input.personId ?? by);
+    if (person === null) throw refusalOfDecision(denyNotFound("person"));
+    // The data of a merged account is in the one that was kept.
+    const personId = person.mergedIntoId ?? person.id;
+    const ended = await tx
+      .selectFrom("person_exports")
+      .select("id")
+      .where("expires_at", "<", now)
+      .orderBy("expires_at")
+      .limit(endedAtOnce)
+      .execute();
+    if (ended.length > 0)
+      await tx
+        .deleteFrom("person_exports")
+        .where(
+          "id",
+          "in",
+          ended.map(({ id }) => id),
+        )
+        .execute();
+    const row = {
+      id: newId(),
+      person_id: personId,
+      asked_by: by,
+      asked_at: now,
+      expires_at: now + exportHoldsMs,
+    };
+    await tx.insertInto("person_exports").values(row).execute();
+    return { exportId: row.id, personId, expiresAt: row.expires_at };
+  },
+});

@@ -1,0 +1,65 @@
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { hasRole, personOf } from "#kernel/declare/policy.ts";
+import { demandSignInForAdmins } from "../access-tokens/admins-by-token.ts";
+import { personDeactivated } from "../events.ts";
+import { nameLengthMax } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { closeAccount } from "./close-account.ts";
+import {
+  isNameTyped,
+  mergeById,
+  mergeOfRow,
+  mergePair,
+  mergePeopleType,
+  mergeRefusals,
+  PersonMerge,
+  requireMergeable,
+} from "./merges.ts";
+
+/**
+ * Merges two accounts of one person. One is closed immediately, so that nothing is added to it. A job then moves its
+ * data and finishes even if nodes fail. There is no way back, so you have to type the name. You always keep your own
+ * account, so that the school keeps an admin.
+ */
+export const mergePeople = operation({
+  name: "identity.mergePeople",
+  summary: "Merges one of a person's accounts into another. This can't be undone.",
+  kind: "command",
+  input: z.strictObject({
+    ...mergePair,
+    confirmName: z
+      .string()
+      .max(nameLengthMax)
+      .meta({ description: "The name of the account that is merged and removed, to confirm." }),
+  }),
+  output: PersonMerge,
+  policy: hasRole("admin"),
+  refusals: mergeRefusals,
+  async handle(context) {
+    const { input, actor, tx, now, newId, emit, enqueue } = context;
+    const adminId = personOf(actor).personId;
+    const { from, into } = await requireMergeable(tx, { ...input, adminId });
+    demandSignInForAdmins(context.actor, [...from.roles, ...into.roles]);
+    if (!isNameTyped(from.name, input.confirmName))
+      throw invalidField("confirmName", `Enter the name of the account to remove: ${from.name}.`);
+    await tx
+      .updateTable("people")
+      .set((each) => ({ active: 0, merged_into: into.id, version: each("version", "+", 1) }))
+      .where("id", "=", from.id)
+      .execute();
+    await closeAccount(context, from.id);
+    if (from.active) emit(personDeactivated, { personId: from.id });
+    const id = newId();
+    await tx
+      .insertInto("person_merges")
+      .values({
+        ...{ id, from_id: from.id, from_name: from.name, into_id: into.id, state: "running" },
+        ...{ slices_done: 0, slices_total: 0, shares: "[]" },
+        ...{ asked_by: adminId, asked_at: now, ended_at: null },
+      })
+      .execute();
+    await enqueue(mergePeopleType, { mergeId: id, sweep: false });
+    return mergeOfRow(tx, await mergeById(tx, id), into);
+  },
+});

@@ -1,0 +1,64 @@
+import { z } from "zod";
+import { anyone } from "#kernel/declare/policy.ts";
+import { withRoles } from "../people/people.ts";
+import { School } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { findSchool } from "./school.ts";
+
+const demoAccountsMax = 20;
+
+/**
+ * Returns what anyone may know about the school, for the sign-in page. For a demo school, this includes the accounts to
+ * try.
+ */
+export const getSchool = operation({
+  name: "identity.getSchool",
+  summary: "Returns the school's name, whether it's set up, and the accounts of a demo school.",
+  kind: "read",
+  input: z.strictObject({}),
+  output: School,
+  policy: anyone,
+  whileClosed: "open",
+  underView: "open",
+  examples: [{ summary: "Before signing in", input: {} }],
+  async handle({ db, sendsMail, closedSince }) {
+    const school = await findSchool(db);
+    if (school === null)
+      return {
+        name: "",
+        isSetUp: false,
+        isDemo: false,
+        instructorsCreateCourses: false,
+        twoStepRequiredFor: "nobody" as const,
+        demoAccounts: [],
+        version: 0,
+        sendsMail,
+        timeZone: "UTC",
+        closedSince,
+      };
+    const demoRows =
+      school.demo === 0
+        ? []
+        : await db
+            .selectFrom("people")
+            .selectAll()
+            .where("demo", "=", 1)
+            .where("active", "=", 1)
+            .orderBy("id")
+            .limit(demoAccountsMax)
+            .execute();
+    const demoPeople = await withRoles(db, demoRows);
+    return {
+      name: school.name,
+      isSetUp: true,
+      isDemo: school.demo === 1,
+      instructorsCreateCourses: school.instructors_create_courses === 1,
+      twoStepRequiredFor: school.two_step_required_for,
+      demoAccounts: demoPeople.map(({ name, email, roles }) => ({ name, email, roles })),
+      version: school.version,
+      sendsMail,
+      timeZone: school.time_zone,
+      closedSince,
+    };
+  },
+});

@@ -1,0 +1,72 @@
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { hasRole } from "#kernel/declare/policy.ts";
+import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
+import { demandSignIn } from "../access-tokens/admins-by-token.ts";
+import { schoolUpdated } from "../events.ts";
+import { nameField, twoStepRequirementField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { findSchool, schoolId } from "./school.ts";
+
+/** Changes the given settings. Refuses if someone else has changed them in the meantime. */
+export const updateSchool = operation({
+  name: "identity.updateSchool",
+  summary: "Changes the school's name and settings.",
+  kind: "command",
+  input: z.strictObject({
+    version: z.int().meta({ description: "The version that `getSchool` returned." }),
+    name: nameField.optional(),
+    instructorsCreateCourses: z.boolean().optional(),
+    timeZone: timeZoneField.optional(),
+    twoStepRequiredFor: twoStepRequirementField.optional(),
+  }),
+  output: z.object({
+    name: z.string(),
+    instructorsCreateCourses: z.boolean(),
+    version: z.int(),
+    timeZone: z.string(),
+    twoStepRequiredFor: twoStepRequirementField,
+  }),
+  policy: hasRole("admin"),
+  refusals: { not_set_up: "failed_precondition", version_conflict: "conflict" },
+  examples: [
+    {
+      summary: "Allow only admins to create courses",
+      input: { version: 1, instructorsCreateCourses: false },
+    },
+  ],
+  async handle({ input, tx, emit, actor }) {
+    const school = await findSchool(tx);
+    if (school === null) throw new Refusal("not_set_up", "This school isn't set up yet.");
+    if (school.version !== input.version)
+      throw new Refusal(
+        "version_conflict",
+        "Someone else changed the settings in the meantime. Reload to see the changes.",
+        {
+          kind: "conflict",
+        },
+      );
+    const name = input.name === undefined ? school.name : cleanLine(input.name);
+    const instructorsCreateCourses =
+      input.instructorsCreateCourses ?? school.instructors_create_courses === 1;
+    const timeZone = input.timeZone ?? school.time_zone;
+    const twoStepRequiredFor = input.twoStepRequiredFor ?? school.two_step_required_for;
+    if (twoStepRequiredFor !== school.two_step_required_for)
+      demandSignIn(actor, "An access token can't change who needs two-step sign-in.");
+    const version = school.version + 1;
+    await tx
+      .updateTable("school")
+      .set({
+        name,
+        instructors_create_courses: instructorsCreateCourses ? 1 : 0,
+        time_zone: timeZone,
+        two_step_required_for: twoStepRequiredFor,
+        version,
+      })
+      .where("id", "=", schoolId)
+      .execute();
+    emit(schoolUpdated, {});
+    return { name, instructorsCreateCourses, version, timeZone, twoStepRequiredFor };
+  },
+});

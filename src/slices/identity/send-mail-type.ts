@@ -1,4 +1,0 @@
-/** The job that sends an email, by name, because what it sends needs to queue emails itself. */
-import type { JobType } from "#kernel/job.ts";
-
-export const sendMailType: JobType<{ mailId: string }> = { name: "identity.sendMail" };

@@ -1,0 +1,32 @@
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { confirmPassword, confirmPasswordRefusals } from "../passwords/confirm-password.ts";
+import { findPerson } from "../people/people.ts";
+import { signedInThemselves } from "../policy.ts";
+import { passwordField } from "../schema.ts";
+import { findSchool } from "../school/school.ts";
+import { operation } from "../tables.ts";
+import { insertTotpEnrolment, TotpEnrolment, totpSecrets } from "./totp-enrolments.ts";
+
+/**
+ * Returns the secret for an authenticator app. Nothing changes until `confirmTotp` gets its first code, and an earlier
+ * app keeps working until then.
+ */
+export const beginTotp = operation({
+  name: "identity.beginTotp",
+  summary: "Starts setting up an authenticator app.",
+  kind: "command",
+  input: z.strictObject({ currentPassword: passwordField }),
+  output: TotpEnrolment,
+  policy: signedInThemselves,
+  refusals: confirmPasswordRefusals,
+  prepare: (context) => confirmPassword(context, context.input.currentPassword),
+  async handle(context) {
+    const { tx, actor } = context;
+    const person = present(await findPerson(tx, personOf(actor).personId), "the actor has a row");
+    const school = present(await findSchool(tx), "people are in a school that is set up");
+    return insertTotpEnrolment(context, person, school.name);
+  },
+  secrets: totpSecrets,
+});

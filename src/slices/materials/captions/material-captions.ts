@@ -1,0 +1,137 @@
+import { readFile } from "node:fs/promises";
+import { z } from "zod";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import { FileReference, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
+import { changedBy, idField, requireStorage } from "#slices/courses/api.ts";
+import { materialUpdated } from "../events.ts";
+import { holderOf, requireThere } from "../material/materials.ts";
+import { storageRefusals } from "../material/storage.ts";
+import { changesMaterial, opensMaterial } from "../policy.ts";
+import { blobsOf } from "../revisions/revise-material.ts";
+import { Caption, captionBytesMax, captionsMax, materialIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { captionOf } from "./captions.ts";
+import { readWebVtt } from "./webvtt.ts";
+
+const captionIdField = idField("the captions");
+
+/** Adds WebVTT captions to a recording. If browsers couldn't read the file, the refusal names the line. */
+export const addCaptions = operation({
+  name: "materials.addCaptions",
+  summary: "Adds WebVTT captions to an audio or video file.",
+  kind: "command",
+  accepts: "blob",
+  input: z.strictObject({
+    materialId: materialIdField,
+    language: z
+      .string()
+      .regex(/^[a-zA-Z]{2,3}(-[a-zA-Z0-9]{2,8}){0,3}$/, "Use a BCP 47 language tag, such as en or pt-BR.")
+      .meta({ description: "The language of the captions as a BCP 47 tag, such as en or pt-BR." }),
+    label: lineField(60, "The name in the list of captions, such as English or Português."),
+    uploadId: uploadIdField,
+  }),
+  output: Caption,
+  policy: changesMaterial,
+  refusals: {
+    ...storageRefusals,
+    not_webvtt: "unsupported_type",
+    not_a_recording: "failed_precondition",
+    material_removed: "failed_precondition",
+    too_many_captions: "failed_precondition",
+    upload_expired: "failed_precondition",
+  },
+  async prepare({ blob, services }) {
+    const file = uploadOf({ blob });
+    if (file.bytes > captionBytesMax)
+      throw new Refusal("too_large", `Captions can have at most ${captionBytesMax} bytes.`);
+    const bytes = await readFile(await services.blobs.localPath(file.sha256));
+    const verdict = readWebVtt(decode(bytes));
+    if ("cues" in verdict) return;
+    const message = `This isn't a valid WebVTT file. Line ${verdict.line}: ${verdict.message}`;
+    throw new Refusal("not_webvtt", message, { problems: [{ field: "uploadId", message }] });
+  },
+  async handle({ input, found: { row }, actor, tx, now, newId, blob, blobs, emit, slices }) {
+    const file = uploadOf({ blob });
+    requireThere(row);
+    if (!/^(audio|video)\//.test(row.media_type))
+      throw new Refusal("not_a_recording", "You can only add captions to audio and video files.");
+    const known = await tx
+      .selectFrom("material_captions")
+      .select("id")
+      .where("material_id", "=", row.id)
+      .execute();
+    if (known.length >= captionsMax)
+      throw new Refusal("too_many_captions", `A file can have captions in at most ${captionsMax} languages.`);
+    await requireStorage({ tx, slices }, row.course_id, file.bytes);
+    const caption = {
+      id: newId(),
+      material_id: row.id,
+      language: input.language,
+      label: input.label.trim(),
+      file_name: file.fileName,
+      bytes: file.bytes,
+      sha256: file.sha256,
+      created_by: changedBy(actor),
+      created_at: now,
+    };
+    await blobs.hold(file, holderOf(row.id));
+    await tx.insertInto("material_captions").values(caption).execute();
+    emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
+    return captionOf(caption);
+  },
+});
+
+/** Removes captions. It's safe to repeat. */
+export const removeCaptions = operation({
+  name: "materials.removeCaptions",
+  summary: "Removes captions from an audio or video file.",
+  kind: "command",
+  input: z.strictObject({ materialId: materialIdField, captionId: captionIdField }),
+  output: z.object({ captionId: z.string() }),
+  policy: changesMaterial,
+  async handle({ input, found: { row }, tx, blobs, emit }) {
+    const { materialId, captionId } = input;
+    const found = await tx
+      .selectFrom("material_captions")
+      .select("sha256")
+      .where("id", "=", captionId)
+      .where("material_id", "=", materialId)
+      .executeTakeFirst();
+    if (found === undefined) return { captionId };
+    await tx.deleteFrom("material_captions").where("id", "=", captionId).execute();
+    const inUse = (await blobsOf(tx, materialId)).some(({ sha256 }) => sha256 === found.sha256);
+    if (!inUse && row.removed_at === null) await blobs.release(found.sha256, holderOf(materialId));
+    emit(materialUpdated, { materialId, courseId: row.course_id });
+    return { captionId };
+  },
+});
+
+/** Returns a captions file for players. */
+export const getCaptions = operation({
+  name: "materials.getCaptions",
+  summary: "Returns captions as WebVTT.",
+  kind: "read",
+  returns: "blob",
+  input: z.strictObject({ materialId: materialIdField, captionId: captionIdField }),
+  output: FileReference,
+  policy: opensMaterial,
+  async handle({ input, db }) {
+    const row = await db
+      .selectFrom("material_captions")
+      .selectAll()
+      .where("id", "=", input.captionId)
+      .where("material_id", "=", input.materialId)
+      .executeTakeFirst();
+    if (row === undefined) throw new Refusal("not_found", "These captions no longer exist.");
+    return { fileName: row.file_name, mediaType: "text/vtt", bytes: row.bytes, sha256: row.sha256 };
+  },
+});
+
+function decode(bytes: Uint8Array): string {
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    throw invalidField("uploadId", "Save the captions as a UTF-8 text file and upload them again.");
+  }
+}

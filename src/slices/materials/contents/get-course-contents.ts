@@ -1,0 +1,91 @@
+import { z } from "zod";
+import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
+import { courseIdField, courseName } from "#slices/courses/api.ts";
+import { seesAsStudent, seesContents } from "../policy.ts";
+import { materialsAsSeen, seenModuleIds, studentViewer, viewerOf } from "../reading/viewing.ts";
+import { asPersonField, CourseContents } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+const courseNamed = "Name the course either by courseId, or by code and term.";
+
+/** Lists a course's materials: all of them for instructors, the published ones for everyone else in the course. */
+export const getCourseContents = operation({
+  name: "materials.getCourseContents",
+  summary: "Lists the materials of a course.",
+  kind: "read",
+  input: z
+    .strictObject({
+      courseId: courseIdField.optional(),
+      code: z
+        .string()
+        .min(1)
+        .max(100)
+        .optional()
+        .meta({ description: "The course code. Requires the term." }),
+      term: z
+        .string()
+        .min(1)
+        .max(100)
+        .optional()
+        .meta({ description: "The term. Requires the course code." }),
+      removed: z
+        .boolean()
+        .default(false)
+        .meta({ description: "For people who teach the course: return removed materials instead." }),
+      moduleId: z
+        .string()
+        .max(64)
+        .optional()
+        .meta({ description: "Return only materials in this module. Empty for materials without a module." }),
+      asPersonId: asPersonField,
+      ...pageFields,
+    })
+    .refine(
+      ({ courseId, code, term }) =>
+        courseId === undefined
+          ? code !== undefined && term !== undefined
+          : code === undefined && term === undefined,
+      { error: courseNamed, path: ["courseId"] },
+    ),
+  output: CourseContents,
+  policy: seesAsStudent(seesContents),
+  examples: [{ summary: "By code and term", input: { code: "ASTRO-101", term: "Autumn 2026" } }],
+  async handle({ input, found: { courseId, access }, actor, db, now }) {
+    const viewer = input.asPersonId === undefined ? viewerOf(actor, access) : studentViewer(input.asPersonId);
+    let select = db
+      .selectFrom("materials")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .where("removed_at", input.removed ? "is not" : "is", null)
+      .orderBy("module_id")
+      .orderBy("place")
+      .orderBy("id");
+    if (input.moduleId !== undefined) select = select.where("module_id", "=", input.moduleId);
+    if (!viewer.seesAll)
+      select = select
+        .where("module_id", "in", await seenModuleIds(db, courseId))
+        .where((each) => each.or([each("published", "=", 1), each("publish_at", "<=", now)]));
+    if (input.cursor !== undefined) {
+      const [moduleId, place, id] = decodeCursor(input.cursor, ["text", "integer", "text"]);
+      select = select.where((each) =>
+        each.or([
+          each("module_id", ">", moduleId),
+          each.and([each("module_id", "=", moduleId), each("place", ">", place)]),
+          each.and([each("module_id", "=", moduleId), each("place", "=", place), each("id", ">", id)]),
+        ]),
+      );
+    }
+    const rows = await select.limit(input.limit + 1).execute();
+    const page = cutPage(
+      rows,
+      input.limit,
+      (row) => [row.module_id, row.place, row.id],
+      (row) => row,
+    );
+    return {
+      course: await courseName(db, courseId),
+      items: await materialsAsSeen(db, viewer, page.items, now),
+      nextCursor: page.nextCursor,
+    };
+  },
+});

@@ -1,0 +1,44 @@
+import { z } from "zod";
+import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { belongsToCourse, courseIdField, teaches } from "#slices/courses/api.ts";
+import { PlacedAssignment } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/**
+ * Lists the places of assignments among a course's materials. Their details come from the assignments slice. Students
+ * only see published ones.
+ */
+export const listPlacedAssignments = operation({
+  name: "materials.listPlacedAssignments",
+  summary: "Lists the assignments in the modules of a course, with their positions.",
+  kind: "read",
+  input: z.strictObject({ courseId: courseIdField, ...pageFields }),
+  output: pageOf(PlacedAssignment),
+  policy: belongsToCourse,
+  async handle({ input, found: { access }, db }) {
+    const { courseId, cursor, limit } = input;
+    let select = db
+      .selectFrom("course_assignments")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .where("placed", "=", 1)
+      .orderBy("assignment_id");
+    if (!teaches(access)) select = select.where("published", "=", 1);
+    if (cursor !== undefined) {
+      const [after] = decodeCursor(cursor, ["text"]);
+      select = select.where("assignment_id", ">", after);
+    }
+    const rows = await select.limit(limit + 1).execute();
+    return cutPage(
+      rows,
+      limit,
+      (row) => [row.assignment_id],
+      (row) => ({
+        assignmentId: row.assignment_id,
+        moduleId: row.module_id === "" ? null : row.module_id,
+        order: row.place,
+        placed: true,
+      }),
+    );
+  },
+});

@@ -1,0 +1,58 @@
+/** Follows the event log to know which activities there are and who has completed them. We only keep ids. */
+import type { Kysely } from "kysely";
+import { tablesOf } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
+import { type ActivityChange, courseContents } from "#slices/courses/api.ts";
+import type { MaterialsTables } from "../tables.ts";
+
+const rulesOf = (slices: Contributors) => courseContents.of(slices).flatMap(({ changes }) => changes);
+
+/** Its stored name and its tables say "assignment", because those were the first activities. */
+export const onAssignments: ClusterSubscriber = {
+  where: "once",
+  name: "materials.onAssignments",
+  events: (slices) => rulesOf(slices).flatMap(({ events }) => events),
+  async take({ database, slices, event }) {
+    // An empty list is invalid SQL, which would stop this subscriber for all courses.
+    for (const change of rulesOf(slices).flatMap((rule) => rule.read(event) ?? []))
+      if (!("studentIds" in change) || change.studentIds.length > 0)
+        await queryFor(tablesOf<MaterialsTables>(database), change).execute();
+  },
+};
+
+function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { execute(): Promise<unknown> } {
+  const { id: assignment_id, courseId: course_id } = activity;
+  switch (activity.change) {
+    case "drafted":
+    case "published": {
+      const published = activity.change === "published" ? 1 : 0;
+      return tx
+        .insertInto("course_assignments")
+        .values({ assignment_id, course_id, published, placed: 0, module_id: "", place: 0 })
+        .onConflict((conflict) => conflict.column("assignment_id").doUpdateSet({ published }));
+    }
+    case "completed": {
+      const names_hidden = activity.hidesNames ? 1 : 0;
+      return tx
+        .insertInto("assignments_handed_in")
+        .values(
+          activity.studentIds.map((person_id) => ({ person_id, course_id, assignment_id, names_hidden })),
+        )
+        .onConflict((conflict) => conflict.doNothing());
+    }
+    case "withdrawn":
+      return tx
+        .deleteFrom("assignments_handed_in")
+        .where("course_id", "=", course_id)
+        .where("assignment_id", "=", assignment_id)
+        .where("person_id", "in", activity.studentIds);
+    case "names_hidden":
+    case "names_shown":
+      return tx
+        .updateTable("assignments_handed_in")
+        .set({ names_hidden: activity.change === "names_hidden" ? 1 : 0 })
+        .where("course_id", "=", course_id)
+        .where("assignment_id", "=", assignment_id);
+  }
+}

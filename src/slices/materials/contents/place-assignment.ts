@@ -1,0 +1,52 @@
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { moduleIdField, PlacedAssignment } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { makeRoom, requireModule } from "./contents.ts";
+
+/** Adds an assignment to a module, moves it there, or removes it from the contents. The assignment itself stays. */
+export const placeAssignment = operation({
+  name: "materials.placeAssignment",
+  summary: "Adds an assignment to a module, or removes it from the course materials.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    assignmentId: idField("the assignment"),
+    placed: z.boolean().default(true).meta({
+      description:
+        "Set to false to remove the assignment from the course materials. The assignment itself stays.",
+    }),
+    moduleId: moduleIdField.default(null),
+    beforeId: z.string().min(1).max(64).nullable().default(null).meta({
+      description: "The material or assignment to place it before. Null for the end of the module.",
+    }),
+  }),
+  output: PlacedAssignment,
+  policy: teachesCourse,
+  refusals: { module_full: "failed_precondition" },
+  async handle({ input, tx }) {
+    const { courseId, assignmentId, placed, beforeId } = input;
+    const row = await tx
+      .selectFrom("course_assignments")
+      .selectAll()
+      .where("assignment_id", "=", assignmentId)
+      .where("course_id", "=", courseId)
+      .executeTakeFirst();
+    if (row === undefined) throw invalidField("assignmentId", "This course doesn't have this assignment.");
+    const moduleId = await requireModule(tx, courseId, placed ? input.moduleId : null);
+    const place = placed ? await makeRoom(tx, { id: assignmentId }, { courseId, moduleId, beforeId }) : 0;
+    const changes = { placed: placed ? 1 : 0, module_id: moduleId, place } as const;
+    await tx
+      .updateTable("course_assignments")
+      .set(changes)
+      .where("assignment_id", "=", assignmentId)
+      .execute();
+    return {
+      assignmentId,
+      moduleId: placed && moduleId !== "" ? moduleId : null,
+      order: place,
+      placed,
+    };
+  },
+});

@@ -1,0 +1,54 @@
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { materialUpdated } from "../events.ts";
+import { datesOf } from "../material/materials.ts";
+import { materialRows } from "../policy.ts";
+import { shownSoFar } from "../revisions/shown-revisions.ts";
+import { materialIdField, publishedAtOnceMax, publishedField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { publicationOf, sayPublication } from "./publication.ts";
+
+/** Publishes or unpublishes several materials. Those that already are stay as they are. */
+export const publishMaterials = operation({
+  name: "materials.publishMaterials",
+  summary: "Publishes or unpublishes several materials of a course.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    materialIds: z.array(materialIdField).min(1).max(publishedAtOnceMax),
+    published: publishedField,
+  }),
+  output: z.object({
+    changedIds: z.array(z.string()).meta({ description: "The number of materials that changed." }),
+  }),
+  policy: teachesCourse,
+  async handle({ input, actor, tx, now, emit }) {
+    const { courseId, published } = input;
+    const ids = [...new Set(input.materialIds)];
+    const rows = await tx
+      .selectFrom("materials")
+      .selectAll()
+      .where("id", "in", ids)
+      .where("course_id", "=", courseId)
+      .where("removed_at", "is", null)
+      .execute();
+    const missing = ids.find((id) => !rows.some((row) => row.id === id));
+    if (missing !== undefined)
+      throw invalidField(
+        `materialIds.${input.materialIds.indexOf(missing)}`,
+        "One of these materials is no longer in the course. Reload to see the changes.",
+      );
+    const changed = rows.filter((row) => (row.published === 1) !== published);
+    for (const row of changed) {
+      const publication = publicationOf(row, { ...datesOf(row), published, publishAt: null }, now);
+      await materialRows.update({ tx, actor, now }, row, {
+        ...publication.changes,
+        revision_shown: await shownSoFar(tx, row, now),
+      });
+      emit(materialUpdated, { materialId: row.id, courseId });
+      sayPublication(emit, row, publication);
+    }
+    return { changedIds: changed.map((row) => row.id) };
+  },
+});

@@ -1,0 +1,130 @@
+/** When a material is visible and open to a student, from its rules and what we know about the reader. */
+import type { RevisionAccess } from "../schema.ts";
+import type { MaterialRevisionsTable, PrerequisiteKindName } from "../tables.ts";
+
+export interface Dates {
+  readonly published: boolean;
+  readonly publishAt: number | null;
+  readonly availableFrom: number | null;
+  readonly availableUntil: number | null;
+}
+
+export interface RequiredItem {
+  readonly kind: PrerequisiteKindName;
+  readonly id: string;
+  /** Removed items no longer count, because no one can complete them. */
+  readonly removed: boolean;
+}
+
+export interface ReleaseRules extends Dates {
+  readonly after: readonly RequiredItem[];
+  /** Only open to these groups. Empty for everyone. */
+  readonly groupIds: readonly string[];
+}
+
+export interface ReaderFacts {
+  readonly now: number;
+  /** Observers don't submit and aren't in groups, so only dates apply to them. */
+  readonly boundBy: "all rules" | "dates";
+  readonly readIds: ReadonlySet<string>;
+  readonly handedInIds: ReadonlySet<string>;
+  readonly groupIds: ReadonlySet<string>;
+}
+
+export type Lock =
+  | { readonly kind: "from" | "until"; readonly at: number }
+  | { readonly kind: "after_material" | "after_assignment"; readonly id: string }
+  | { readonly kind: "group"; readonly groupIds: readonly string[] };
+
+/** The state at a given time. A draft whose date has come is published, even if no schedule has run. */
+export function stateAt(dates: Dates, now: number): "draft" | "scheduled" | "published" {
+  if (dates.published) return "published";
+  if (dates.publishAt === null) return "draft";
+  return dates.publishAt <= now ? "published" : "scheduled";
+}
+
+/** What keeps a reader out of a published material, in the order of the rules. Empty if it is open. */
+export function locksOf(rules: ReleaseRules, reader: ReaderFacts): Lock[] {
+  const { availableFrom, availableUntil, after, groupIds } = rules;
+  const locks: Lock[] = [];
+  if (availableUntil !== null && reader.now >= availableUntil)
+    // Once it has closed, nothing else matters.
+    return [{ kind: "until", at: availableUntil }];
+  if (availableFrom !== null && reader.now < availableFrom) locks.push({ kind: "from", at: availableFrom });
+  if (reader.boundBy === "dates") return locks;
+  for (const { kind, id, removed } of after) {
+    const done = kind === "material" ? reader.readIds : reader.handedInIds;
+    if (!removed && !done.has(id))
+      locks.push({ kind: kind === "material" ? "after_material" : "after_assignment", id });
+  }
+  if (groupIds.length > 0 && !groupIds.some((id) => reader.groupIds.has(id)))
+    locks.push({ kind: "group", groupIds });
+  return locks;
+}
+
+/** Whether the dates allow a material to be open at a given time. */
+export function isReleasedAt(dates: Dates, now: number): boolean {
+  const { availableFrom, availableUntil } = dates;
+  return (
+    stateAt(dates, now) === "published" &&
+    (availableFrom === null || availableFrom <= now) &&
+    (availableUntil === null || now < availableUntil)
+  );
+}
+
+/** Whether a material with these dates was open at any time between `since` and `now`. */
+export function wasReleasedSince(dates: Dates, since: number, now: number): boolean {
+  const { availableFrom, availableUntil } = dates;
+  return (
+    stateAt(dates, now) === "published" &&
+    (availableFrom === null || availableFrom <= now) &&
+    (availableUntil === null || since < availableUntil)
+  );
+}
+
+/** When a material next changes on its own: it is published, or its first day comes. Null for never. */
+export function releaseDueAt(dates: Dates, isReleased: boolean, now: number): number | null {
+  const { published, publishAt, availableFrom } = dates;
+  if (!published) return publishAt;
+  if (isReleased) return null;
+  return availableFrom !== null && availableFrom > now ? availableFrom : null;
+}
+
+/** Why these dates contradict each other, as a field and a sentence, or null if they don't. */
+export function contradictionIn(
+  dates: Omit<Dates, "published">,
+): { readonly field: "availableUntil"; readonly message: string } | null {
+  const { publishAt, availableFrom, availableUntil } = dates;
+  if (availableUntil === null) return null;
+  if (availableFrom !== null && availableUntil <= availableFrom)
+    return { field: "availableUntil", message: "The end date must be after the start date." };
+  if (publishAt !== null && availableUntil <= publishAt)
+    return { field: "availableUntil", message: "The end date must be after the publishing date." };
+  return null;
+}
+
+/** Whether requiring `wanted` for `id` would create a cycle, given what each material already requires. */
+export function closesCircle(
+  id: string,
+  wanted: readonly string[],
+  requiredBy: ReadonlyMap<string, readonly string[]>,
+): boolean {
+  const seen = new Set<string>();
+  const open = [...wanted];
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    if (next === id) return true;
+    if (seen.has(next)) continue;
+    seen.add(next);
+    open.push(...(requiredBy.get(next) ?? []));
+  }
+  return false;
+}
+
+/** What students can do with an earlier revision, if they can open the material. */
+export function accessOf({
+  shown,
+  withdrawn,
+}: Pick<MaterialRevisionsTable, "shown" | "withdrawn">): Exclude<RevisionAccess, "current"> {
+  if (shown === 0) return "never_shown";
+  return withdrawn === 1 ? "withdrawn" : "open";
+}

@@ -1,0 +1,157 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
+import { groupNamesOf, versionField } from "#slices/courses/api.ts";
+import { materialUpdated } from "../events.ts";
+import { datesOf, requireThere } from "../material/materials.ts";
+import { changesMaterial, materialRows } from "../policy.ts";
+import { shownToStaff } from "../reading/viewing.ts";
+import { shownSoFar } from "../revisions/shown-revisions.ts";
+import { Material, materialIdField, Prerequisite, prerequisitesMax, releaseGroupsMax } from "../schema.ts";
+import { type MaterialsTable, type MaterialsTables, operation } from "../tables.ts";
+import { publicationOf, sayPublication } from "./publication.ts";
+import { closesCircle, contradictionIn } from "./release.ts";
+
+type Input = z.output<typeof input>;
+
+const input = z.strictObject({
+  materialId: materialIdField,
+  version: versionField("the material"),
+  publishAt: instantField("start", "When to publish the material automatically. Only for drafts.")
+    .nullable()
+    .default(null),
+  availableFrom: instantField("start", "Until this time, students see it but can't open it.")
+    .nullable()
+    .default(null),
+  availableUntil: instantField("end", "After this time, it's locked again.").nullable().default(null),
+  after: z
+    .array(Prerequisite)
+    .max(prerequisitesMax)
+    .default([])
+    .meta({ description: "What students must read or submit first. All of it is required." }),
+  groupIds: z
+    .array(z.string().min(1).max(64))
+    .max(releaseGroupsMax)
+    .default([])
+    .meta({ description: "The only groups that can open it. Empty for everyone." }),
+});
+
+/** Sets all release rules of a material: when it opens, and for whom. Rules that you leave out are removed. */
+export const setMaterialRelease = operation({
+  name: "materials.setMaterialRelease",
+  summary: "Sets when a material opens: on a date, after other items, or for certain groups.",
+  kind: "command",
+  input,
+  output: Material,
+  policy: changesMaterial,
+  refusals: { stale_version: "conflict", material_removed: "failed_precondition" },
+  async handle({ input: request, found: { row }, actor, tx, now, emit }) {
+    requireThere(row);
+    await materialRows.requireVersion(tx, row, request.version);
+    const { publishAt, availableFrom, availableUntil } = request;
+    if (publishAt !== null && row.published === 1)
+      throw invalidField(
+        "publishAt",
+        "This material is already published. Unpublish it first, or set availableFrom.",
+      );
+    const contradiction = contradictionIn({ publishAt, availableFrom, availableUntil });
+    if (contradiction !== null) throw invalidField(contradiction.field, contradiction.message);
+    await setPrerequisites(tx, row, request.after);
+    await setGroups(tx, row, request.groupIds);
+    const dates = { ...datesOf(row), publishAt, availableFrom, availableUntil };
+    const publication = publicationOf(row, dates, now);
+    const updated = await materialRows.update({ tx, actor, now }, row, {
+      ...publication.changes,
+      revision_shown: await shownSoFar(tx, row, now),
+    });
+    emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
+    sayPublication(emit, row, publication);
+    return shownToStaff(tx, updated, now);
+  },
+});
+
+async function setPrerequisites(
+  tx: Kysely<MaterialsTables>,
+  row: MaterialsTable,
+  after: Input["after"],
+): Promise<void> {
+  const known = await requiredIn(tx, row.course_id);
+  for (const [index, { kind, id }] of after.entries()) {
+    const field = `after.${index}`;
+    if (!(await isOfCourse(tx, row.course_id, kind, id)))
+      throw invalidField(field, `This course no longer has this ${kind}.`);
+    if (kind === "material" && closesCircle(row.id, [id], known))
+      throw invalidField(field, "These materials would wait for each other, so neither would ever open.");
+  }
+  await tx.deleteFrom("material_prerequisites").where("material_id", "=", row.id).execute();
+  const rows = new Map(
+    after.map(({ kind, id }) => [
+      `${kind} ${id}`,
+      { material_id: row.id, kind, required_id: id, course_id: row.course_id },
+    ]),
+  );
+  if (rows.size > 0)
+    await tx
+      .insertInto("material_prerequisites")
+      .values([...rows.values()])
+      .execute();
+}
+
+async function setGroups(
+  tx: Kysely<MaterialsTables>,
+  row: MaterialsTable,
+  groupIds: readonly string[],
+): Promise<void> {
+  const known = await groupNamesOf(tx, row.course_id, groupIds);
+  for (const [index, id] of groupIds.entries())
+    if (!known.has(id)) throw invalidField(`groupIds.${index}`, "This course no longer has this group.");
+  await tx.deleteFrom("material_groups").where("material_id", "=", row.id).execute();
+  const rows = [...new Set(groupIds)].map((id) => ({
+    material_id: row.id,
+    group_id: id,
+    course_id: row.course_id,
+  }));
+  if (rows.length > 0) await tx.insertInto("material_groups").values(rows).execute();
+}
+
+/** Which materials each material of the course requires. */
+async function requiredIn(
+  tx: Kysely<MaterialsTables>,
+  courseId: string,
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const rows = await tx
+    .selectFrom("material_prerequisites")
+    .select(["material_id", "required_id"])
+    .where("course_id", "=", courseId)
+    .where("kind", "=", "material")
+    .execute();
+  const found = new Map<string, string[]>();
+  for (const { material_id, required_id } of rows)
+    found.set(material_id, [...(found.get(material_id) ?? []), required_id]);
+  return found;
+}
+
+async function isOfCourse(
+  tx: Kysely<MaterialsTables>,
+  courseId: string,
+  kind: "material" | "assignment",
+  id: string,
+): Promise<boolean> {
+  const found =
+    kind === "material"
+      ? await tx
+          .selectFrom("materials")
+          .select("id")
+          .where("id", "=", id)
+          .where("course_id", "=", courseId)
+          .where("removed_at", "is", null)
+          .executeTakeFirst()
+      : await tx
+          .selectFrom("course_assignments")
+          .select("assignment_id")
+          .where("assignment_id", "=", id)
+          .where("course_id", "=", courseId)
+          .executeTakeFirst();
+  return found !== undefined;
+}

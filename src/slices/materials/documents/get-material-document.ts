@@ -1,0 +1,58 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { jobAbout } from "#kernel/jobs/progress.ts";
+import { rowAtRevision } from "../material/materials.ts";
+import { opensMaterial } from "../policy.ts";
+import { viewerOf } from "../reading/viewing.ts";
+import { MaterialDocument, materialIdField, revisionField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { formatOf } from "./documents.ts";
+import { readDocumentType } from "./read-document-type.ts";
+
+/** Returns an office document as HTML. Right after the upload, it may not be ready. */
+export const getMaterialDocument = operation({
+  name: "materials.getMaterialDocument",
+  summary: "Returns the contents of an office document as safe HTML, without scripts or external resources.",
+  kind: "read",
+  returns: "blobs",
+  input: z.strictObject({ materialId: materialIdField, revision: revisionField.optional() }),
+  output: MaterialDocument,
+  policy: opensMaterial,
+  refusals: { not_a_document: "failed_precondition" },
+  async handle({ input, found: { row: current, access }, actor, db }) {
+    const viewer = viewerOf(actor, access);
+    const row = await rowAtRevision(db, current, input.revision, viewer);
+    const format = formatOf(row);
+    if (format === null)
+      throw new Refusal(
+        "not_a_document",
+        "This material isn't an office document. Download its file instead.",
+      );
+    const found = await db
+      .selectFrom("material_documents")
+      .selectAll()
+      .where("sha256", "=", row.sha256)
+      .executeTakeFirst();
+    const { materialId } = input;
+    const job = found?.state === "waiting" ? await jobAbout(db, [readDocumentType], row.sha256) : null;
+    const about = { materialId, revision: row.revision, format, job };
+    // Documents older than the reader are requested by the schedule.
+    if (found === undefined)
+      return { ...about, state: "waiting" as const, problem: null, isCut: false, html: null };
+    return {
+      ...about,
+      state: found.state,
+      problem: found.problem === "" ? null : found.problem,
+      isCut: found.is_cut === 1,
+      html:
+        found.state === "ready"
+          ? {
+              fileName: `${row.title}.html`,
+              mediaType: "text/html",
+              bytes: found.html_bytes,
+              sha256: found.html_sha256,
+            }
+          : null,
+    };
+  },
+});

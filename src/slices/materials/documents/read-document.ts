@@ -1,0 +1,73 @@
+import { Readable } from "node:stream";
+import { z } from "zod";
+import type { BlobStore } from "#engines/blobs/port.ts";
+import { type ReadDocument, UnreadableFile } from "#engines/inspector/port.ts";
+import { lanes } from "#kernel/declare/job.ts";
+import { job, type MaterialDocumentsTable } from "../tables.ts";
+import { documentHolder } from "./documents.ts";
+import { readDocumentType } from "./read-document-type.ts";
+
+/** What changes in the document's row. Empty if no one is waiting for it. */
+type Converted = Partial<
+  Pick<MaterialDocumentsTable, "state" | "problem" | "html_sha256" | "html_bytes" | "is_cut">
+>;
+
+/**
+ * Converts an office document in the background, in the inspector's process, and stores the result as a file. If that
+ * fails, it records the reason.
+ */
+export const readDocument = job<{ sha256: string }, Converted>({
+  name: readDocumentType.name,
+  title: "Prepare a document for the browser",
+  lane: lanes.documents,
+  where: "anyNode",
+  inputSchema: z.object({ sha256: z.string() }),
+  async run({ input: { sha256 }, read, services, signal }) {
+    const row = await read((db) =>
+      db.selectFrom("material_documents").selectAll().where("sha256", "=", sha256).executeTakeFirst(),
+    );
+    if (row?.state !== "waiting") return {};
+    let document: ReadDocument;
+    try {
+      const path = await services.blobs.localPath(sha256);
+      document = await services.inspector.readDocument(path, row.format, signal);
+    } catch (error) {
+      if (!(error instanceof UnreadableFile) || signal.aborted) throw error;
+      return { state: "failed", problem: error.message };
+    }
+    const html = await keep(services.blobs, `${sha256}.html`, document.html);
+    return {
+      state: "ready",
+      html_sha256: html.sha256,
+      html_bytes: html.bytes,
+      is_cut: document.isCut ? 1 : 0,
+    };
+  },
+  async finish({ tx, blobs, input: { sha256 }, result }) {
+    if (result.state === undefined) return;
+    const settled = await tx
+      .updateTable("material_documents")
+      .set(result)
+      .where("sha256", "=", sha256)
+      .where("state", "=", "waiting")
+      .returning(["html_sha256 as html", "html_bytes as bytes"])
+      .executeTakeFirst();
+    if (settled !== undefined && settled.html !== "")
+      await blobs.hold({ sha256: settled.html, bytes: settled.bytes }, documentHolder(sha256));
+  },
+});
+
+/** Stores the text as a file. It's kept for a day, and for good once a row holds it. */
+async function keep(blobs: BlobStore, fileName: string, text: string) {
+  const bytes = Buffer.from(text);
+  const upload = await blobs.beginUpload({
+    owner: "system:materials",
+    fileName,
+    bytesExpected: bytes.length,
+  });
+  const { finished } =
+    bytes.length === 0 ? upload : await blobs.appendToUpload(upload.id, 0, Readable.from([bytes]));
+  if (finished === null) throw new Error("the upload has all of its bytes");
+  await blobs.abandonUpload(upload.id);
+  return finished;
+}

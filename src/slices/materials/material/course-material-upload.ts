@@ -1,0 +1,67 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { Services } from "#kernel/declare/services.ts";
+import { fileRefusals, pagesOf, requireFile } from "#kernel/files/file-kinds.ts";
+import { type UploadedBlob, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
+import { courseIdField, requireStorage, teachesCourse } from "#slices/courses/api.ts";
+import { wantDocument } from "../documents/documents.ts";
+import { shownToStaff } from "../reading/viewing.ts";
+import {
+  descriptionField,
+  Material,
+  materialBytesMax,
+  moduleIdField,
+  publishedField,
+  titleField,
+} from "../schema.ts";
+import { operation } from "../tables.ts";
+import { holderOf } from "./materials.ts";
+import { addingRefusals, addMaterial, emptyRevision } from "./new-material.ts";
+import { storageRefusals } from "./storage.ts";
+
+/** Adds a file to the end of a course's contents. It is a draft unless you publish it. */
+export const courseMaterialUpload = operation({
+  name: "materials.courseMaterialUpload",
+  summary: "Adds a file to the course materials, as a draft or published.",
+  kind: "command",
+  accepts: "blob",
+  input: z.strictObject({
+    courseId: courseIdField,
+    moduleId: moduleIdField.default(null),
+    title: titleField,
+    description: descriptionField.default(""),
+    published: publishedField.default(false),
+    uploadId: uploadIdField,
+  }),
+  output: Material,
+  policy: teachesCourse,
+  refusals: { ...fileRefusals, ...addingRefusals, ...storageRefusals },
+  async prepare({ blob, services }) {
+    return checkedFile(uploadOf({ blob }), services);
+  },
+  async handle(context) {
+    const { input, tx, now, facts, blob, blobs } = context;
+    const file = uploadOf({ blob });
+    const { fileName, mediaType, bytes, sha256 } = file;
+    const content = {
+      ...emptyRevision,
+      ...{ file_name: fileName, media_type: mediaType, bytes, sha256, pages: facts.pages },
+    };
+    await requireStorage(context, input.courseId, file.bytes);
+    const row = await addMaterial(context, { ...input, kind: "file", content });
+    await blobs.hold(file, holderOf(row.id));
+    await wantDocument(context, row, { courseId: row.course_id });
+    return shownToStaff(tx, row, now);
+  },
+});
+
+/** Inspects an uploaded file. Refuses what no course accepts. */
+export async function checkedFile(
+  file: UploadedBlob,
+  services: Pick<Services, "blobs" | "inspector">,
+): Promise<{ readonly pages: number | null }> {
+  requireFile(file);
+  if (file.bytes > materialBytesMax)
+    throw new Refusal("too_large", `A file can have at most ${materialBytesMax} bytes.`);
+  return { pages: await pagesOf(file, services) };
+}

@@ -1,4 +1,0 @@
-/** The job that converts an office document, by name, so that callers don't need to load it. */
-import type { JobType } from "#kernel/job.ts";
-
-export const readDocumentType: JobType<{ sha256: string }> = { name: "materials.readDocument" };

@@ -1,0 +1,199 @@
+/** Reading activity for progress reports: of one student, of a whole course by student, and what is new. */
+import type { Kysely } from "kysely";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { membersOfGroups, type NewsQuestion, type NewThing } from "#slices/courses/api.ts";
+import { openMaterials } from "../contents/open-materials.ts";
+import type { Material } from "../schema.ts";
+import type { MaterialsTables } from "../tables.ts";
+import { materialsAsSeen, seenModuleIds, studentViewer } from "./viewing.ts";
+
+type Db = Kysely<MaterialsTables>;
+
+/** The materials of a course as this student sees them, with locks and reading activity. */
+export async function materialsOfStudent(
+  database: Database,
+  {
+    courseId,
+    studentId,
+    isForGraders,
+    now,
+  }: {
+    readonly courseId: string;
+    readonly studentId: string;
+    /** Whether the answer is for people who grade this student. */
+    readonly isForGraders: boolean;
+    readonly now: number;
+  },
+): Promise<Material[]> {
+  const rows = await tablesOf<MaterialsTables>(database)
+    .selectFrom("materials")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .where("module_id", "in", await seenModuleIds(database, courseId))
+    .where("removed_at", "is", null)
+    .orderBy("module_id")
+    .orderBy("place")
+    .orderBy("id")
+    .execute();
+  return materialsAsSeen(database, studentViewer(studentId, { isForGraders }), rows, now);
+}
+
+/** Whether a material counts toward a student's progress. It doesn't if it is for another group or has closed. */
+export function countsForStudent({ locks }: Pick<Material, "locks">): boolean {
+  return !locks.some(({ kind }) => kind === "group" || kind === "until");
+}
+
+export interface StudentReading {
+  /** Materials for this student. */
+  readonly expected: number;
+  readonly read: number;
+  readonly lastOpenedAt: number | null;
+}
+
+/**
+ * How much of a course's materials each student has read, counted like `countsForStudent`. Takes three queries, one of
+ * them with a row per student.
+ */
+export async function readingOfCourse(
+  database: Database,
+  {
+    courseId,
+    studentIds,
+    now,
+  }: { readonly courseId: string; readonly studentIds: readonly string[]; readonly now: number },
+): Promise<ReadonlyMap<string, StudentReading>> {
+  const db = tablesOf<MaterialsTables>(database);
+  const counted = await countedMaterials(db, {
+    courseId,
+    modules: await seenModuleIds(database, courseId),
+    now,
+  });
+  const rules = await db
+    .selectFrom("material_groups")
+    .select(["material_id", "group_id"])
+    .where("course_id", "=", courseId)
+    .execute();
+  const groupsOf = Map.groupBy(rules, ({ material_id }) => material_id);
+  const forAll = counted.filter((id) => !groupsOf.has(id));
+  const forGroups = counted.filter((id) => groupsOf.has(id));
+  const members = await membersOfGroups(database, [...new Set(rules.map(({ group_id }) => group_id))]);
+  const sums = await readByStudent(db, courseId, forAll);
+  const opened = await lastOpened(db, courseId);
+  const readInGroups = await readPairs(db, forGroups);
+  return new Map(
+    studentIds.map((studentId) => {
+      const own = forGroups.filter((id) =>
+        groupsOf.get(id)?.some(({ group_id }) => members.get(group_id)?.has(studentId) === true),
+      );
+      const read = own.filter((id) => readInGroups.has(`${id} ${studentId}`)).length;
+      return [
+        studentId,
+        {
+          expected: forAll.length + own.length,
+          read: (sums.get(studentId) ?? 0) + read,
+          lastOpenedAt: opened.get(studentId) ?? null,
+        },
+      ];
+    }),
+  );
+}
+
+/** Published materials in visible modules that haven't closed. */
+async function countedMaterials(
+  db: Db,
+  {
+    courseId,
+    modules,
+    now,
+  }: { readonly courseId: string; readonly modules: readonly string[]; readonly now: number },
+): Promise<string[]> {
+  const rows = await db
+    .selectFrom("materials")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where("module_id", "in", modules)
+    .where("removed_at", "is", null)
+    .where((each) => each.or([each("published", "=", 1), each("publish_at", "<=", now)]))
+    .where((each) => each.or([each("available_until", "is", null), each("available_until", ">", now)]))
+    .execute();
+  return rows.map(({ id }) => id);
+}
+
+async function readByStudent(
+  db: Db,
+  courseId: string,
+  materialIds: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
+  if (materialIds.length === 0) return new Map();
+  const rows = await db
+    .selectFrom("material_readings")
+    .select((each) => ["person_id", each.fn.count<number>("read_at").as("read")])
+    .where("course_id", "=", courseId)
+    .where("material_id", "in", materialIds)
+    .groupBy("person_id")
+    .execute();
+  return new Map(rows.map((row) => [row.person_id, Number(row.read)]));
+}
+
+async function lastOpened(db: Db, courseId: string): Promise<ReadonlyMap<string, number>> {
+  const rows = await db
+    .selectFrom("material_readings")
+    .select((each) => ["person_id", each.fn.max<number>("opened_at").as("at")])
+    .where("course_id", "=", courseId)
+    .groupBy("person_id")
+    .execute();
+  return new Map(rows.map((row) => [row.person_id, Number(row.at)]));
+}
+
+async function readPairs(db: Db, materialIds: readonly string[]): Promise<ReadonlySet<string>> {
+  if (materialIds.length === 0) return new Set();
+  const rows = await db
+    .selectFrom("material_readings")
+    .select(["material_id", "person_id"])
+    .where("material_id", "in", materialIds)
+    .where("read_at", "is not", null)
+    .execute();
+  return new Set(rows.map((row) => `${row.material_id} ${row.person_id}`));
+}
+
+/** What was released in these courses after `since` and is open to the actor, latest first. */
+export async function materialsReleasedSince({
+  database,
+  actor,
+  courses,
+  since,
+  limit,
+  now,
+}: NewsQuestion): Promise<NewThing[]> {
+  const courseIds = courses.map(({ courseId }) => courseId);
+  const rows = await tablesOf<MaterialsTables>(database)
+    .selectFrom("materials")
+    .select(["id", "released_at as releasedAt"])
+    .where("course_id", "in", courseIds)
+    .where("removed_at", "is", null)
+    .where("released_at", ">", since)
+    .orderBy("released_at", "desc")
+    .limit(limit)
+    .execute();
+  const open = await openMaterials(database, actor, { materialIds: rows.map(({ id }) => id), now });
+  return rows.flatMap(({ id, releasedAt }) => {
+    const material = open.get(id);
+    return material === undefined || releasedAt === null
+      ? []
+      : [{ id, courseId: material.courseId, title: material.title, at: releasedAt }];
+  });
+}
+
+/** The module of each assignment among the materials, by id. Empty for the general contents. */
+export async function placesOfAssignments(
+  database: Database,
+  courseId: string,
+): Promise<ReadonlyMap<string, { readonly moduleId: string; readonly place: number }>> {
+  const rows = await tablesOf<MaterialsTables>(database)
+    .selectFrom("course_assignments")
+    .select(["assignment_id", "module_id", "place"])
+    .where("course_id", "=", courseId)
+    .where("placed", "=", 1)
+    .execute();
+  return new Map(rows.map((row) => [row.assignment_id, { moduleId: row.module_id, place: row.place }]));
+}

@@ -1,0 +1,309 @@
+/**
+ * Materials as one person sees them: which are visible, what locks the others, and what they have read. Loads the facts
+ * for many rows together.
+ */
+import type { Kysely } from "kysely";
+import type { z } from "zod";
+import { present } from "#base/assert.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { isToldToOthers } from "#kernel/access/view.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import {
+  type CourseAccess,
+  groupNamesOf,
+  groupsOfPerson,
+  outlineOf,
+  studies,
+  teaches,
+} from "#slices/courses/api.ts";
+import { captionsOf } from "../captions/captions.ts";
+import { type Lock, locksOf, type ReaderFacts, type ReleaseRules, stateAt } from "../contents/release.ts";
+import { datesOf, materialOf } from "../material/materials.ts";
+import type { Material, MaterialLock, Prerequisite } from "../schema.ts";
+import type { MaterialReadingsTable, MaterialsTable, MaterialsTables } from "../tables.ts";
+
+type Db = Kysely<MaterialsTables>;
+
+/** The person who looks at the contents. */
+export interface Viewer {
+  readonly seesAll: boolean;
+  /** The person whose reading and groups count. Null for Lyceum itself. */
+  readonly personId: string | null;
+  readonly boundBy: ReaderFacts["boundBy"];
+  /** Whether a grader looks at what this person sees. Then anonymous work must not open anything. */
+  readonly isForGraders: boolean;
+}
+
+/** How someone with this role sees a course's contents. */
+export function viewerOf(actor: Actor, access: CourseAccess): Viewer {
+  return {
+    seesAll: teaches(access),
+    personId: actor.kind === "person" ? actor.personId : null,
+    boundBy: studies(access) ? "all rules" : "dates",
+    isForGraders: isToldToOthers(actor),
+  };
+}
+
+/** A student of the course, for others who ask what the student sees. */
+export function studentViewer(
+  personId: string,
+  { isForGraders }: Pick<Viewer, "isForGraders"> = { isForGraders: true },
+): Viewer {
+  return { seesAll: false, personId, boundBy: "all rules", isForGraders };
+}
+
+interface Facts {
+  readonly rules: ReadonlyMap<string, ReleaseRules>;
+  readonly reader: ReaderFacts;
+  readonly readings: ReadonlyMap<string, MaterialReadingsTable>;
+  /** The titles of prerequisites that the reader may know. */
+  readonly titles: ReadonlyMap<string, string>;
+  readonly groupNames: ReadonlyMap<string, string>;
+}
+
+type RuledRow = Pick<
+  MaterialsTable,
+  "id" | "course_id" | "published" | "publish_at" | "available_from" | "available_until" | "removed_at"
+>;
+
+/** What locks each of these rows for the viewer, by the material's id. Empty for people who see everything. */
+export async function loadLocks(
+  database: Database,
+  viewer: Viewer,
+  rows: readonly RuledRow[],
+  now: number,
+): Promise<ReadonlyMap<string, readonly MaterialLock[]>> {
+  if (viewer.seesAll || rows.length === 0) return new Map();
+  const facts = await loadFacts(tablesOf<MaterialsTables>(database), viewer, rows, now);
+  return new Map(rows.map((row) => [row.id, saidLocks(row.id, facts)]));
+}
+
+/** The rows as the viewer sees them, without hidden ones. All must be in modules that the viewer sees. */
+export async function materialsAsSeen(
+  database: Database,
+  viewer: Viewer,
+  rows: readonly MaterialsTable[],
+  now: number,
+): Promise<Material[]> {
+  const db = tablesOf<MaterialsTables>(database);
+  const shown = viewer.seesAll ? rows : rows.filter((row) => isShown(row, now));
+  if (shown.length === 0) return [];
+  const facts = await loadFacts(db, viewer, shown, now);
+  const captions = await captionsOf(
+    db,
+    shown.map((row) => row.id),
+  );
+  return shown.map((row) => {
+    const locks = viewer.seesAll ? [] : saidLocks(row.id, facts);
+    const reading = facts.readings.get(row.id);
+    const whole = materialOf(row, now);
+    const seen = {
+      ...whole,
+      captions: captions.get(row.id) ?? [],
+      locks,
+      release: viewer.seesAll ? releaseOf(row, facts.rules.get(row.id)) : null,
+      myReading:
+        reading === undefined
+          ? null
+          : {
+              revision: reading.revision,
+              place: reading.place,
+              openedAt: reading.opened_at,
+              readAt: reading.read_at,
+            },
+    };
+    // A locked material only shows its title and the reason.
+    return locks.length === 0
+      ? seen
+      : { ...seen, description: "", file: null, url: null, pages: null, captions: [] };
+  });
+}
+
+/** A row as instructors see it, for the answers of commands. */
+export async function shownToStaff(database: Database, row: MaterialsTable, now: number): Promise<Material> {
+  const viewer: Viewer = { seesAll: true, personId: null, boundBy: "dates", isForGraders: false };
+  const [material] = await materialsAsSeen(database, viewer, [row], now);
+  return present(material, "staff see every row");
+}
+
+async function loadFacts(db: Db, viewer: Viewer, rows: readonly RuledRow[], now: number): Promise<Facts> {
+  const courseId = rows[0]?.course_id ?? "";
+  const ids = rows.map((row) => row.id);
+  const after = await db
+    .selectFrom("material_prerequisites as rule")
+    .leftJoin("materials as required", "required.id", "rule.required_id")
+    .select([
+      "rule.material_id as materialId",
+      "rule.kind as kind",
+      "rule.required_id as id",
+      "required.title as title",
+      "required.removed_at as removedAt",
+      "required.published as published",
+      "required.publish_at as publishAt",
+      "required.module_id as moduleId",
+    ])
+    .where("rule.material_id", "in", ids)
+    .orderBy("rule.material_id")
+    .orderBy("rule.required_id")
+    .execute();
+  const groups = await db
+    .selectFrom("material_groups")
+    .select(["material_id", "group_id"])
+    .where("material_id", "in", ids)
+    .orderBy("group_id")
+    .execute();
+  const requiredIds = after.filter(({ kind }) => kind === "material").map(({ id }) => id);
+  const readings = await readingsOf(db, viewer, [...new Set([...ids, ...requiredIds])]);
+  const rules = new Map(
+    rows.map((row) => [
+      row.id,
+      {
+        ...datesOf(row),
+        after: after
+          .filter(({ materialId }) => materialId === row.id)
+          .map(({ kind, id, removedAt }) => ({ kind, id, removed: removedAt !== null })),
+        groupIds: groups.filter(({ material_id }) => material_id === row.id).map(({ group_id }) => group_id),
+      },
+    ]),
+  );
+  const groupIds = [...new Set(groups.map(({ group_id }) => group_id))];
+  const asksForGroups = groupIds.length > 0 && viewer.personId !== null && !viewer.seesAll;
+  const seenModules = new Set(requiredIds.length === 0 ? [] : await seenModuleIds(db, courseId));
+  const mayBeNamed = after.filter(
+    ({ kind, title, published, publishAt, moduleId }) =>
+      kind === "material" &&
+      title !== null &&
+      seenModules.has(moduleId ?? "") &&
+      (published === 1 || (publishAt !== null && publishAt <= now)),
+  );
+  return {
+    rules,
+    readings,
+    titles: new Map(mayBeNamed.map(({ id, title }) => [id, title ?? ""])),
+    groupNames: asksForGroups ? await groupNamesOf(db, courseId, groupIds) : new Map(),
+    reader: {
+      now,
+      boundBy: viewer.boundBy,
+      readIds: new Set(
+        [...readings.values()]
+          .filter(({ read_at }) => read_at !== null)
+          .map(({ material_id }) => material_id),
+      ),
+      handedInIds: await handedInOf(
+        db,
+        viewer,
+        courseId,
+        after.some(({ kind }) => kind === "assignment"),
+      ),
+      groupIds: asksForGroups
+        ? new Set((await groupsOfPerson(db, courseId, viewer.personId ?? "")).map(({ groupId }) => groupId))
+        : new Set(),
+    },
+  };
+}
+
+async function readingsOf(db: Db, viewer: Viewer, ids: readonly string[]) {
+  if (viewer.personId === null) return new Map<string, MaterialReadingsTable>();
+  const rows = await db
+    .selectFrom("material_readings")
+    .selectAll()
+    .where("person_id", "=", viewer.personId)
+    .where("material_id", "in", ids)
+    .execute();
+  return new Map(rows.map((row) => [row.material_id, row]));
+}
+
+async function handedInOf(
+  db: Db,
+  viewer: Viewer,
+  courseId: string,
+  isAsked: boolean,
+): Promise<ReadonlySet<string>> {
+  if (!isAsked || viewer.personId === null || viewer.seesAll) return new Set();
+  let select = db
+    .selectFrom("assignments_handed_in")
+    .select("assignment_id")
+    .where("person_id", "=", viewer.personId)
+    .where("course_id", "=", courseId);
+  if (viewer.isForGraders) select = select.where("names_hidden", "=", 0);
+  const rows = await select.execute();
+  return new Set(rows.map(({ assignment_id }) => assignment_id));
+}
+
+function saidLocks(materialId: string, facts: Facts): MaterialLock[] {
+  const rules = facts.rules.get(materialId);
+  return rules === undefined ? [] : locksOf(rules, facts.reader).map((lock) => sayLock(lock, facts));
+}
+
+const nothing = {
+  at: null,
+  materialId: null,
+  materialTitle: null,
+  assignmentId: null,
+  groupIds: [] as string[],
+};
+
+/** The lock with its reason as a sentence. It doesn't name what the reader may not know. */
+function sayLock(lock: Lock, { titles, groupNames }: Facts): MaterialLock {
+  switch (lock.kind) {
+    case "from":
+      return { ...nothing, kind: lock.kind, at: lock.at, reason: `Opens on ${instantText(lock.at)}.` };
+    case "until":
+      return {
+        ...nothing,
+        kind: lock.kind,
+        at: lock.at,
+        reason: `Closed on ${instantText(lock.at)}.`,
+      };
+    case "after_material": {
+      const title = titles.get(lock.id) ?? null;
+      const reason =
+        title === null
+          ? "Opens after a material that isn't published yet."
+          : `Opens when you've read “${title}”.`;
+      const materialId = title === null ? null : lock.id;
+      return { ...nothing, kind: lock.kind, materialId, materialTitle: title, reason };
+    }
+    case "after_assignment": {
+      const reason = "Opens when you've submitted an earlier assignment.";
+      return { ...nothing, kind: lock.kind, assignmentId: lock.id, reason };
+    }
+    case "group": {
+      const names = lock.groupIds.map((id) => groupNames.get(id)).filter((name) => name !== undefined);
+      const reason =
+        names.length === 1
+          ? `Only for the group ${names[0]}.`
+          : `Only for these groups: ${names.join(", ")}.`;
+      return { ...nothing, kind: lock.kind, groupIds: [...lock.groupIds], reason };
+    }
+  }
+}
+
+function instantText(at: number): string {
+  return `${new Date(at).toISOString().replace("T", " ").slice(0, 16)} UTC`;
+}
+
+function releaseOf(row: MaterialsTable, rules: ReleaseRules | undefined): NonNullable<Material["release"]> {
+  const after: z.output<typeof Prerequisite>[] = (rules?.after ?? [])
+    .filter(({ removed }) => !removed)
+    .map(({ kind, id }) => ({ kind, id }));
+  return {
+    publishAt: row.publish_at,
+    availableFrom: row.available_from,
+    availableUntil: row.available_until,
+    after,
+    groupIds: [...(rules?.groupIds ?? [])],
+  };
+}
+
+/** Whether students see a row in a visible module. */
+function isShown(row: RuledRow, now: number): boolean {
+  return row.removed_at === null && stateAt(datesOf(row), now) === "published";
+}
+
+/** The modules of a course that students see, including the general contents. */
+export async function seenModuleIds(database: Database, courseId: string): Promise<string[]> {
+  const { modules, sections } = await outlineOf(database, courseId, { drafts: false });
+  const all = [...modules, ...sections.flatMap((section) => section.modules)];
+  return ["", ...all.map(({ moduleId }) => moduleId)];
+}

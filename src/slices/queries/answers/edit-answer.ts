@@ -1,0 +1,47 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { versionField } from "#slices/courses/api.ts";
+import { editRefusals, keepRevision, requireEditable } from "../edits.ts";
+import { queryChanged } from "../events.ts";
+import { wroteAnswer } from "../policy.ts";
+import { answerIdField, bodyField, QueryThread } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { threadOf } from "../thread.ts";
+
+/** Changes your answer or follow-up. Removes an endorsement, because it was for the earlier text. */
+export const editAnswer = operation({
+  name: "queries.editAnswer",
+  summary: "Edits your own answer or follow-up. The old text is kept.",
+  kind: "command",
+  input: z.strictObject({ answerId: answerIdField, version: versionField("the answer"), body: bodyField }),
+  output: QueryThread,
+  policy: wroteAnswer,
+  refusals: { ...editRefusals, query_closed: "failed_precondition" },
+  async handle({ input, found: { row: answer, parent: row }, actor, tx, now, newId, emit }) {
+    requireEditable(answer.version, input.version);
+    if (row.state === "closed")
+      throw new Refusal("query_closed", "This question is closed. Reopen it first.");
+    await keepRevision(tx, {
+      id: newId(),
+      query_id: row.id,
+      answer_id: answer.id,
+      title: null,
+      body: answer.body,
+      written_by: answer.author_id,
+      replaced_at: now,
+    });
+    await tx
+      .updateTable("answers")
+      .set({
+        body: input.body,
+        version: answer.version + 1,
+        edited_at: now,
+        endorsed_by: null,
+        endorsed_at: null,
+      })
+      .where("id", "=", answer.id)
+      .execute();
+    emit(queryChanged, { queryId: row.id, courseId: row.course_id });
+    return threadOf(tx, row, actor, now);
+  },
+});

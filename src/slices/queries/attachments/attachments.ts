@@ -1,0 +1,23 @@
+/** Files of questions and answers: added first, then sent with the text. */
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
+import type { Attachment } from "../schema.ts";
+import type { QueriesTables, QueryAttachmentsTable } from "../tables.ts";
+
+export const queryFiles = textAttachments<QueriesTables, QueryAttachmentsTable>({
+  table: "query_attachments",
+  unsent: { query_id: null, answer_id: null },
+  tooMany: {
+    code: "too_many_attachments",
+    message: `You've added ${unsentFilesMax} files without sending them. Send your text first. Unused files are deleted after a day.`,
+  },
+  unusable: {
+    field: "attachmentIds",
+    message: "You can't use one of these files here, or it was already sent. Add it again.",
+  },
+});
+
+/** The file for the API. */
+export function attachmentOf(row: QueryAttachmentsTable): Attachment {
+  return { attachmentId: row.id, file: fileOf(row) };
+}

@@ -1,0 +1,19 @@
+/** Deletes files that were added but never sent, and old notes of who is writing an answer. */
+import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { answeringMsMax } from "../schema.ts";
+import type { QueriesTables } from "../tables.ts";
+import { queryFiles } from "./attachments.ts";
+
+export const dropUnsent = scheduleFor<QueriesTables>()({
+  name: "queries.dropUnsent",
+  everyMs: 3_600_000,
+  async run(run) {
+    await run.write(async ({ tx, now }) => {
+      await tx
+        .deleteFrom("query_answering")
+        .where("since", "<", now - answeringMsMax)
+        .execute();
+    });
+    return queryFiles.dropUnsent(run);
+  },
+});

@@ -1,0 +1,39 @@
+/** Deletes someone's questions with their account. Answers by instructors stay, without a name. */
+import { personLifeFor } from "#kernel/declare/person-life.ts";
+import type { QueriesTables } from "../tables.ts";
+import { eraseAnswer, eraseAttachment, eraseQuery, eraseSame } from "./erase-person.ts";
+import { askedQueries, attachedFiles, writtenAnswers } from "./export-person.ts";
+import { mergeInQueries } from "./merge-person.ts";
+
+export const queriesPerson = personLifeFor<QueriesTables>()({
+  merge: mergeInQueries,
+  tables: {
+    queries: { key: ["id"], theirs: ["asker_id"], shown: { by: askedQueries.name }, erase: eraseQuery },
+    answers: {
+      key: ["id"],
+      theirs: ["author_id"],
+      authored: ["endorsed_by"],
+      shown: { by: writtenAnswers.name },
+      erase: eraseAnswer,
+    },
+    query_sames: {
+      key: ["query_id", "person_id"],
+      theirs: ["person_id"],
+      shown: "Questions marked as theirs too",
+      erase: eraseSame,
+    },
+    query_revisions: { key: ["id"], authored: ["written_by"] },
+    query_answering: {
+      key: ["query_id", "person_id"],
+      theirs: ["person_id"],
+      shown: { never: "only shows for a minute that someone is writing an answer" },
+    },
+    query_attachments: {
+      key: ["id"],
+      theirs: ["added_by"],
+      shown: { by: attachedFiles.name },
+      erase: eraseAttachment,
+    },
+  },
+  sections: [askedQueries, writtenAnswers, attachedFiles],
+});

@@ -1,0 +1,96 @@
+/** Keeps this node's index up to date. After an event, its subject is read again and replaced as a whole. */
+import type { Database } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import type { LoggedEvent } from "#kernel/declare/event.ts";
+import { type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { LocalSubscriber, NodeParts } from "#kernel/declare/subscriber.ts";
+import { audienceOfCourse, audienceOfStaff, courseCopied, courseDeleted } from "#slices/courses/api.ts";
+import { indexRebuildAsked } from "./events.ts";
+import { indexVersion } from "./kinds.ts";
+import { readSources } from "./read-sources.ts";
+
+/** Things to read and index at a time. */
+const chunkMax = 100;
+
+export const indexEvents: LocalSubscriber = {
+  where: "every-node",
+  name: "search.followFeed",
+  events: (slices) => [
+    ...searchable.of(slices).flatMap(({ changed }) => changed.events),
+    courseCopied,
+    courseDeleted,
+    indexRebuildAsked,
+  ],
+  position: ({ textIndex, slices }) => textIndex.position(indexVersion(slices)),
+  async take({ services, read, log, events, upTo }) {
+    const { textIndex, slices } = services;
+    // An index without a version hasn't been built. The next step builds it, including these events.
+    if (events.some((event) => isToRebuild(event, services))) return textIndex.startOver(noVersion);
+    // Copied courses have no events for their contents.
+    for (const { data } of events.filter(courseCopied.matches))
+      await indexAll({ services, read, log, courseId: data.courseId });
+    await textIndex.apply(await read((database) => changesAfter({ database, log }, slices, events)), upTo);
+  },
+  pass: (upTo, { textIndex }) => textIndex.hasSeen(upTo),
+  async rebuild({ services, read, log, position }) {
+    const { textIndex, slices } = services;
+    await textIndex.startOver(indexVersion(slices));
+    await indexAll({ services, read, log });
+    await textIndex.apply([], position);
+  },
+};
+
+const noVersion = 0;
+
+function isToRebuild(event: LoggedEvent, { cluster }: NodeParts["services"]): boolean {
+  if (!indexRebuildAsked.matches(event)) return false;
+  return event.data.nodeId === null || event.data.nodeId === (cluster?.view().selfId ?? null);
+}
+
+/** Indexes everything, or everything in one course. */
+async function indexAll({
+  services: { textIndex, slices },
+  read,
+  log,
+  courseId,
+}: NodeParts & {
+  readonly log: Log;
+  readonly courseId?: string;
+}): Promise<void> {
+  for (const kind of searchable.of(slices)) {
+    let after: string | undefined = "";
+    while (after !== undefined) {
+      const range = { after, limit: chunkMax, courseId };
+      const { last, changes }: Chunk = await read(async (database) => {
+        const ids = await kind.idsAfter(database, range);
+        return { last: ids.at(-1), changes: await readSources(kind, ids, { database, log }) };
+      });
+      await textIndex.apply(changes, null);
+      after = last;
+    }
+  }
+}
+
+interface Chunk {
+  readonly last: string | undefined;
+  readonly changes: readonly SourceChange[];
+}
+
+async function changesAfter(
+  parts: { readonly database: Database; readonly log: Log },
+  slices: Contributors,
+  events: readonly LoggedEvent[],
+): Promise<SourceChange[]> {
+  const changes: SourceChange[] = [];
+  for (const kind of searchable.of(slices)) {
+    const ids = [...new Set(events.flatMap((event) => kind.changed.read(event) ?? []))];
+    for (let from = 0; from < ids.length; from += chunkMax)
+      changes.push(...(await readSources(kind, ids.slice(from, from + chunkMax), parts)));
+  }
+  // Comes last, so that nothing of a deleted course is left.
+  for (const { data } of events.filter(courseDeleted.matches))
+    for (const audience of [audienceOfCourse, audienceOfStaff])
+      changes.push({ change: "forget", audience: audience(data.courseId) });
+  return changes;
+}

@@ -1,0 +1,308 @@
+/**
+ * Anonymous grading only works if no answer to a grader reveals whose work is whose. So we create the same school
+ * twice, and in the second one, two students have swapped their work. The grader calls every operation in both, also
+ * while viewing the course as one of the students. Every answer must be the same. If one differs in an id, a time or an
+ * order, it links a person to a pseudonym. New operations are included automatically, with their input for the matrix.
+ *
+ * Everything else about the two differs in ways that graders know: one has more time, another attempt and a larger group.
+ */
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { seededRandom } from "#base/random.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
+import { newPseudonymKey, pseudonymOf } from "#slices/assignments/grading/pseudonyms.ts";
+import type { AssignmentsTables } from "#slices/assignments/tables.ts";
+import { createAuthenticator } from "#slices/identity/api.ts";
+import type { BuiltPerson } from "#slices/identity/fixtures.ts";
+import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
+
+const minute = 60_000;
+
+/** These end what we look at, or show the names because someone asks for that. */
+const endings = new Set([
+  "assignments.showNames",
+  "assignments.releaseGrades",
+  "courses.archiveCourse",
+  "courses.trashCourse",
+  "courses.unpublishCourse",
+  "identity.mergePeople",
+  "identity.erasePerson",
+  "identity.setPersonActive",
+  "identity.logout",
+]);
+
+/** An anonymous assignment with the work of two students or two groups. */
+interface Scene {
+  readonly ids: Readonly<Record<"assignmentId" | "submissionId" | "otherId" | "appealId", string>>;
+  /** How the owners of the first and the second submission appear in answers. */
+  readonly disguises: readonly (readonly [shown: string, known: string])[];
+}
+
+interface World {
+  readonly kernel: TestKernel;
+  readonly school: MatrixSchool;
+  readonly scenes: readonly Scene[];
+  /** The ids so far, numbered in order of appearance. */
+  readonly known: Map<string, number>;
+}
+
+/** A school with anonymous work. With `swapped`, the two students have each other's. */
+async function openWorld(swapped: boolean): Promise<World> {
+  const kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
+  after(() => kernel.close());
+  const school = await buildMatrixSchool(kernel);
+  const { teacher, student, classmate, outsider: friend } = people(school);
+  const courseId = idIn(school, "courses.getCourse", "courseId");
+  const make = async (by: BuiltPerson, operation: string, field: string, input: JsonObject) =>
+    String((await kernel.must<JsonObject>(by.token, operation, input))[field]);
+
+  const submit = async (author: BuiltPerson, assignmentId: string, text: string) => {
+    const bytes = new TextEncoder().encode(text);
+    const uploadId = await kernel.upload(`person:${author.id}`, `work of ${author.name}.txt`, bytes);
+    return make(author, "assignments.submitAssignment", "submissionId", { assignmentId, uploadId });
+  };
+  await kernel.must(teacher.token, "courses.enrolPerson", { courseId, email: friend.email, role: "student" });
+
+  const groupSetId = await make(teacher, "courses.createGroupSet", "groupSetId", {
+    ...{ courseId, name: "Solo", groupCount: 2 },
+  });
+  const { items: groups } = await kernel.must<{ items: { groupId: string }[] }>(
+    teacher.token,
+    "courses.listGroups",
+    { groupSetId },
+  );
+  const [mine = "", theirs = ""] = groups.map(({ groupId }) => groupId);
+  const groupOf = { [student.id]: mine, [friend.id]: mine, [classmate.id]: theirs };
+  for (const [personId, groupId] of Object.entries(groupOf))
+    await kernel.must(teacher.token, "courses.setGroupOfPerson", { groupSetId, personId, groupId });
+
+  const authors = swapped ? [classmate, student] : [student, classmate];
+  const scenes: Scene[] = [];
+  for (const handsIn of ["students", "groups"]) {
+    const ofGroups = handsIn === "groups";
+    const assignmentId = await make(teacher, "assignments.createAssignment", "assignmentId", {
+      ...{ courseId, title: "Anonymous", pointsMax: 10, published: true, isAnonymous: true },
+      ...{ dueAt: kernel.clock.now() + minute, latePolicy: "per_day", latePercent: 10 },
+      attemptsMax: 1,
+      groupSetId: ofGroups ? groupSetId : null,
+    });
+    await kernel.must(teacher.token, "assignments.grantExtension", {
+      ...{ assignmentId, dueAt: kernel.clock.now() + 9 * minute, extraAttempts: 1, reason: "Ill." },
+      ...(ofGroups ? { groupId: mine } : { studentId: student.id }),
+    });
+    const disguises = await disguise(kernel, assignmentId, [...authors, friend]);
+    const ids: string[] = [];
+    for (const [at, author] of authors.entries()) {
+      // Both are late by the general date. Only the student with the extension is on time.
+      kernel.clock.advance((at + 2) * minute);
+      if (author === student) await submit(author, assignmentId, "A first try.");
+      ids.push(await submit(author, assignmentId, `This is piece ${at}.`));
+    }
+    const [submissionId = "", otherId = ""] = ids;
+    const { work } = await kernel.must<{ work: { version: number } }>(
+      ...([teacher.token, "assignments.getSubmission", { submissionId }] as const),
+    );
+    await kernel.must(teacher.token, "assignments.gradeSubmission", {
+      ...{ submissionId, points: 5, version: work.version, feedback: "So." },
+    });
+    await kernel.must(teacher.token, "assignments.releaseGrades", {
+      ...{ assignmentId, submissionIds: [submissionId] },
+    });
+    const [first = student] = authors;
+    const appealId = await make(first, "assignments.openAppeal", "appealId", {
+      ...{ submissionId, reason: "Look again." },
+    });
+    scenes.push({ ids: { assignmentId, submissionId, otherId, appealId }, disguises });
+    await kernel.kernel.settle();
+  }
+  scenes.push(await onlyOneSubmitted());
+  await kernel.kernel.settle();
+  return { kernel, school, scenes, known: new Map() };
+
+  /** The submission opens a material for its author. */
+  async function onlyOneSubmitted(): Promise<Scene> {
+    const assignmentId = await make(teacher, "assignments.createAssignment", "assignmentId", {
+      ...{ courseId, title: "Anonymous", pointsMax: 10, published: true, isAnonymous: true },
+    });
+    await kernel.kernel.settle();
+    const materialId = idIn(school, "materials.getMaterial", "materialId");
+    const { version } = await kernel.must<{ version: number }>(teacher.token, "materials.getMaterial", {
+      materialId,
+    });
+    await kernel.must(teacher.token, "materials.setMaterialRelease", {
+      ...{ materialId, version, after: [{ kind: "assignment", id: assignmentId }] },
+    });
+    const disguises = await disguise(kernel, assignmentId, [...authors, friend]);
+    const submissionId = await submit(authors[0] ?? student, assignmentId, "The only one.");
+    const ids = {
+      assignmentId,
+      submissionId,
+      otherId: submissionId,
+      appealId: scenes[0]?.ids.appealId ?? "",
+    };
+    return { ids, disguises };
+  }
+}
+
+/** Gives the assignment a key that sorts the first author before the second in both schools. */
+async function disguise(
+  { kernel }: TestKernel,
+  assignmentId: string,
+  authors: readonly BuiltPerson[],
+): Promise<Scene["disguises"]> {
+  const random = seededRandom(Number.parseInt(assignmentId.slice(-6), 16));
+  let key = "";
+  let shown: { readonly id: string; readonly name: string }[] = [];
+  do {
+    key = newPseudonymKey((count) => random.bytes(count));
+    shown = authors.map(({ id }) => pseudonymOf(key, id));
+  } while (!isSorted(shown.map(({ id }) => id)) || !isSorted(shown.map(({ name }) => name)));
+  await kernel.store.write(({ database }) =>
+    tablesOf<AssignmentsTables>(database)
+      .updateTable("assignment_grading")
+      .set({ pseudonym_key: key })
+      .where("assignment_id", "=", assignmentId)
+      .execute(),
+  );
+  return shown.flatMap(({ id, name }, at): [string, string][] => [
+    [id, `<author ${at}>`],
+    [name, `<name of author ${at}>`],
+    [name.replaceAll(" ", "-").toLowerCase(), `<file of author ${at}>`],
+  ]);
+}
+
+function isSorted(texts: readonly string[]): boolean {
+  return texts.join() === texts.toSorted().join();
+}
+
+function people({
+  people,
+}: MatrixSchool): Record<"teacher" | "student" | "classmate" | "outsider", BuiltPerson> {
+  const { teacher, student, classmate, outsider } = people;
+  assert(teacher && student && classmate && outsider);
+  return { teacher, student, classmate, outsider };
+}
+
+/** An id in the matrix's input for an operation. */
+function idIn({ inputs }: MatrixSchool, operation: string, field: string): string {
+  return String(inputs[operation]?.()[field]);
+}
+
+/** Inputs for an operation that name the anonymous work and each of the two students. */
+function inputsOf({ school, scenes }: World, { name, input }: RegisteredOperation): JsonObject[] {
+  const text = JSON.stringify(school.inputs[name]?.() ?? {});
+  const { student, classmate } = people(school);
+  const texts = scenes.flatMap(({ ids, disguises }) =>
+    [
+      [ids.submissionId, student.id],
+      [ids.otherId, classmate.id],
+      [ids.submissionId, disguises[0]?.[0] ?? ""],
+    ].map(([submissionId = "", studentId = ""]) =>
+      text
+        .replaceAll(idIn(school, "assignments.getSubmission", "submissionId"), submissionId)
+        .replaceAll(idIn(school, "assignments.openAppeal", "submissionId"), submissionId)
+        .replaceAll(idIn(school, "assignments.listSubmissions", "assignmentId"), ids.assignmentId)
+        .replaceAll(idIn(school, "assignments.listAppeals", "assignmentId"), ids.assignmentId)
+        .replaceAll(idIn(school, "assignments.answerAppeal", "appealId"), ids.appealId)
+        .replaceAll(student.id, studentId),
+    ),
+  );
+  const inputs = [...new Set([text, ...texts])].map((each) => JSON.parse(each) as JsonObject);
+  if (!("asPersonId" in input.shape)) return inputs;
+  return inputs.flatMap((each) => [
+    each,
+    ...[student, classmate].map(({ id }) => ({ ...each, asPersonId: id })),
+  ]);
+}
+
+/** What a grader sees, one line for each call. */
+async function transcript(world: World, grader: BuiltPerson): Promise<string[]> {
+  const { kernel, school } = world;
+  const { student, classmate } = people(school);
+  const lines: string[] = [];
+  const ask = async (operation: RegisteredOperation, when: string) => {
+    for (const input of inputsOf(world, operation)) {
+      let answer = await kernel.call(grader.token, operation.name, input);
+      // On a busy machine, a search may take too long. Try it again.
+      while ("failure" in answer && answer.failure.kind === "unavailable")
+        answer = await kernel.call(grader.token, operation.name, input);
+      lines.push(comparable(world, `${operation.name}${when} ${JSON.stringify([input, answer])}`));
+    }
+  };
+  const operations = kernel.kernel.registry.operations.filter(({ name }) => !name.startsWith("cluster."));
+  const reads = operations.filter(({ kind }) => kind !== "command");
+  for (const operation of reads) await ask(operation, "");
+  const courseId = idIn(school, "courses.getCourse", "courseId");
+  for (const { id: personId, name } of [student, classmate]) {
+    const begun = await kernel.call(grader.token, "courses.viewAsStudent", { courseId, personId });
+    if ("failure" in begun) continue;
+    for (const operation of reads) await ask(operation, ` as ${name}`);
+    await kernel.must(grader.token, "identity.endView", {});
+  }
+  for (const operation of operations)
+    if (operation.kind === "command" && !endings.has(operation.name)) await ask(operation, "");
+  await kernel.kernel.settle();
+  for (const operation of reads) await ask(operation, " afterwards");
+  return lines;
+}
+
+/**
+ * Makes a line equal in both schools unless it tells them apart. Pseudonyms become the number of their submission, ids
+ * the order in which they appeared (with their time), and secrets disappear.
+ */
+function comparable({ scenes, known }: World, line: string): string {
+  let text = line
+    .replaceAll(/eyJ[\w.-]+(~\w+)?/g, "<secret>")
+    .replaceAll(/"(joinCode|lastFour)":"[^"]*"/g, '"$1":"<random>"')
+    // Versions of anonymous work. Like ids, they are equal or not, and say nothing else.
+    .replaceAll(/\b4[567]\d{14}\b/g, "<version>");
+  for (const [at, { disguises }] of scenes.entries())
+    for (const [shown, meant] of disguises) text = text.replaceAll(shown, `${meant} in ${at}`);
+  return text.replaceAll(
+    /([0-9a-f]{8}-[0-9a-f]{4})-([47])[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}/g,
+    (id, time, version) => {
+      const place = known.get(id) ?? known.size;
+      known.set(id, place);
+      return `<id ${place}${version === "7" ? ` of ${time}` : ""}>`;
+    },
+  );
+}
+
+test("no answer to a grader changes when two students swap their anonymous work", async () => {
+  const [one, other] = [await openWorld(false), await openWorld(true)];
+  const told: string[] = [];
+  for (const grader of ["assistant", "teacher"]) {
+    const [here, there] = [one, other].map(({ school }) => school.people[grader]);
+    assert(here && there);
+    const [lines, swapped] = [await transcript(one, here), await transcript(other, there)];
+    for (const [at, line] of lines.entries())
+      if (line !== swapped[at]) told.push(`${grader}: ${line}\n  swapped: ${swapped[at]}`);
+  }
+  assert.deepEqual(told, []);
+});
+
+test("the audit trail names anonymous work beside nobody, however it is searched", async () => {
+  const { kernel, school, scenes } = await openWorld(false);
+  const { student, classmate } = people(school);
+  const admin = school.people.admin?.token ?? null;
+  const secrets = scenes.flatMap(({ ids }) => [ids.submissionId, ids.otherId, ids.appealId]);
+  for (const operation of ["system.listAuditEntries", "system.exportAuditEntries"])
+    for (const subjectId of [null, student.id, classmate.id, ...secrets]) {
+      const found = await kernel.must(admin, operation, subjectId === null ? {} : { subjectId });
+      const text = JSON.stringify(found);
+      for (const secret of secrets) assert(!text.includes(secret), `${operation} by ${subjectId}: ${text}`);
+    }
+  // If students could find the line of a grade, its time would reveal whose work it was.
+  for (const subjectId of [student.id, classmate.id]) {
+    const request = { subjectId, operation: "assignments.gradeSubmission" };
+    const { items } = await kernel.must<{ items: { subject: Record<string, string> }[] }>(
+      ...([admin, "system.listAuditEntries", request] as const),
+    );
+    const graded = items.map(({ subject }) => subject.assignmentId);
+    assert(!scenes.some(({ ids }) => graded.includes(ids.assignmentId)), JSON.stringify(items));
+  }
+});

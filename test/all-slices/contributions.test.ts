@@ -1,0 +1,219 @@
+/** A slice that no other one knows takes part in everything, only by what it declares. */
+import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { deriveContract } from "#api/grpc/schema-to-proto.ts";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { slices } from "#app/slices.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import { searchable } from "#kernel/declare/indexed-source.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { createRegistry } from "#kernel/run/registry.ts";
+import {
+  copyChoice,
+  courseContents,
+  dueWork,
+  groupSetUses,
+  news,
+  notification,
+} from "#slices/courses/api.ts";
+import type { Persona } from "#slices/courses/fixtures.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { talk, talksWith } from "./talks/contributions.ts";
+import { talkAdded } from "./talks/events.ts";
+import { talksSlice } from "./talks/slice.ts";
+import type { TalksTables } from "./talks/tables.ts";
+
+const hourMs = 3_600_000;
+const product: readonly Slice[] = slices;
+
+/** The example, with the contributions that it leaves out to stay short. */
+const talks: Slice = {
+  ...talksSlice,
+  contributes: [
+    ...talksSlice.contributes,
+    dueWork({
+      about: talk,
+      ofPerson: async (database, { personId, courseIds }) =>
+        (await talksWith(database, "course_id", courseIds))
+          .filter(({ studentId }) => studentId === personId)
+          .map((row) => ({
+            ...row,
+            state: "to_do",
+            untilAt: null,
+            isOwnDate: false,
+            receivedAt: null,
+            hidesNames: false,
+          })),
+      async progress(database, { courseId }) {
+        const one = { expected: 1, handedIn: 0, late: 0, missing: 0, due: 0, lastHandedInAt: null };
+        const rows = await talksWith(database, "course_id", [courseId]);
+        return { unnamed: 0, students: new Map(rows.map(({ studentId }) => [studentId, one])) };
+      },
+    }),
+    notification({
+      kind: "talk_due_soon",
+      about: talk,
+      when: {
+        dates: (database, { from, to }) =>
+          tablesOf<TalksTables>(database)
+            .selectFrom("talks")
+            .select(["id", "course_id as courseId", "due_at as dueAt"])
+            .where("due_at", ">", from)
+            .where("due_at", "<=", to)
+            .execute(),
+        owing: async (database, { id }) =>
+          (await talksWith(database, "id", [id])).map((row) => row.studentId),
+      },
+      mail: "digest",
+      line: (title) => `Your talk is soon: ${title}`,
+      because: "you give a talk",
+    }),
+    courseContents({
+      about: talk,
+      inCourse: async (database, courseId) =>
+        (await talksWith(database, "course_id", [courseId])).map(({ id }) => ({ id, isDraft: false })),
+      changes: [on([talkAdded], ({ courseId, talkId: id }) => ({ courseId, id, change: "published" }))],
+    }),
+    copyChoice({ name: "talks", isDefault: true }),
+  ],
+};
+
+const others = product.filter(({ name }) => name !== "identity" && name !== "courses");
+
+eachCourse("a new slice", [...others, talks], (built) => {
+  const call = <Name extends OperationName>(who: Persona, name: Name, input: InputOf<Name>) =>
+    built().test.must<OutputOf<Name>>(built().people[who].token, name, input as never);
+
+  test("is notified of, found, dated, due, graded, placed and counted", async () => {
+    const {
+      test: school,
+      people,
+      course: { courseId },
+    } = built();
+    const now = school.clock.now();
+    const input = {
+      courseId,
+      studentId: people.student.id,
+      title: "Comets",
+      dueAt: now + 30 * hourMs,
+      points: 8,
+    };
+    const { talkId: id } = await school.must<{ talkId: string }>(
+      people.instructor.token,
+      "talks.addTalk",
+      input,
+    );
+    const path = `/courses/${courseId}/talks#${id}`;
+    const isTheTalk = (items: readonly { title: string | null; path: string | null }[]) =>
+      assert.deepEqual(
+        items.map((item) => [item.title, item.path]),
+        [["Comets", path]],
+      );
+    // Past any quiet hours, and into the day before the talk.
+    for (let round = 0; round < 4; round++) {
+      await school.kernel.settle();
+      await school.kernel.settle();
+      school.clock.advance(5 * hourMs);
+    }
+
+    const notices = async (who: Persona) =>
+      (await call(who, "notices.listNotices", {})).items.filter(({ subjectId }) => subjectId === id);
+    isTheTalk(await notices("classmate"));
+    assert.deepEqual(
+      (await notices("student")).map(({ kind }) => kind),
+      ["talk_due_soon", "talk_added"],
+    );
+    assert(school.mailer.sent.some(({ text }) => text.includes("New talk: Comets") && text.includes(path)));
+
+    isTheTalk((await call("student", "search.search", { text: "comets", kinds: ["talk"] })).items);
+    assert.deepEqual((await call("outsider", "search.search", { text: "comets" })).items, []);
+    isTheTalk((await call("student", "calendar.getCalendar", { from: now, to: input.dueAt + 1 })).items);
+    assert.deepEqual(
+      (await call("student", "calendar.getCalendar", { from: now, to: input.dueAt })).items,
+      [],
+    );
+    isTheTalk((await call("student", "progress.getToday", {})).due);
+
+    const { columns } = await call("instructor", "grades.getGradebook", { courseId });
+    assert.deepEqual(columns[0]?.work, { kind: "talk", path, gradingPath: path });
+    const { items } = await call("instructor", "progress.listStudentProgress", { courseId });
+    const line = items.find(({ student }) => student.personId === input.studentId);
+    assert.deepEqual([line?.count.assignments, line?.totalPercent], [1, 80]);
+
+    isTheTalk((await call("student", "materials.listActivities", { courseId })).items);
+    assert((await call("instructor", "materials.placeAssignment", { courseId, assignmentId: id })).placed);
+    const { modules } = await call("student", "progress.getCourseProgress", { courseId });
+    isTheTalk(modules.flatMap((each) => each.items));
+    const { counts } = await call("instructor", "courses.previewCourseCopy", { courseId });
+    assert.equal(counts.at(-1)?.choice, "talks");
+  });
+});
+
+test("the API has exactly the kinds that slices declare, each once", () => {
+  const [without, withTalks] = [createRegistry(product), createRegistry([...product, talks])];
+  const accepted = [without, withTalks].map(
+    (registry) =>
+      registry.byName("notices.markNoticesRead")?.input.safeParse({ kinds: ["talk_added"] }).success,
+  );
+  assert.deepEqual(accepted, [false, true]);
+  const kinds = deriveContract(withTalks).nounEnums.find(({ name }) => name === "ResultKind");
+  assert.equal(kinds?.values.at(-1)?.name, "RESULT_KIND_TALK");
+  const twice = { ...talks, contributes: [copyChoice({ name: "outline", isDefault: true })] };
+  assert.throws(() => createRegistry([...product, twice]), /outline is declared twice/);
+});
+
+test("every part of a course is copied by some choice", () => {
+  const offered = copyChoice.of(product).flatMap(({ name, needs = [] }) => [name, ...needs]);
+  for (const { choice } of product.flatMap(({ course }) => course?.parts ?? []))
+    assert(offered.includes(choice), `declare a copyChoice for ${choice}`);
+});
+
+const webFiles = (pattern: string) => globSync(join(import.meta.dirname, "../../web/src", pattern));
+
+test("the web app has a label for every kind and tab, and declares the same kinds", async () => {
+  type Entry = { readonly searchOrder?: number; readonly isDefault?: boolean };
+  const modules: { feature: Record<string, Record<string, Entry>> }[] = await Promise.all(
+    webFiles("*/feature.ts").map((file) => import(pathToFileURL(file).href)),
+  );
+  const inWeb = (part: string, fits = (_: Entry) => true) =>
+    new Set(
+      modules.flatMap(({ feature }) =>
+        Object.entries(feature[part] ?? {}).flatMap(([name, entry]) => (fits(entry) ? [name] : [])),
+      ),
+    );
+  const choices = copyChoice.of(product);
+  assert.deepEqual(inWeb("notifications"), new Set(notification.of(product).map(({ kind }) => kind)));
+  assert.deepEqual(
+    inWeb("things", (thing) => "searchOrder" in thing),
+    new Set(searchable.of(product).map(({ kind }) => kind)),
+  );
+  for (const wanted of [true, false]) {
+    const fits = ({ isDefault }: Entry) => isDefault === wanted;
+    assert.deepEqual(inWeb("copyChoices", fits), new Set(choices.filter(fits).map(({ name }) => name)));
+  }
+
+  const labels = webFiles("*/en/labels.json").flatMap((file) =>
+    Object.keys(JSON.parse(readFileSync(file, "utf8"))),
+  );
+  const needed = [
+    ...[...inWeb("tabs")].map((name) => `course.${name}`),
+    ...notification.of(product).flatMap(({ kind }) => [`notices.kind.${kind}`, `notices.reason.${kind}`]),
+    ...searchable.of(product).flatMap(({ kind }) => [`kind.${kind}`, `search.kind.${kind}`]),
+    ...courseContents.of(product).map(({ about }) => `kind.${about.kind}`),
+    ...groupSetUses.of(product).map(({ kind }) => `kind.${kind}`),
+    ...news.of(product).map(({ kind }) => `today.kind.${kind}`),
+    ...choices.flatMap(({ name, notes = [] }) => [
+      `copy.${name}`,
+      ...notes.map((note) => `copy.note.${note}`),
+    ]),
+  ];
+  assert.deepEqual(
+    needed.filter((key) => !labels.includes(key)),
+    [],
+    "Add them to en/labels.json in the feature's folder.",
+  );
+});

@@ -1,0 +1,93 @@
+/** How talks take part in notifications, search, the calendar and the gradebook. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import { idsOf, searchable } from "#kernel/declare/indexed-source.ts";
+import {
+  audienceOfCourse,
+  belongs,
+  calendarDates,
+  gradeColumns,
+  loadAccessByCourse,
+  markKey,
+  notification,
+  type Subject,
+  unmarked,
+} from "#slices/courses/api.ts";
+import { talkAdded } from "./events.ts";
+import { pointsMax, type TalksTables } from "./tables.ts";
+
+export const talksWith = (database: Database, column: "id" | "course_id", values: readonly string[]) =>
+  tablesOf<TalksTables>(database)
+    .selectFrom("talks")
+    .select(["id", "course_id as courseId", "student_id as studentId", "title", "due_at as dueAt", "points"])
+    .select("created_at as updatedAt")
+    .where(column, "in", values)
+    .orderBy("due_at")
+    .execute();
+
+export const talk = {
+  kind: "talk",
+  path: ({ courseId, id }) => `/courses/${courseId}/talks#${id}`,
+  async seenBy({ database, actor }, ids) {
+    const rows = await talksWith(database, "id", ids);
+    const courseIds = rows.map(({ courseId }) => courseId);
+    const accessByCourse = await loadAccessByCourse(database, actor, courseIds);
+    const seen = rows.filter(({ courseId }) => belongs(accessByCourse.get(courseId) ?? { kind: "outsider" }));
+    return new Map(seen.map((row) => [row.id, row]));
+  },
+} satisfies Subject;
+
+export const talksContributions = [
+  notification({
+    kind: "talk_added",
+    about: talk,
+    when: on([talkAdded], ({ courseId, talkId: id }) => ({ courseId, id, to: { roles: ["student"] } })),
+    mail: "at_once",
+    line: (title) => `New talk: ${title}`,
+    because: "you're a student in the course",
+  }),
+  searchable({
+    kind: talk.kind,
+    path: talk.path,
+    readable: talk.seenBy,
+    changed: on([talkAdded], ({ talkId }) => talkId),
+    idsAfter: idsOf<TalksTables>()("talks"),
+    changes: async (database, ids) =>
+      (await talksWith(database, "id", ids)).map(({ id, courseId, title }) => ({
+        kind: talk.kind,
+        sourceId: id,
+        change: "replace",
+        part: "about",
+        audiences: [audienceOfCourse(courseId)],
+        entries: [{ place: "", title, heading: "", body: "" }],
+      })),
+  }),
+  calendarDates({
+    about: talk,
+    async between({ database, courses }) {
+      const courseIds = courses.map(({ courseId }) => courseId);
+      const rows = await talksWith(database, "course_id", courseIds);
+      return rows.map((row) => ({ ...row, isDraft: false, version: 1, dates: { due: row.dueAt } }));
+    },
+  }),
+  gradeColumns({
+    about: talk,
+    gradingPath: talk.path,
+    async columns(database, courseId) {
+      const rows = await talksWith(database, "course_id", [courseId]);
+      return rows.map((row) => ({
+        ...row,
+        hundredthsMax: pointsMax * 100,
+        missingAfter: null,
+        hidesNames: false,
+      }));
+    },
+    marks: async (database, { courseId }) =>
+      new Map(
+        (await talksWith(database, "course_id", [courseId])).map(({ id, studentId, points }) => [
+          markKey(id, studentId),
+          { ...unmarked, hundredths: points === null ? null : points * 100, isReleased: true },
+        ]),
+      ),
+  }),
+];

@@ -1,0 +1,261 @@
+/**
+ * Who can read what, on which path: every text of a course in each of its states, for every kind of person. Each text
+ * has a unique word, and every read is called with every id that exists. The expected table is committed next to this
+ * test, so changes are reviewed as a diff. Update it with `REWRITE=1 node --test test/all-slices/who-reads-what.test.ts`.
+ */
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { slices } from "#app/slices.ts";
+import { idsIn, rowsOf } from "#app/testing/known-ids.ts";
+import { commonWord, type Marker, makeMarkedCourse, type Role } from "#app/testing/marked-course.ts";
+import { present } from "#base/assert.ts";
+import { seededRandom } from "#base/random.ts";
+import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
+import { createAuthenticator } from "#slices/identity/api.ts";
+import { buildPerson, buildSchool, fixturePassword } from "#slices/identity/fixtures.ts";
+import { inputsOf, type Values } from "./every-read.ts";
+
+const roles = [
+  ...["admin", "teacher", "assistant", "student", "classmate", "observer", "parent"],
+  ...["as student", "former", "colleague", "nobody"],
+] as readonly Role[];
+const dayMs = 24 * 3_600_000;
+
+let kernel: TestKernel;
+let courseId: string;
+let markers: readonly Marker[];
+let values: Values;
+let emails: Map<string, Role>;
+const tokens = new Map<Role, string | null>([["nobody", null]]);
+
+before(async () => {
+  kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
+  const school = await buildSchool(kernel);
+  const random = seededRandom(11);
+  const add = (name: string, ...schoolRoles: ("instructor" | "student")[]) =>
+    buildPerson(kernel, { name, email: `${name}@lindenhof.example`, roles: schoolRoles }, random);
+  const people = {
+    ...{ admin: school.admin, teacher: school.instructor, colleague: school.otherInstructor },
+    ...{ student: school.student, classmate: school.otherStudent, former: school.thirdStudent },
+    ...{ assistant: await add("tess", "student"), observer: await add("olga", "student") },
+    ...{ parent: await add("pia", "student"), "as student": await add("dora", "instructor", "student") },
+  };
+  for (const [role, { token }] of Object.entries(people)) tokens.set(role as Role, token);
+  emails = new Map(Object.entries(people).map(([role, { email }]) => [email, role as Role]));
+  // Mail has no sessions. It goes to the person, who teaches.
+  emails.set(people["as student"].email, "teacher");
+
+  ({ courseId, markers } = await makeMarkedCourse({
+    now: kernel.clock.now(),
+    people,
+    must: (author, operation, input) => kernel.must(people[author].token, operation, input),
+    upload: (author, fileName, text) =>
+      kernel.upload(`person:${people[author].id}`, fileName, new TextEncoder().encode(text)),
+  }));
+  const enrol = (role: keyof typeof people, as: string) =>
+    kernel.must<{ enrolmentId: string }>(people.teacher.token, "courses.enrolPerson", {
+      ...{ courseId, email: people[role].email, role: as },
+    });
+  await enrol("assistant", "teaching_assistant");
+  await enrol("observer", "observer");
+  await enrol("as student", "instructor");
+  const { enrolmentId } = await enrol("former", "student");
+  await kernel.must(people.teacher.token, "courses.endEnrolment", { enrolmentId });
+  await kernel.must(people.admin.token, "observers.linkObserver", {
+    ...{ observerId: people.parent.id, studentId: people.student.id },
+  });
+  const { token } = await kernel.must<{ token: string }>(null, "identity.studentLogin", {
+    ...{ email: people["as student"].email, password: fixturePassword },
+  });
+  tokens.set("as student", token);
+
+  const students = [people.student.id, people.classmate.id];
+  const now = kernel.clock.now();
+  values = {
+    ...{ studentId: students, personId: students, asPersonId: [undefined, ...students] },
+    ...{ text: [commonWord], from: [now - 50 * dayMs], to: [now + 49 * dayMs] },
+    ...{ revision: [undefined, 1, 2], version: [undefined, 1], courseId: [undefined, courseId] },
+  };
+  // What the school keeps about each person, for themselves.
+  for (const signedIn of tokens.values())
+    if (signedIn !== null) await kernel.must(signedIn, "identity.exportPerson", {});
+  await kernel.kernel.settle();
+});
+after(() => kernel.close());
+
+/** The paths on which texts reach people, with their letters in the table. */
+const ways = {
+  p: "pages and lists",
+  s: "search",
+  l: "what is alike",
+  f: "files",
+  r: "earlier revisions",
+  z: "ZIPs",
+  e: "exports",
+  c: "calendar",
+  t: "Today and progress",
+  o: "observing a student",
+  n: "notifications",
+  m: "mail",
+} as const;
+type Way = keyof typeof ways;
+
+function wayOf({ name, returns }: RegisteredOperation, input: object): Way {
+  if ("revision" in input || "version" in input) return "r";
+  if (name === "search.findSimilar") return "l";
+  if (name === "search.search") return "s";
+  if (/Observed/.test(name)) return "o";
+  if (name === "identity.getPersonExport") return "e";
+  if (returns === "archive") return "z";
+  if (name.startsWith("calendar.")) return "c";
+  if (name.startsWith("progress.")) return "t";
+  if (name.startsWith("notices.")) return "n";
+  if (returns === "text") return "e";
+  return returns === null ? "p" : "f";
+}
+
+const aWord = /zq[a-z]+x|[0-9a-f]{64}/gi;
+const wordsIn = (text: string) => new Set(text.toLowerCase().match(aWord));
+
+/** For the word of each text: who read it, and on which paths. */
+type Reached = Map<string, Map<Role, Set<Way>>>;
+
+function note(reached: Reached, words: Iterable<string>, role: Role, way: Way): void {
+  for (const word of words) {
+    const byRole = reached.get(word) ?? new Map<Role, Set<Way>>();
+    reached.set(word, byRole.set(role, (byRole.get(role) ?? new Set()).add(way)));
+  }
+}
+
+/**
+ * Only admins can read the audit trail, and these very calls add so many entries that its pages would always change.
+ */
+const isOfAuditTrail = ({ name }: RegisteredOperation) => /AuditEntries$/.test(name);
+
+/** Calls every read and stream with every input, as everyone. */
+async function readEverything(): Promise<Reached> {
+  const { registry, store } = kernel.kernel;
+  const tables = registry.slices.flatMap((slice) => Object.keys(slice.tables));
+  const known = idsIn(await rowsOf(store, tables));
+  const reached: Reached = new Map();
+  for (const operation of registry.operations)
+    if (operation.kind !== "command" && !isOfAuditTrail(operation))
+      for (const input of inputsOf(operation, known, values))
+        for (const role of roles) {
+          const result = await kernel.call(tokens.get(role) ?? null, operation.name, input);
+          const words = wordsIn(JSON.stringify(result));
+          note(reached, words, role, wayOf(operation, input));
+        }
+  return reached;
+}
+
+/** Adds who gets a text by email within two days. */
+async function addMails(reached: Reached): Promise<void> {
+  for (let hours = 0; hours < 48; hours += 6) {
+    kernel.clock.advance(6 * 3_600_000);
+    await kernel.kernel.settle();
+  }
+  for (const { to, subject, text } of kernel.mailer.sent)
+    note(reached, wordsIn(subject + text), present(emails.get(to), to), "m");
+}
+
+const titleWidth = 50;
+const roleWidth = 11;
+
+function lineOf(marker: Marker, reached: Reached): string {
+  const byRole = reached.get(marker.word);
+  const cells = roles.map((role) =>
+    Object.keys(ways)
+      .filter((way) => byRole?.get(role)?.has(way as Way))
+      .join("")
+      .padEnd(roleWidth),
+  );
+  return `${titleOf(marker).padEnd(titleWidth)}${cells.join("")}`.trimEnd();
+}
+
+const titleOf = ({ noun, state, field }: Marker) => `${noun}, ${state}: ${field}`;
+
+/** Fails if a text reached someone who may not read it, whatever the committed table says. */
+function demandNoLeak(reached: Reached): void {
+  const leaks = markers.flatMap((marker) =>
+    [...(reached.get(marker.word) ?? [])]
+      .filter(([role]) => !marker.readers.includes(role))
+      .map(([role, by]) => `${titleOf(marker)} to ${role} by ${[...by].map((way) => ways[way]).join(", ")}`),
+  );
+  assert.deepEqual(leaks, [], "decide it where the noun's own reads do");
+}
+
+/** How many texts to look for in one search. If nothing has all of the words, a search finds what has any of them. */
+const wordsPerSearch = 4;
+
+/** Fails if search reveals that a text exists to someone who may not read it. */
+async function demandNoTrace(): Promise<void> {
+  for (const role of roles) {
+    const token = tokens.get(role) ?? null;
+    const hidden = markers.filter(({ readers, word }) => !readers.includes(role) && word.startsWith("zq"));
+    for (let from = 0; token !== null && from < hidden.length; from += wordsPerSearch) {
+      const text = hidden
+        .slice(from, from + wordsPerSearch)
+        .map(({ word }) => word)
+        .join(" ");
+      const { items, suggestion } = await kernel.must<{ items: object[]; suggestion: string | null }>(
+        token,
+        "search.search",
+        { text },
+      );
+      assert.deepEqual({ items, suggestion }, { items: [], suggestion: null }, `${role} finds ${text}`);
+    }
+  }
+}
+
+test("a text reaches only the people who may read it, also in a course that is archived, or in the trash", async () => {
+  const live = await readEverything();
+  const nowhere = markers.filter(({ word, readers }) => readers.length > 0 && !live.has(word)).map(titleOf);
+  assert.deepEqual(nowhere, [], "nobody reads these: the test no longer looks where they are");
+  const lines = markers.map((marker) => lineOf(marker, live));
+  await demandNoTrace();
+
+  const teacher = tokens.get("teacher") ?? null;
+  await kernel.must(teacher, "courses.archiveCourse", { courseId });
+  const archived = await readEverything();
+  await kernel.must(teacher, "courses.trashCourse", { courseId });
+  const trashed = await readEverything();
+  const isInTrash = ({ word }: Marker) => trashed.has(word);
+
+  await kernel.must(teacher, "courses.restoreCourse", { courseId });
+  await kernel.must(teacher, "courses.reopenCourse", { courseId });
+  const mailed: Reached = new Map();
+  await addMails(mailed);
+  for (const reached of [live, archived, trashed, mailed]) demandNoLeak(reached);
+
+  agree([
+    "# Generated: REWRITE=1 node --test test/all-slices/who-reads-what.test.ts. Review each change.",
+    `# ${Object.entries(ways)
+      .map(([letter, way]) => `${letter}: ${way}`)
+      .join(".  ")}.`,
+    "# parent: observes the student. as student: teaches the course, but signed in by StudentLogin. former: has left it.",
+    head,
+    ...lines,
+    "",
+    "# By mail, within two days:",
+    ...markers.filter(({ word }) => mailed.has(word)).map((marker) => lineOf(marker, mailed)),
+    "",
+    "# The same course, archived. Only what differs:",
+    ...markers.map((marker) => lineOf(marker, archived)).filter((line, index) => line !== lines[index]),
+    "",
+    "# The same course, in the trash. All that anyone still reads:",
+    ...markers.filter(isInTrash).map((marker) => lineOf(marker, trashed)),
+  ]);
+});
+
+const head = `${"text".padEnd(titleWidth)}${roles.map((role) => role.padEnd(roleWidth)).join("")}`.trimEnd();
+
+function agree(lines: readonly string[]): void {
+  const path = join(import.meta.dirname, "testdata", "who-reads-what.txt");
+  const table = `${lines.join("\n")}\n`;
+  if (process.env.REWRITE === "1") writeFileSync(path, table);
+  assert.equal(table, readFileSync(path, "utf8"), "review the change, then run with REWRITE=1");
+}

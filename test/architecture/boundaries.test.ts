@@ -1,0 +1,300 @@
+/**
+ * Checks the direction of imports, and a few habits that would slowly decay. Each failure names the rule and how to fix
+ * it.
+ */
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { dirname, join, relative, resolve } from "node:path";
+import test from "node:test";
+
+const root = resolve(import.meta.dirname, "../..");
+
+/** Who may import whom, from the bottom up. Every folder may import its own files and the folders listed. */
+const mayImport: Readonly<Record<string, readonly string[]>> = {
+  base: [],
+  raft: ["base"],
+  engines: ["base", "raft"],
+  kernel: ["base", "engines"],
+  slices: ["base", "engines", "kernel"],
+  api: ["base", "engines", "kernel"],
+  app: ["base", "raft", "engines", "kernel", "slices", "api"],
+};
+
+/** Which slice may use which through its `api.ts`. There must be no cycles. */
+const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
+  identity: [],
+  system: [],
+  cluster: [],
+  courses: ["identity"],
+  observers: ["identity", "courses"],
+  materials: ["identity", "courses"],
+  assignments: ["identity", "courses", "observers"],
+  calendar: ["identity", "courses"],
+  queries: ["identity", "courses", "materials", "assignments"],
+  grades: ["identity", "courses", "observers"],
+  notices: ["identity", "courses"],
+  search: ["courses"],
+  progress: ["identity", "courses", "observers", "materials", "queries", "grades"],
+  access: ["identity", "courses"],
+};
+
+/** Names that say nothing about the content. */
+const emptyNames = ["index.ts", "utils.ts", "util.ts", "helpers.ts", "types.ts", "common.ts", "misc.ts"];
+
+interface Import {
+  readonly from: string;
+  readonly to: string;
+  readonly line: string;
+}
+
+function filesUnder(folder: string): string[] {
+  return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name))
+    .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll("\\", "/"));
+}
+
+function importsOf(file: string): Import[] {
+  const text = readFileSync(join(root, file), "utf8");
+  const found = text.matchAll(/^(?:import|export)\b[^;]*?\bfrom\s+"([^"]+)"|\bimport\("([^"]+)"\)/gms);
+  return [...found].map((match) => {
+    const specifier = match[1] ?? match[2] ?? "";
+    const to = specifier.startsWith("#")
+      ? `src/${specifier.slice(1)}`
+      : specifier.startsWith(".")
+        ? relative(root, resolve(root, dirname(file), specifier)).replaceAll("\\", "/")
+        : specifier;
+    return { from: file, to, line: match[0].split("\n")[0] ?? "" };
+  });
+}
+
+const sources = filesUnder("src");
+const isTest = (file: string) =>
+  file.endsWith(".test.ts") ||
+  file.endsWith("/fixtures.ts") ||
+  file.endsWith("/testing.ts") ||
+  file.includes("/testing/");
+const imports = sources.flatMap(importsOf);
+
+test("imports go down only: base < raft < engines < kernel < slices, api < app", () => {
+  const wrong = imports.filter(({ from, to }) => {
+    if (!to.startsWith("src/") || isTest(from)) return false;
+    const [room, target] = [from.split("/")[1] ?? "", to.split("/")[1] ?? ""];
+    return room !== target && !(mayImport[room] ?? []).includes(target);
+  });
+  assert.deepEqual(
+    wrong.map(({ from, to }) => `${from} imports ${to}`),
+    [],
+    "Move what is shared down, or let app/compose.ts hand it in.",
+  );
+});
+
+test("slices, and what they declare with, don't import what runs them", () => {
+  const wrong = imports.filter(
+    ({ from, to }) =>
+      /^src\/(slices|kernel\/declare)\//.test(from) &&
+      /^src\/kernel\/(run|live|streams)\//.test(to) &&
+      !isTest(from),
+  );
+  assert.deepEqual(
+    wrong.map(({ from, to }) => `${from} imports ${to}`),
+    [],
+    "Move the type to kernel/declare, or get it from the operation's context.",
+  );
+});
+
+test("every folder has fewer than 40 files", () => {
+  const files = ["src", "web/src", "web/test", "test", "bench", "sim", "nemesis"].flatMap(filesUnder);
+  const crowded = [...Map.groupBy(files, dirname)].filter(([, inside]) => inside.length >= 40);
+  assert.deepEqual(
+    crowded.map(([folder]) => folder),
+    [],
+    "Group the files by noun.",
+  );
+});
+
+test("a slice meets another only through its api.ts, and only where the table allows", () => {
+  const wrong = imports.filter(({ from, to }) => {
+    if (!from.startsWith("src/slices/") || !to.startsWith("src/slices/") || isTest(from)) return false;
+    const [slice, other] = [from.split("/")[2] ?? "", to.split("/")[2] ?? ""];
+    return (
+      slice !== other && !(to === `src/slices/${other}/api.ts` && (sliceMayUse[slice] ?? []).includes(other))
+    );
+  });
+  assert.deepEqual(
+    wrong.map(({ from, to }) => `${from} imports ${to}`),
+    [],
+    "Offer what is needed in the other slice's api.ts and allow it in sliceMayUse, or follow its events.",
+  );
+});
+
+test("the table of slices has no circles and names every slice", () => {
+  const folders = readdirSync(join(root, "src/slices"), { withFileTypes: true }).filter((entry) =>
+    entry.isDirectory(),
+  );
+  assert.deepEqual(folders.map((entry) => entry.name).sort(), Object.keys(sliceMayUse).sort());
+  const reaches = (slice: string, seen: readonly string[]): void => {
+    assert(!seen.includes(slice), `slices use each other in a circle: ${[...seen, slice].join(" > ")}`);
+    for (const used of sliceMayUse[slice] ?? []) reaches(used, [...seen, slice]);
+  };
+  for (const slice of Object.keys(sliceMayUse)) reaches(slice, []);
+});
+
+/** The code of the product under a folder, without comments. */
+function codeUnder(folder: string): { readonly file: string; readonly code: string }[] {
+  return sources
+    .filter((file) => file.startsWith(folder) && !isTest(file))
+    .map((file) => ({
+      file,
+      code: readFileSync(join(root, file), "utf8").replaceAll(/\/\*\*[\s\S]*?\*\/|^ *\/\/.*/gm, ""),
+    }));
+}
+
+const sliceCode = Object.keys(sliceMayUse).map((slice) => {
+  const code = codeUnder(`src/slices/${slice}/`)
+    .map((each) => each.code)
+    .join("\n");
+  const declared = [...code.matchAll(/const (\w+) = eventType\b[^"]*"([^"]+)"/g)];
+  return { slice, code, events: declared.map(([, value = "", type = ""]) => ({ value, type })) };
+});
+
+test("the kernel names no slice, and none of their kinds, acts, events or operations", () => {
+  // The kernel has its own idea of these.
+  const shared = ["system", "cluster", "person", "course", "answer", "open", "close"];
+  const declared =
+    /(?:\bact|(?:notification|actsOn|groupSetUses)\(\{\s*kind|copyChoice\(\{\s*name): "(\w+)"/g;
+  const words = sliceCode
+    .flatMap(({ slice, code, events }) => [
+      slice,
+      ...events.map(({ type }) => type),
+      ...[...code.matchAll(declared)].map(([, word = ""]) => word),
+    ])
+    .filter((word) => !shared.includes(word));
+  assert(words.includes("hand_in") && words.includes("outline") && words.includes("grade.released"));
+  const named = new RegExp(`"(?:${words.join("|")}|(?:${Object.keys(sliceMayUse).join("|")})\\.\\w+)"`, "g");
+  const wrong = codeUnder("src/kernel/").flatMap(({ file, code }) =>
+    (code.match(named) ?? []).map((word) => `${file} names ${word}`),
+  );
+  assert.deepEqual(wrong, [], "Let the slice declare it at a contribution point.");
+});
+
+test("a slice doesn't name the operations of a slice that it may not use", () => {
+  const wrong = sliceCode.flatMap(({ slice, code }) =>
+    [...code.matchAll(/"(\w+)\.[a-z]+[A-Z]\w*"/g)]
+      .filter(
+        ([, other = ""]) => other in sliceMayUse && other !== slice && !sliceMayUse[slice]?.includes(other),
+      )
+      .map(([name]) => `${slice} names ${name}`),
+  );
+  assert.deepEqual(wrong, [], "Let the owner of the operation contribute it.");
+});
+
+// Subscribers only compile with declared events. This closes the gap between declared and emitted.
+test("each event is declared once, and emitted by the slice that declares it", () => {
+  const types = sliceCode.flatMap(({ events }) => events.map(({ type }) => type));
+  assert.deepEqual(
+    types.filter((type, at) => types.indexOf(type) !== at),
+    [],
+    "Import the event from its slice.",
+  );
+  const silent = sliceCode.flatMap(({ code, events }) => {
+    // Directly, or by handing it to a declaration that emits it.
+    const uses = code.replaceAll(
+      /^(?:import|export) \{[^}]*\}|const \w+ = eventType|(?:\bon\(\s*|\bevents: [^[;]*)\[[^\]]*\]|\w+\.matches\b/gm,
+      "",
+    );
+    return events.filter(({ value }) => !new RegExp(`\\b${value}\\b`).test(uses)).map(({ type }) => type);
+  });
+  assert.deepEqual(silent, [], "Emit the event, or delete it and what follows it.");
+});
+
+/**
+ * Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them.
+ */
+const sharedWithWeb = ["src/base/plain-text.ts", "src/base/stream-events.ts", "src/base/typed-number.ts"];
+
+test("the web app takes only types from the one file that app offers, and the rules that both share", () => {
+  assert.deepEqual(
+    sharedWithWeb.flatMap(importsOf).map(({ from, to }) => `${from} imports ${to}`),
+    [],
+    "What the browser gets as well must stand alone.",
+  );
+  const wrong = filesUnder("web/src")
+    .flatMap(importsOf)
+    .filter(
+      ({ to, line }) =>
+        to.startsWith("src/") &&
+        !sharedWithWeb.includes(to) &&
+        !(to === "src/app/client-types.ts" && /^import type\b/.test(line)),
+    );
+  assert.deepEqual(
+    wrong.map(({ from, to }) => `${from} imports ${to}`),
+    [],
+    'Use `import type` from "src/app/client-types.ts"; server code must not reach the browser.',
+  );
+});
+
+test("only engines name a driver, and only doors and app a protocol's library", () => {
+  const homes: Readonly<Record<string, readonly string[]>> = {
+    "node:sqlite": ["src/engines/"],
+    pg: ["src/engines/"],
+    fastify: ["src/api/http/"],
+    "@connectrpc/connect": ["src/api/grpc/", "src/engines/peer/"],
+    "@connectrpc/connect-node": ["src/api/grpc/", "src/engines/peer/"],
+    "@peculiar/x509": ["src/engines/peer/"],
+    commander: ["src/api/cli/", "src/app/"],
+  };
+  const wrong = imports.filter(({ from, to }) => {
+    const home = homes[to];
+    return home !== undefined && !isTest(from) && !home.some((folder) => from.startsWith(folder));
+  });
+  assert.deepEqual(
+    wrong.map(({ from, to }) => `${from} imports ${to}`),
+    [],
+    "Put it behind the engine's port.",
+  );
+});
+
+test("time, chance and the outside come in through ports, so that a test or the simulator can own them", () => {
+  const ambient =
+    /\bDate\.now\(|\bnew Date\(\)|\bMath\.random\(|\bsetTimeout\(|\bsetInterval\(|\bfetch\(|\bprocess\.env\b/;
+  const pure = sources.filter((file) => /^src\/(raft|kernel|slices)\//.test(file) && !isTest(file));
+  const wrong = pure.filter((file) =>
+    ambient.test(readFileSync(join(root, file), "utf8").replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, "")),
+  );
+  assert.deepEqual(wrong, [], "Take a Clock, Random or a service as a parameter instead.");
+});
+
+test("numbers are read by one function, not by the browser in its own language", () => {
+  const wrong = filesUnder("web/src").filter((file) =>
+    readFileSync(join(root, file), "utf8").includes('type="number"'),
+  );
+  assert.deepEqual(wrong, [], "Use NumberField, and numberIn for what was typed.");
+});
+
+test("policies get a role from the function that also closes archived courses", () => {
+  const wrong = sources.filter(
+    (file) =>
+      file.endsWith("policy.ts") && readFileSync(join(root, file), "utf8").includes("loadCourseAccess("),
+  );
+  assert.deepEqual(wrong, [], "Use coursePolicy, courseRow or decideInCourse.");
+});
+
+test("file names say what is inside, in kebab case", () => {
+  const wrong = [...sources, ...filesUnder("web/src")].filter((file) => {
+    const name = file.split("/").at(-1) ?? "";
+    return emptyNames.includes(name) || !/^[a-z0-9-]+(\.[a-z-]+)*\.tsx?$/.test(name);
+  });
+  assert.deepEqual(wrong, [], "Name the file after the one idea in it.");
+});
+
+test("no test is skipped or left alone, and no lint is silenced", () => {
+  const marks = new RegExp(
+    ["\\.(skip|only)\\(", "biome-" + "ignore", "@ts-(ignore|expect-error|nocheck)"].join("|"),
+  );
+  const files = [...sources, ...filesUnder("web"), ...filesUnder("test"), ...filesUnder("bench")];
+  const wrong = files.filter(
+    (file) =>
+      file !== "test/architecture/boundaries.test.ts" && marks.test(readFileSync(join(root, file), "utf8")),
+  );
+  assert.deepEqual(wrong, [], "Assert what is true today and say so, or mend the cause.");
+});

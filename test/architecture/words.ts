@@ -1,0 +1,99 @@
+/** Where people read English: the texts of the app, of the server and of the documents, and the comments of the code. */
+import { globSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { type Phrase, phrases } from "./phrases.ts";
+
+const root = resolve(import.meta.dirname, "../..");
+
+export interface Text {
+  /** The file, with the message's key or the line. */
+  readonly place: string;
+  readonly text: string;
+}
+
+/** What the web app says. */
+export function appTexts(): Text[] {
+  return filesOf("web/src/**/en/*.json").flatMap(({ file, source }) =>
+    Object.entries(JSON.parse(source) as Record<string, string>).map(([key, text]) => ({
+      place: `${file} ${key}`,
+      text: text.replaceAll(/\{\{\w+\}\}/g, "…"),
+    })),
+  );
+}
+
+/** What the server and the command line say: strings of several words. */
+export function serverTexts(): Text[] {
+  return filesOf("src/{kernel,slices,api,app}/**/*.ts")
+    .filter(({ file }) => !/\.test\.ts$|\/testing|\/testdata|fixtures\.ts$/.test(file))
+    .flatMap(({ file, source }) =>
+      [...withoutComments(source).matchAll(/"((?:[^"\\\n]|\\.)*)"|`((?:[^`\\]|\\.)*)`/g)].flatMap(
+        ({ index, 1: quoted, 2: template }) => {
+          const text = (quoted ?? template ?? "").replaceAll(/\$\{[^}]*\}/g, "…");
+          return /\w \w+/.test(text) ? [{ place: `${file}:${lineOf(source, index)}`, text }] : [];
+        },
+      ),
+    );
+}
+
+/** The paragraphs of the documents, without code. */
+export function documentTexts(): Text[] {
+  const files = [...filesOf("*.md"), ...filesOf("docs/{*,!(reports)/*}.md"), ...filesOf("src/**/README.md")];
+  return files
+    .filter(({ file }) => !["docs/style.md", "docs/glossary.md"].includes(file))
+    .flatMap(({ file, source }) => {
+      const prose = source.replaceAll(/```[\s\S]*?```|`[^`\n]*`/g, (code) => code.replaceAll(/[^\n]/g, " "));
+      return prose.split("\n").map((text, at) => ({ place: `${file}:${at + 1}`, text }));
+    });
+}
+
+/** The comments of the code, line by line. */
+export function comments(): Text[] {
+  return filesOf("{src,web/src,web/test,test,nemesis,sim,bench}/**/*.{ts,tsx}")
+    .filter(({ file }) => file !== "test/architecture/phrases.ts")
+    .flatMap(({ file, source }) =>
+      source.split("\n").flatMap((line, at) => {
+        const text = /^\s*(?:\/\/|\/\*\*?|\*)(.*)/.exec(line)?.[1];
+        return text === undefined
+          ? []
+          : [{ place: `${file}:${at + 1}`, text: text.replaceAll(/`[^`]*`/g, "…") }];
+      }),
+    );
+}
+
+/** The phrases that are in `texts`, each as a line that says what to write instead. */
+export function phrasesIn(texts: readonly Text[], isApp: boolean): string[] {
+  const wanted = phrases.filter((phrase: Phrase) => isApp || phrase.only !== "app");
+  return texts.flatMap(({ place, text }) =>
+    wanted.flatMap(({ find, write }) => {
+      const found = find.exec(text);
+      return found === null ? [] : [`${place}: "${found[0]}" → ${write}`];
+    }),
+  );
+}
+
+function filesOf(pattern: string): { readonly file: string; readonly source: string }[] {
+  return globSync(pattern, { cwd: root, exclude: ["**/node_modules/**"] })
+    .sort()
+    .map((file) => ({ file: file.replaceAll("\\", "/"), source: readFileSync(join(root, file), "utf8") }));
+}
+
+function withoutComments(source: string): string {
+  return source.replaceAll(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, (comment) => comment.replaceAll(/[^\n]/g, " "));
+}
+
+function lineOf(source: string, index: number): number {
+  return source.slice(0, index).split("\n").length;
+}
+
+if (import.meta.main) {
+  const count = (texts: readonly Text[]) =>
+    texts.reduce((sum, { text }) => sum + text.split(/\s+/).length, 0);
+  const kinds = { app: appTexts(), server: serverTexts(), documents: documentTexts(), comments: comments() };
+  for (const [kind, texts] of Object.entries(kinds)) {
+    const found = phrasesIn(texts, kind === "app");
+    process.stdout.write(
+      `${kind}: ${texts.length} texts, ${count(texts)} words, ${found.length} phrases that we do not use\n`,
+    );
+    if (process.argv.includes(`--${kind}`)) for (const line of found) process.stdout.write(`  ${line}\n`);
+  }
+}

@@ -1,0 +1,165 @@
+/** The page of an assignment: instructions and own work for students, tools for instructors. */
+
+import { useParams } from "@tanstack/react-router";
+import { type ReactElement, type ReactNode, useState } from "react";
+import { AccessLink } from "../../access/access-link.tsx";
+import type { Assignment } from "../../contract.ts";
+import { PreviewCourse } from "../../courses/course/preview-course.tsx";
+import { IfOpen, useIsOpen } from "../../courses/if-open.tsx";
+import { useCommand, useRead } from "../../data.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { Markdown } from "../../materials/pages/markdown.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Badge, PageHead } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { Attachments } from "../attachments/attachments.tsx";
+import { ExtensionsDialog } from "../deadlines/extensions.tsx";
+import { LateDeductions } from "../deadlines/late-deductions.tsx";
+import { RubricView } from "../rubrics/rubric-view.tsx";
+import { MyWork } from "../submissions/submit-assignment.tsx";
+import { AssignmentDialog } from "./create-assignment.tsx";
+import { AssignmentFacts, Counts, MyStateBadge } from "./list-assignments.tsx";
+import "../messages.ts";
+
+export function AssignmentPage() {
+  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
+  const text = useText();
+  const [isEditing, setEditing] = useState(false);
+  const [isExtending, setExtending] = useState(false);
+  const update = useCommand("assignments.updateAssignment");
+  const course = useRead("courses.getCourse", { courseId });
+  const assignment = useRead("assignments.getAssignment", { assignmentId });
+  const mayTeach = course.data?.mayTeach === true;
+  const isOpenCourse = useIsOpen();
+  return (
+    <Loaded of={assignment}>
+      {(found) => (
+        <>
+          <PageHead
+            title={found.title}
+            path={
+              <nav aria-label={text("path")}>
+                <ol className="crumbs">
+                  <li>
+                    <PlaceLink href={`/courses/${courseId}`}>{course.data?.title ?? "…"}</PlaceLink>
+                  </li>
+                  <li>
+                    <PlaceLink href={places.assignments(courseId)}>{text("assignments.title")}</PlaceLink>
+                  </li>
+                </ol>
+              </nav>
+            }
+            lead={
+              <p className="row soft">
+                <AssignmentFacts assignment={found} />
+                {found.state === "draft" && <Badge>{text("assignments.draft")}</Badge>}
+                {found.mine !== null && <MyStateBadge state={found.mine.state} />}
+                {found.counts !== null && found.state === "published" && <Counts counts={found.counts} />}
+                {mayTeach && <AccessLink kind="assignment" id={found.assignmentId} />}
+              </p>
+            }
+            actions={
+              mayTeach && (
+                <>
+                  {found.state === "published" && <PreviewCourse courseId={courseId} />}
+                  <IfOpen>
+                    <Button onPress={() => setExtending(true)}>{text("extensions.title")}</Button>
+                    <Button onPress={() => setEditing(true)}>{text("edit")}</Button>
+                  </IfOpen>
+                  {found.state === "draft" ? (
+                    <IfOpen>
+                      <Button
+                        look="primary"
+                        isPending={update.isPending}
+                        onPress={() =>
+                          void update
+                            .run({ assignmentId, version: found.version, published: true })
+                            .then(() => toast(text("assignments.publishedNow", { title: found.title })))
+                            .catch(() => undefined)
+                        }
+                      >
+                        {text("assignments.publish")}
+                      </Button>
+                    </IfOpen>
+                  ) : (
+                    <PlaceLink
+                      look="primary"
+                      icon="grade"
+                      href={`${places.assignment(courseId, assignmentId)}/submissions`}
+                    >
+                      {text("assignments.grade")}
+                    </PlaceLink>
+                  )}
+                </>
+              )
+            }
+          />
+          <div className="stack-wide">
+            {mayTeach && isOpenCourse && <LateDeductions assignmentId={assignmentId} />}
+            {inOrder(
+              <Instructions
+                key="instructions"
+                assignment={found}
+                mayChange={mayTeach && isOpenCourse}
+                mayAsk={course.data?.myRole === "student" && isOpenCourse}
+              />,
+              course.data?.myRole === "student" ? <MyWork key="work" assignment={found} /> : null,
+              isDone(found),
+            )}
+          </div>
+          {isExtending && <ExtensionsDialog assignment={found} onClose={() => setExtending(false)} />}
+          {isEditing && (
+            <AssignmentDialog courseId={courseId} assignment={found} onClose={() => setEditing(false)} />
+          )}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+/** After submitting, students see their result above the instructions. */
+function isDone({ mine }: Assignment): boolean {
+  return mine !== null && ["handed_in", "late", "graded"].includes(mine.state);
+}
+
+/** The keys keep what's typed in the form when the order changes. */
+function inOrder(instructions: ReactElement, work: ReactElement | null, isWorkFirst: boolean): ReactNode[] {
+  return isWorkFirst ? [work, instructions] : [instructions, work];
+}
+
+interface InstructionsProps {
+  readonly assignment: Assignment;
+  readonly mayChange: boolean;
+  readonly mayAsk: boolean;
+}
+
+function Instructions({ assignment, mayChange, mayAsk }: InstructionsProps) {
+  const text = useText();
+  return (
+    <section className="section" aria-labelledby="instructions">
+      <h2 id="instructions">{text("assignments.instructions")}</h2>
+      {assignment.instructions.trim() === "" ? (
+        <p className="soft">
+          {text(assignment.mine?.state === "upcoming" ? "assignments.notOpen" : "assignments.noInstructions")}
+        </p>
+      ) : (
+        <Markdown source={assignment.instructions} />
+      )}
+      <Attachments assignment={assignment} mayChange={mayChange} />
+      <RubricView assignmentId={assignment.assignmentId} />
+      {mayAsk && (
+        <div>
+          <PlaceLink
+            look="plain"
+            icon="query"
+            href={places.ask(assignment.courseId, { assignmentId: assignment.assignmentId })}
+          >
+            {text("assignments.ask")}
+          </PlaceLink>
+        </div>
+      )}
+    </section>
+  );
+}

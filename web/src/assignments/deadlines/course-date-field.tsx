@@ -1,0 +1,40 @@
+/** A date and time in the course's time zone. Warns if the clock change skips or repeats that time. */
+import { useState } from "react";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { useText } from "../../ui/text.ts";
+import { dateTimeIn } from "./course-dates.ts";
+import { clockChangeAt, fieldOf, instantOf } from "./course-time.ts";
+import "../messages.ts";
+
+export interface CourseDateFieldProps {
+  readonly name: string;
+  readonly label: string;
+  /** By default, the hint names the time zone. */
+  readonly hint?: string;
+  /** The date to begin with, in milliseconds UTC. */
+  readonly at: number | null;
+  readonly timeZone: string;
+  readonly isRequired?: boolean;
+}
+
+export function CourseDateField({ name, label, hint, at, timeZone, isRequired }: CourseDateFieldProps) {
+  const text = useText();
+  const [field, setField] = useState(() => fieldOf(at, timeZone));
+  const change = clockChangeAt(field, timeZone);
+  const meant = change === null ? null : instantOf(field, timeZone, at);
+  const said =
+    change === null || meant === null
+      ? (hint ?? text("assignments.courseTime", { zone: timeZone }))
+      : text(`assignments.clocks.${change}`, { when: dateTimeIn(meant, timeZone) });
+  return (
+    <TextField
+      label={label}
+      hint={said}
+      name={name}
+      type="datetime-local"
+      value={field}
+      onChange={setField}
+      isRequired={isRequired === true}
+    />
+  );
+}

@@ -1,0 +1,78 @@
+/** What a grader has entered for one submission. The browser keeps it until it's saved. */
+import { useEffect, useState } from "react";
+import { readNumber } from "../../../../src/base/typed-number.ts";
+import type { SubmittedWork } from "../../contract.ts";
+import { draftOf, forgetDraft, keepField, onReplaced } from "../../drafts.ts";
+
+export interface ChosenLevel {
+  readonly levelId: string;
+  readonly note: string;
+}
+
+export interface GradeDraft {
+  readonly points: string;
+  /** By the criterion's id. */
+  readonly levels: Readonly<Record<string, ChosenLevel>>;
+  readonly feedback: string;
+  /** Why the grade changed. */
+  readonly reason: string;
+  /** The version and attempt that the grader saw while typing. */
+  readonly version: number;
+  readonly attempt: number;
+}
+
+const field = "grade";
+
+/** The name under which the browser keeps the draft. */
+export function gradeDraftName(submissionId: string): string {
+  return `grade:${submissionId}`;
+}
+
+export function savedGrade({ grade, version, attempt }: SubmittedWork): GradeDraft {
+  return {
+    points: grade ? String(grade.rawPoints) : "",
+    levels: Object.fromEntries(
+      (grade?.levels ?? []).map(({ criterionId, levelId, note }) => [criterionId, { levelId, note }]),
+    ),
+    feedback: grade?.feedback ?? "",
+    reason: "",
+    version,
+    attempt,
+  };
+}
+
+/** The draft, whether it has unsaved changes, and how to change or reset it. */
+export function useGradeDraft(work: SubmittedWork, saved: GradeDraft = savedGrade(work)) {
+  const name = gradeDraftName(work.submissionId);
+  const { attempt } = work;
+  const [typed, setTyped] = useState<GradeDraft | null>(() => kept(name, attempt));
+  useEffect(() => onReplaced(name, () => setTyped(kept(name, attempt))), [name, attempt]);
+
+  function change(part: Partial<GradeDraft>) {
+    const next = { ...(typed ?? saved), ...part };
+    setTyped(next);
+    keepField(name, field, next);
+  }
+
+  function settle() {
+    setTyped(null);
+    forgetDraft(name);
+  }
+  return { draft: typed ?? saved, isDirty: typed !== null, change, settle };
+}
+
+/** Drafts from older releases don't name an attempt, so they count for the current one. */
+function kept(name: string, attemptNow: number): GradeDraft | null {
+  const draft = draftOf(name)[field] as Partial<GradeDraft> | undefined;
+  const { points, feedback, version, levels = {}, reason = "", attempt = attemptNow } = draft ?? {};
+  return typeof points === "string" && typeof feedback === "string" && typeof version === "number"
+    ? { points, feedback, version, levels, reason, attempt }
+    : null;
+}
+
+/** Returns null if the points aren't allowed or can be read in two ways. */
+export function pointsOf(typed: string, max: number): number | null {
+  const read = readNumber(typed);
+  if (read.kind !== "number" || read.value < 0 || read.value > max) return null;
+  return Math.abs(read.value * 100 - Math.round(read.value * 100)) < 1e-6 ? read.value : null;
+}

@@ -1,0 +1,10 @@
+import grading from "../../messages/en/grading.json";
+import { addMessages } from "../../ui/text.ts";
+
+addMessages(grading);
+
+declare module "../../ui/text.ts" {
+  interface Catalogs {
+    grading: typeof grading;
+  }
+}

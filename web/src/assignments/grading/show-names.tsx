@@ -1,0 +1,42 @@
+/** Ends anonymous grading. The reason stays on record. */
+import { useCommand } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { useText } from "../../ui/text.ts";
+import "./grading-messages.ts";
+
+export interface ShowNamesDialogProps {
+  readonly assignmentId: string;
+  readonly onClose: () => void;
+}
+
+export function ShowNamesDialog({ assignmentId, onClose }: ShowNamesDialogProps) {
+  const text = useText();
+  const show = useCommand("assignments.showNames");
+  return (
+    <Dialog title={text("grading.showNamesTitle")} isOpen onClose={onClose}>
+      <Form
+        draft={`show-names:${assignmentId}`}
+        onSubmit={async ({ reason = "" }, key) => {
+          await show.run({ assignmentId, reason }, key);
+          onClose();
+        }}
+      >
+        {({ isPending }) => (
+          <>
+            <p>{text("grading.showNamesText")}</p>
+            <TextField label={text("reason")} name="reason" maxLength={2_000} isRequired />
+            <div className="dialog-actions">
+              <Button onPress={onClose}>{text("cancel")}</Button>
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("grading.showNames")}
+              </Button>
+            </div>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,67 @@
+/** A rubric while someone edits it: all fields are text, as typed. */
+import { readNumber } from "../../../../src/base/typed-number.ts";
+import type { CommandInput, Rubric } from "../../contract.ts";
+import { textRows } from "../../ui/forms/draft.tsx";
+
+export interface LevelDraft {
+  readonly key: string;
+  readonly levelId?: string;
+  readonly title: string;
+  readonly description: string;
+  readonly points: string;
+}
+
+export interface CriterionDraft {
+  readonly key: string;
+  readonly criterionId?: string;
+  readonly title: string;
+  readonly description: string;
+  readonly levels: readonly LevelDraft[];
+}
+
+export function newLevel(points = ""): LevelDraft {
+  return { key: crypto.randomUUID(), title: "", description: "", points };
+}
+
+export function newCriterion(): CriterionDraft {
+  return { key: crypto.randomUUID(), title: "", description: "", levels: [newLevel("0"), newLevel()] };
+}
+
+export function draftsOf({ criteria }: Rubric): CriterionDraft[] {
+  return criteria.map(({ levels, ...criterion }) => ({
+    ...criterion,
+    key: criterion.criterionId,
+    levels: levels.map(({ points, ...level }) => ({ ...level, key: level.levelId, points: String(points) })),
+  }));
+}
+
+/** Checks what the browser has kept. */
+export function criteriaOf(kept: unknown): readonly CriterionDraft[] | null {
+  const criteria = textRows<CriterionDraft>(["key", "title", "description"])(kept);
+  const levelsOf = textRows<LevelDraft>(["key", "title", "description", "points"]);
+  return criteria?.every(({ levels }) => levelsOf(levels) !== null) ? criteria : null;
+}
+
+/** Returns NaN for an empty field, and for a number that can be read in two ways. */
+export function numberOf(points: string): number {
+  const read = readNumber(points);
+  return read.kind === "number" ? read.value : Number.NaN;
+}
+
+/** The highest total that the criteria allow, exact to the hundredth. */
+export function bestOf(criteria: readonly CriterionDraft[]): number {
+  const hundredths = criteria.reduce((sum, { levels }) => {
+    const best = Math.max(0, ...levels.map(({ points }) => numberOf(points) || 0));
+    return sum + Math.round(best * 100);
+  }, 0);
+  return hundredths / 100;
+}
+
+export function inputOf(
+  criteria: readonly CriterionDraft[],
+): CommandInput<"assignments.setRubric">["criteria"] {
+  return criteria.map(({ key: _key, levels, ...criterion }) => ({
+    ...criterion,
+    levels: levels.map(({ key: _level, points, ...level }) => ({ ...level, points: numberOf(points) })),
+  }));
+}

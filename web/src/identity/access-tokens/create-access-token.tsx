@@ -1,0 +1,138 @@
+/** Creates an access token. The secret is only shown once. */
+import { useState } from "react";
+import { useCommand } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Select } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { useText } from "../../ui/text.ts";
+import { CopyField } from "../copy-field.tsx";
+import { type ChosenLimits, TokenLimitsFields } from "./token-limits.tsx";
+
+const daysOffered = ["7", "30", "90", "365"] as const;
+type End = (typeof daysOffered)[number] | "date";
+type Rights = "all" | "read";
+
+export interface CreateAccessTokenDialogProps {
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+}
+
+export function CreateAccessTokenDialog({ isOpen, onClose }: CreateAccessTokenDialogProps) {
+  const text = useText();
+  const [secret, setSecret] = useState<string | null>(null);
+
+  function close() {
+    setSecret(null);
+    onClose();
+  }
+
+  return (
+    <Dialog
+      title={text(secret === null ? "tokens.createTitle" : "tokens.secretTitle")}
+      isOpen={isOpen}
+      onClose={close}
+    >
+      {secret === null ? (
+        <CreateForm onSecret={setSecret} onCancel={close} />
+      ) : (
+        <>
+          <Notice tone="warm">
+            <p>{text("tokens.secretOnce")}</p>
+          </Notice>
+          <CopyField label={text("tokens.secret")} value={secret} action={text("tokens.copy")} />
+          <p className="faint">{text("tokens.secretUse")}</p>
+          <div className="dialog-actions">
+            <Button look="primary" onPress={close}>
+              {text("done")}
+            </Button>
+          </div>
+        </>
+      )}
+    </Dialog>
+  );
+}
+
+interface CreateFormProps {
+  readonly onSecret: (secret: string) => void;
+  readonly onCancel: () => void;
+}
+
+function CreateForm({ onSecret, onCancel }: CreateFormProps) {
+  const text = useText();
+  const create = useCommand("identity.createAccessToken");
+  const [end, setEnd] = useState<End>("90");
+  const [lastDay, setLastDay] = useState("");
+  const [rights, setRights] = useState<Rights>("all");
+  const [limits, setLimits] = useState<ChosenLimits>({ areas: [], courseIds: [] });
+
+  async function submit(fields: Readonly<Record<string, string>>) {
+    // The form's key doesn't cover these choices, so it can't be used here.
+    const made = await create.run({
+      name: fields.name ?? "",
+      ...(end === "date"
+        ? { expiresAt: new Date(`${lastDay}T23:59:59`).getTime() }
+        : { expiresInDays: Number(end) }),
+      readOnly: rights === "read",
+      areas: [...limits.areas],
+      courseIds: [...limits.courseIds],
+    });
+    onSecret(made.secret);
+  }
+
+  return (
+    <Form draft="access-token" onSubmit={submit}>
+      {({ isPending }) => (
+        <>
+          <TextField
+            label={text("name")}
+            hint={text("tokens.nameHint")}
+            name="name"
+            autoComplete="off"
+            maxLength={200}
+            isRequired
+          />
+          <Select
+            label={text("tokens.may")}
+            options={[
+              { value: "all", label: text("tokens.may.all") },
+              { value: "read", label: text("tokens.may.read") },
+            ]}
+            value={rights}
+            onChange={setRights}
+          />
+          <TokenLimitsFields value={limits} onChange={setLimits} />
+          <Select
+            label={text("tokens.holds")}
+            options={[
+              ...daysOffered.map((value) => ({
+                value,
+                label: text("tokens.days", { count: Number(value) }),
+              })),
+              { value: "date" as const, label: text("tokens.untilDate") },
+            ]}
+            value={end}
+            onChange={setEnd}
+          />
+          {end === "date" && (
+            <TextField
+              label={text("tokens.endsOn")}
+              type={"date" as "text"}
+              value={lastDay}
+              onChange={setLastDay}
+              isRequired
+            />
+          )}
+          <div className="dialog-actions">
+            <Button onPress={onCancel}>{text("cancel")}</Button>
+            <Button type="submit" look="primary" isPending={isPending}>
+              {text("tokens.create")}
+            </Button>
+          </div>
+        </>
+      )}
+    </Form>
+  );
+}

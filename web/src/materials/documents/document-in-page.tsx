@@ -1,0 +1,80 @@
+/** Shows an office document in the page. Its text is ready soon after the upload. */
+import { useQuery } from "@tanstack/react-query";
+import type { ReactNode } from "react";
+import { read } from "../../client.ts";
+import type { Material } from "../../contract.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { JobProgress, useJob } from "../../job.tsx";
+import { atNode } from "../../nodes.ts";
+import { useArrival } from "../../ui/arrival.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { EmptyState, Skeleton } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { EndMark } from "../reading/end-mark.tsx";
+import { DocumentHtml } from "./document-html.tsx";
+import { bytesOf } from "./file-bytes.ts";
+import "../messages.ts";
+import "./reader.css";
+
+export interface DocumentInPageProps {
+  readonly material: Material;
+  readonly onEnd: () => void;
+  /** Shown if the document can't be displayed. */
+  readonly children?: ReactNode;
+}
+
+export function DocumentInPage({ material, onEnd, children }: DocumentInPageProps) {
+  const text = useText();
+  const { materialId, revision, title } = material;
+  const found = useJob("materials.getMaterialDocument", { materialId, revision });
+  const isWaiting = found.data?.state === "waiting";
+  const file = found.data?.html ?? null;
+  const getUrl = async () => {
+    const { html } = await read("materials.getMaterialDocument", { materialId, revision });
+    return html !== null && "url" in html ? atNode(String(html.url)) : "";
+  };
+  const content = useQuery({
+    queryKey: ["document", file?.sha256 ?? ""],
+    enabled: file !== null,
+    staleTime: Number.POSITIVE_INFINITY,
+    queryFn: async ({ signal }) => new TextDecoder().decode(await bytesOf(getUrl)(null, signal)),
+  });
+  useArrival(content.data !== undefined);
+  if (found.data === undefined)
+    return (
+      <div className="reader-body">
+        <Loaded of={found}>{() => null}</Loaded>
+      </div>
+    );
+  if (found.data.state === "failed")
+    return (
+      <div className="reader-body">
+        <EmptyState icon="file" title={text("document.failed")} hint={found.data.problem ?? ""}>
+          {children}
+        </EmptyState>
+      </div>
+    );
+  return (
+    <section className="reader-body" tabIndex={0} aria-label={title}>
+      {isWaiting ? (
+        <div className="stack" role="status">
+          <JobProgress job={found.data.job} label={text("document.waiting")} />
+          <Skeleton lines={6} />
+        </div>
+      ) : (
+        <Loaded of={content} lines={8}>
+          {(html) => (
+            <>
+              <div className="prose stack document-note">
+                <p className="faint">{text("document.note")}</p>
+                {found.data.isCut && <Notice>{text("document.cut")}</Notice>}
+              </div>
+              <DocumentHtml html={html} />
+              <EndMark onSeen={onEnd} />
+            </>
+          )}
+        </Loaded>
+      )}
+    </section>
+  );
+}

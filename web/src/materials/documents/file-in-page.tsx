@@ -1,0 +1,134 @@
+/** Shows a file that isn't a PDF: text and images in the page, everything else as a download. */
+
+import { useQuery } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import type { MaterialFile } from "../../contract.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { useArrival } from "../../ui/arrival.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { EmptyState } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import type { FileKind } from "../material/file-kind.ts";
+import { Markdown } from "../pages/markdown.tsx";
+import { EndMark } from "../reading/end-mark.tsx";
+import { anotherUrl, bytesOf } from "./file-bytes.ts";
+import "../messages.ts";
+import "./reader.css";
+
+/** Longer texts are slow to show. */
+const textBytesMax = 2_000_000;
+/** After this many failed addresses, the image must be damaged. */
+const addressesMax = 4;
+
+export interface FileInPageProps {
+  readonly file: MaterialFile;
+  readonly kind: FileKind;
+  readonly title: string;
+  /** The description of an image, if there is one. */
+  readonly about?: string;
+  /** Returns a link that hasn't expired. */
+  readonly getUrl: () => Promise<string>;
+  /** Called when people have read to the end. */
+  readonly onEnd?: () => void;
+  /** Shown if the file can't be displayed. */
+  readonly children?: ReactNode;
+}
+
+export function FileInPage({
+  file,
+  kind,
+  title,
+  about = "",
+  getUrl,
+  onEnd = () => {},
+  children,
+}: FileInPageProps) {
+  const text = useText();
+  if (kind === "markdown" || kind === "text")
+    return (
+      <TextInPage file={file} isMarkdown={kind === "markdown"} title={title} getUrl={getUrl} onEnd={onEnd} />
+    );
+  if (kind === "image")
+    return <ImageInPage file={file} title={title} about={about} getUrl={getUrl} onEnd={onEnd} />;
+  return (
+    <div className="reader-body">
+      <EmptyState icon="file" title={file.fileName} hint={text("reader.card")}>
+        {children}
+      </EmptyState>
+    </div>
+  );
+}
+
+type PartProps = Required<Pick<FileInPageProps, "file" | "title" | "getUrl" | "onEnd">>;
+
+function TextInPage({
+  file,
+  isMarkdown,
+  title,
+  getUrl,
+  onEnd,
+}: PartProps & { readonly isMarkdown: boolean }) {
+  const text = useText();
+  const isLong = file.bytes > textBytesMax;
+  const content = useQuery({
+    queryKey: ["file text", file.sha256],
+    staleTime: Number.POSITIVE_INFINITY,
+    queryFn: async ({ signal }) =>
+      new TextDecoder().decode(
+        await bytesOf(getUrl)(isLong ? { begin: 0, end: textBytesMax } : null, signal),
+      ),
+  });
+  useArrival(content.data !== undefined);
+  return (
+    <section className="reader-body" tabIndex={0} aria-label={title}>
+      <Loaded of={content} lines={8}>
+        {(source) => (
+          <>
+            {isLong && <Notice>{text("reader.tooLong")}</Notice>}
+            {isMarkdown ? (
+              <Markdown source={source} hasAnchors />
+            ) : (
+              <div className="reader-text">{source}</div>
+            )}
+            <EndMark onSeen={onEnd} />
+          </>
+        )}
+      </Loaded>
+    </section>
+  );
+}
+
+function ImageInPage({ file, title, about, getUrl, onEnd }: PartProps & { readonly about: string }) {
+  const text = useText();
+  const [attempt, setAttempt] = useState(0);
+  const url = useQuery({
+    queryKey: ["file address", file.sha256, attempt],
+    queryFn: ({ signal }) => anotherUrl(getUrl, attempt, signal),
+    staleTime: Number.POSITIVE_INFINITY,
+  });
+  return (
+    <section className="reader-body" tabIndex={0} aria-label={title}>
+      <Loaded of={url}>
+        {(address) =>
+          attempt < addressesMax ? (
+            // The address may have expired, or the server may have gone down. Get a new one.
+            <figure className="reader-figure">
+              <img
+                className="reader-image"
+                src={address}
+                alt={about === "" ? title : about}
+                onLoad={onEnd}
+                onError={() => setAttempt((count) => count + 1)}
+              />
+              {about !== "" && <figcaption className="soft">{about}</figcaption>}
+            </figure>
+          ) : (
+            <Notice tone="danger" title={text("reader.failed")}>
+              <p>{text("reader.failedHint")}</p>
+            </Notice>
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}

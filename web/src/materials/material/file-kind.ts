@@ -1,0 +1,66 @@
+/** Finds out the type of a file, for its icon, its label and the way it's shown. */
+import type { Material, MaterialFile } from "../../contract.ts";
+import type { IconName } from "../../ui/icon.tsx";
+import type { MessageKey } from "../../ui/text.ts";
+
+export type FileKind =
+  | "pdf"
+  | "image"
+  | "text"
+  | "markdown"
+  | "slides"
+  | "document"
+  | "sheet"
+  | "audio"
+  | "video"
+  | "archive"
+  | "link"
+  | "page"
+  | "file";
+
+export function kindOf({ mediaType, fileName }: Pick<MaterialFile, "mediaType" | "fileName">): FileKind {
+  if (mediaType === "application/pdf") return "pdf";
+  if (["image/png", "image/jpeg", "image/webp", "image/gif"].includes(mediaType)) return "image";
+  if (mediaType === "text/markdown" || (mediaType === "text/plain" && /\.(md|markdown)$/i.test(fileName)))
+    return "markdown";
+  if (mediaType === "text/plain") return "text";
+  if (mediaType.startsWith("audio/")) return "audio";
+  if (mediaType.startsWith("video/")) return "video";
+  const ending = /\.(\w+)$/.exec(fileName)?.[1]?.toLowerCase() ?? "";
+  // Some programs write office documents that look like plain ZIP files.
+  const named = mediaType === "application/zip" ? kindByEnding[ending] : undefined;
+  if (named !== undefined) return named;
+  if (/presentation(ml|$)/.test(mediaType)) return "slides";
+  if (mediaType.includes("spreadsheet")) return "sheet";
+  if (mediaType.includes("document") || mediaType === "application/msword") return "document";
+  return mediaType === "application/zip" ? "archive" : "file";
+}
+
+const kindByEnding: Readonly<Record<string, FileKind>> = {
+  ...{ docx: "document", odt: "document", pptx: "slides", odp: "slides", xlsx: "sheet", ods: "sheet" },
+};
+
+/** For a locked file, the exact type is unknown. */
+export function kindOfMaterial({ kind, file }: Pick<Material, "kind" | "file">): FileKind {
+  if (kind !== "file") return kind;
+  return file === null ? "file" : kindOf(file);
+}
+
+export function iconOfKind(kind: FileKind): IconName {
+  if (kind === "link") return "next";
+  if (kind === "audio" || kind === "video") return "play";
+  return kind === "pdf" || kind === "page" ? "book" : "file";
+}
+
+export function kindKey(kind: FileKind): MessageKey {
+  return `kind.${kind}`;
+}
+
+/** The file name without its extension, and with spaces instead of underscores. */
+export function titleOfFile(fileName: string): string {
+  const stem = fileName
+    .replace(/\.[^.]{1,8}$/u, "")
+    .replaceAll("_", " ")
+    .trim();
+  return (stem === "" ? fileName : stem).slice(0, 200);
+}

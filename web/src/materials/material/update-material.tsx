@@ -1,0 +1,78 @@
+/** Edits a material's title, description and visibility. */
+import type { Material } from "../../contract.ts";
+import { useCommand } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import "../messages.ts";
+
+export interface UpdateMaterialDialogProps {
+  /** Null while the dialog is closed. */
+  readonly material: Material | null;
+  readonly onClose: () => void;
+}
+
+export function UpdateMaterialDialog({ material, onClose }: UpdateMaterialDialogProps) {
+  const text = useText();
+  const update = useCommand("materials.updateMaterial");
+
+  async function save(fields: Readonly<Record<string, string>>, key: string) {
+    if (!material) return;
+    const { materialId, version } = material;
+    const title = fields.title ?? "";
+    await update.run(
+      {
+        materialId,
+        version,
+        title,
+        description: fields.description ?? "",
+        published: fields.published === "yes",
+      },
+      key,
+    );
+    onClose();
+    toast(text("materials.saved", { title }));
+  }
+
+  return (
+    <Dialog title={text("materials.editTitle")} isOpen={material !== null} onClose={onClose}>
+      {material && (
+        <Form draft={`material:${material.materialId}`} version={material.version} onSubmit={save}>
+          {({ isPending }) => (
+            <>
+              <TextField
+                label={text("title")}
+                name="title"
+                defaultValue={material.title}
+                maxLength={200}
+                isRequired
+                autoFocus
+              />
+              <TextField
+                label={text("description")}
+                name="description"
+                hint={text("supportsMarkdown")}
+                defaultValue={material.description}
+                maxLength={4_000}
+                rows={4}
+              />
+              <Checkbox name="published" defaultSelected={material.state === "published"}>
+                {text("materials.isPublished")}
+              </Checkbox>
+              <div className="dialog-actions">
+                <Button onPress={onClose}>{text("cancel")}</Button>
+                <Button type="submit" look="primary" isPending={isPending}>
+                  {text("save")}
+                </Button>
+              </div>
+            </>
+          )}
+        </Form>
+      )}
+    </Dialog>
+  );
+}

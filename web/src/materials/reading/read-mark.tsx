@@ -1,0 +1,30 @@
+/** Shows if the person has read a material, and lets them change that. */
+import type { Material } from "../../contract.ts";
+import { useCommand } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import "../messages.ts";
+
+export function ReadMark({ material }: { readonly material: Material }) {
+  const text = useText();
+  const mark = useCommand("materials.markMaterialRead");
+  const isRead = (material.myReading?.readAt ?? null) !== null;
+  return (
+    <Button
+      look="quiet"
+      aria-pressed={isRead}
+      isPending={mark.isPending}
+      {...(isRead ? { icon: "check" } : {})}
+      onPress={() =>
+        void mark
+          .run({ materialId: material.materialId, read: !isRead })
+          .catch((error: unknown) =>
+            toast(text("materials.failed", { reason: error instanceof Error ? error.message : "" })),
+          )
+      }
+    >
+      {text(isRead ? "reader.read" : "reader.markRead")}
+    </Button>
+  );
+}

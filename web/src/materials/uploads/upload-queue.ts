@@ -1,0 +1,301 @@
+/**
+ * Uploads files one after the other. With tus, an upload continues after a lost connection, a pause or a reload. When a
+ * file has arrived, the queue runs the command it was uploaded for.
+ */
+import { useEffect, useRef, useSyncExternalStore } from "react";
+import { DetailedError, defaultOptions, type HttpRequest, type HttpResponse, Upload } from "tus-js-client";
+import { CallError, sessionHeaders } from "../../client.ts";
+import { atNode, findNode, hasMoved, originInUse } from "../../nodes.ts";
+import { callPausesMs, spread } from "../../patience.ts";
+import { isAtNode } from "./upload-address.ts";
+
+export type UploadState = "waiting" | "sending" | "paused" | "checking" | "done" | "failed";
+
+export interface UploadItem {
+  readonly id: string;
+  readonly file: File;
+  readonly state: UploadState;
+  readonly sent: number;
+  /** Null until there's an estimate. */
+  readonly secondsLeft: number | null;
+  /** Whether this continues an upload from an earlier visit. */
+  readonly isResumed: boolean;
+  /** The connection was lost. The upload continues automatically. */
+  readonly isCutOff: boolean;
+  readonly error: unknown;
+}
+
+/** Runs after the upload. Gets the upload's id and one key per file. */
+export type Finish = (uploadId: string, file: File, key: string) => Promise<void>;
+
+/** The pauses between the attempts to send a file: ten minutes in total, because people may be doing something else. */
+const pausesMs = [...callPausesMs, ...Array<number>(36).fill(15_000)];
+/** How often to retry if the server responds with an error. Then the connection isn't the problem. */
+const failuresMax = 4;
+
+interface Job {
+  readonly upload: Upload;
+  /** The origin of the node that has the uploaded part. */
+  readonly node: string;
+  key: string;
+  /** An upload that was complete but that the command couldn't use. It's checked once, then it fails. */
+  doubted: string | null;
+  begunAt: number;
+  begunWith: number;
+}
+
+export class UploadQueue {
+  #items: readonly UploadItem[] = [];
+  readonly #jobs = new Map<string, Job>();
+  readonly #listeners = new Set<() => void>();
+  finish: Finish = async () => {};
+
+  readonly items = () => this.#items;
+  readonly subscribe = (listener: () => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  add(files: readonly File[]): void {
+    const added = files.map((file) => ({
+      id: crypto.randomUUID(),
+      file,
+      state: "waiting" as const,
+      sent: 0,
+      secondsLeft: null,
+      isResumed: false,
+      isCutOff: false,
+      error: null,
+    }));
+    this.#set([...this.#items, ...added]);
+    this.#next();
+  }
+
+  pause(id: string): void {
+    void this.#jobs.get(id)?.upload.abort();
+    this.#change(id, { state: "paused", secondsLeft: null, isCutOff: false });
+    this.#next();
+  }
+
+  /** Continues after a pause or a failure. */
+  resume(id: string): void {
+    this.#change(id, { state: "waiting", error: null });
+    this.#next();
+  }
+
+  /** Also deletes what the server already has. */
+  cancel(id: string): void {
+    const job = this.#jobs.get(id);
+    this.#jobs.delete(id);
+    this.#set(this.#items.filter((item) => item.id !== id));
+    // If this fails, the server deletes the upload later.
+    if (job) void job.upload.abort(job.upload.url !== null).catch(() => {});
+    this.#next();
+  }
+
+  dismiss(id: string): void {
+    this.#jobs.delete(id);
+    this.#set(this.#items.filter((item) => item.id !== id));
+  }
+
+  /** Stops uploading. The server keeps what it has for a while. */
+  stop(): void {
+    for (const { upload } of this.#jobs.values()) void upload.abort();
+  }
+
+  #next(): void {
+    if (this.#items.some(({ state }) => state === "sending" || state === "checking")) return;
+    const item = this.#items.find(({ state }) => state === "waiting");
+    if (item) void this.#send(item);
+  }
+
+  async #send({ id, file }: UploadItem): Promise<void> {
+    this.#change(id, { state: "sending" });
+    const known = this.#jobs.get(id);
+    const job = known ?? this.#job(id, file);
+    this.#jobs.set(id, job);
+    job.begunAt = 0;
+    if (!known) {
+      const previous = (await job.upload.findPreviousUploads().catch(() => [])).find(
+        ({ uploadUrl }) => uploadUrl !== null && isAtNode(uploadUrl),
+      );
+      if (previous) {
+        job.upload.resumeFromPreviousUpload(previous);
+        this.#change(id, { isResumed: true });
+      }
+    }
+    // People may have paused or canceled it in the meantime.
+    if (this.#items.some((item) => item.id === id && item.state === "sending")) job.upload.start();
+  }
+
+  #job(id: string, file: File): Job {
+    const node = originInUse();
+    const upload = new Upload(file, {
+      endpoint: atNode("/api/v1/uploads"),
+      headers: { ...sessionHeaders },
+      onBeforeRequest: (request) => {
+        // Other nodes need the session's cookie too.
+        if (hasMoved()) Object.assign(request.getUnderlyingObject(), { withCredentials: true });
+      },
+      metadata: { filename: file.name, filetype: file.type },
+      retryDelays: pausesMs.map(spread),
+      onAfterResponse: demandAnswer,
+      onProgress: (sent) => this.#progress(id, sent),
+      onSuccess: () => void this.#arrived(id),
+      onShouldRetry: (error, attempt) => {
+        const isCutOff = mayRetry(error, { attempt, node });
+        this.#change(id, { isCutOff, secondsLeft: null });
+        // The earlier speed says nothing about the new one.
+        const job = this.#jobs.get(id);
+        if (job) job.begunAt = 0;
+        return isCutOff;
+      },
+      onError: (error) => void this.#broke(id, problemOf(error)),
+    });
+    return { upload, node, key: crypto.randomUUID(), doubted: null, begunAt: 0, begunWith: 0 };
+  }
+
+  #progress(id: string, sent: number): void {
+    const job = this.#jobs.get(id);
+    const item = this.#items.find((each) => each.id === id);
+    if (!job || item?.state !== "sending") return;
+    const now = performance.now();
+    if (job.begunAt === 0) Object.assign(job, { begunAt: now, begunWith: sent });
+    const elapsed = (now - job.begunAt) / 1_000;
+    const rate = (sent - job.begunWith) / elapsed;
+    const secondsLeft = elapsed > 1.5 && rate > 0 ? Math.ceil((item.file.size - sent) / rate) : null;
+    this.#change(id, { sent, secondsLeft, isCutOff: false });
+  }
+
+  async #arrived(id: string): Promise<void> {
+    const job = this.#jobs.get(id);
+    const item = this.#items.find((each) => each.id === id);
+    if (!job || !item) return;
+    this.#change(id, { state: "checking", sent: item.file.size, secondsLeft: null, isCutOff: false });
+    const uploadId = job.upload.url?.split("/").at(-1) ?? "";
+    try {
+      await this.finish(uploadId, item.file, job.key);
+      this.#change(id, { state: "done" });
+      const remembered = await job.upload.findPreviousUploads();
+      for (const { urlStorageKey } of remembered)
+        await defaultOptions.urlStorage?.removeUpload(urlStorageKey);
+    } catch (error) {
+      if (this.#beginAtOtherNode(id)) return;
+      const isPassing = error instanceof CallError && error.isPassing;
+      if (isPassing && job.doubted !== job.upload.url) {
+        // The node that has the file may be down. In that case, the server says so now, and the file is sent again.
+        job.doubted = job.upload.url;
+        this.#change(id, { state: "sending" });
+        job.upload.start();
+        return;
+      }
+      // Keep the key only if the outcome is unknown, so that trying again can't run the command twice.
+      if (!isPassing) job.key = crypto.randomUUID();
+      this.#fail(id, error);
+    }
+    this.#next();
+  }
+
+  /** Only one node has the upload. If that node is down, start again on another one. */
+  async #broke(id: string, error: unknown): Promise<void> {
+    const isGone = error instanceof CallError && error.status === 0 && (await findNode());
+    if (!isGone || !this.#beginAtOtherNode(id)) this.#fail(id, error);
+  }
+
+  #beginAtOtherNode(id: string): boolean {
+    const job = this.#jobs.get(id);
+    const item = this.#items.find((each) => each.id === id);
+    if (!job || !item || job.node === originInUse()) return false;
+    // Keep the key, in case the command has already run.
+    this.#jobs.set(id, { ...this.#job(id, item.file), key: job.key });
+    this.#change(id, { state: "waiting", sent: 0, secondsLeft: null, isResumed: false, isCutOff: false });
+    this.#next();
+    return true;
+  }
+
+  #fail(id: string, error: unknown): void {
+    this.#change(id, { state: "failed", secondsLeft: null, isCutOff: false, error });
+    this.#next();
+  }
+
+  #change(id: string, change: Partial<UploadItem>): void {
+    this.#set(this.#items.map((item) => (item.id === id ? { ...item, ...change } : item)));
+  }
+
+  #set(items: readonly UploadItem[]): void {
+    this.#items = items;
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+export interface Uploads {
+  readonly queue: UploadQueue;
+  readonly items: readonly UploadItem[];
+  /** How many files are still on their way. */
+  readonly pending: number;
+}
+
+/** The queue lives as long as the component. People are warned if they leave during an upload. */
+export function useUploads(finish: Finish): Uploads {
+  const kept = useRef<UploadQueue | null>(null);
+  kept.current ??= new UploadQueue();
+  const queue = kept.current;
+  useEffect(() => {
+    queue.finish = finish;
+  });
+  useEffect(() => () => queue.stop(), [queue]);
+  const items = useSyncExternalStore(queue.subscribe, queue.items);
+  const isBusy = items.some(({ state }) => state === "sending" || state === "checking");
+  useEffect(() => {
+    if (!isBusy) return;
+    const ask = (event: BeforeUnloadEvent) => event.preventDefault();
+    addEventListener("beforeunload", ask);
+    return () => removeEventListener("beforeunload", ask);
+  }, [isBusy]);
+  const pending = items.filter(({ state }) => state !== "done" && state !== "failed").length;
+  return { queue, items, pending };
+}
+
+/**
+ * Refuses an answer that isn't from the school's servers, or from one that doesn't know yet where to continue. The
+ * library would think that the upload is gone, and start again.
+ */
+async function demandAnswer(request: HttpRequest, response: HttpResponse): Promise<void> {
+  if (request.getMethod() === "HEAD" && response.getStatus() >= 500) throw problemIn(response);
+}
+
+/** Whether the same node may still accept the file, because it's busy or briefly down. */
+function mayRetry(
+  error: DetailedError | Error,
+  { attempt, node }: { readonly attempt: number; readonly node: string },
+): boolean {
+  const problem = problemOf(error);
+  if (problem.status === 0) {
+    void findNode();
+    return originInUse() === node;
+  }
+  const isOften = attempt >= failuresMax;
+  return problem.isPassing || (!isOften && (problem.status >= 500 || [409, 423].includes(problem.status)));
+}
+
+/** The error, in the same form as for other calls. */
+function problemOf(error: Error | DetailedError): CallError {
+  if (!(error instanceof DetailedError)) return problemIn(null);
+  return error.causingError instanceof CallError ? error.causingError : problemIn(error.originalResponse);
+}
+
+function problemIn(response: HttpResponse | null): CallError {
+  const status = response?.getStatus() ?? 0;
+  let said: { code?: unknown; detail?: unknown; requestId?: unknown } = {};
+  try {
+    said = JSON.parse(response?.getBody() ?? "{}") as typeof said;
+  } catch {
+    // A proxy may have answered in its own words, but the status is enough.
+  }
+  return new CallError({
+    status,
+    code: typeof said.code === "string" ? said.code : status === 0 ? "offline" : "unknown",
+    message: typeof said.detail === "string" ? said.detail : "",
+    requestId: typeof said.requestId === "string" ? said.requestId : null,
+  });
+}

@@ -1,0 +1,36 @@
+/** A form that runs one command, and keeps what people type until it's sent. */
+
+import { forgetDraft } from "../../drafts.ts";
+import { useEditing } from "../../live/editing.ts";
+import { Draft } from "./draft.tsx";
+import { besideFields } from "./field-errors.ts";
+import { PlainForm, type PlainFormProps } from "./plain-form.tsx";
+
+/** Return this from `onSubmit` to keep the draft, if people must decide something first. */
+export const notSent = Symbol("not sent");
+
+export interface FormProps extends PlainFormProps {
+  /** The name of the draft: the kind of form and the ids it's about. Null only for secrets and confirmations. */
+  readonly draft: string | null;
+  /** The version being edited. */
+  readonly version?: number | undefined;
+}
+
+export function Form({ draft, version, onSubmit, children }: FormProps) {
+  useEditing(version !== undefined);
+  async function send(fields: Readonly<Record<string, string>>, key: string) {
+    const outcome = await onSubmit(fields, key).catch((error: unknown) => {
+      throw besideFields(error, Object.keys(fields));
+    });
+    if (draft !== null && outcome !== notSent) forgetDraft(draft);
+  }
+  return (
+    <PlainForm onSubmit={send}>
+      {(state) => (
+        <Draft name={draft} version={version}>
+          {children(state)}
+        </Draft>
+      )}
+    </PlainForm>
+  );
+}

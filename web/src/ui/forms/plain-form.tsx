@@ -1,0 +1,78 @@
+/** A form that runs one command, and shows the server's errors next to the fields. */
+import { type FormEvent, type ReactNode, useMemo, useRef, useState } from "react";
+import { Form as AriaForm } from "react-aria-components/Form";
+import { CallError } from "../../client.ts";
+import { ErrorNotice } from "../notice.tsx";
+
+export interface PlainFormProps {
+  /** Gets the fields by name, untrimmed. Throws if the call fails. */
+  readonly onSubmit: (fields: Readonly<Record<string, string>>, key: string) => Promise<unknown>;
+  readonly children: (state: { readonly isPending: boolean }) => ReactNode;
+}
+
+/** For signing in, because it keeps no draft. Use `Form` everywhere else. */
+export function PlainForm({ onSubmit, children }: PlainFormProps) {
+  const [error, setError] = useState<unknown>(null);
+  const [isPending, setPending] = useState(false);
+  const [names, setNames] = useState<readonly string[]>([]);
+  // If the answer was lost and people press again without changes, the command still runs only once.
+  const action = useRef<{ readonly fields: string; readonly key: string } | null>(null);
+  // An error disappears as soon as people type in its field. If it disappeared when they leave the field, the button
+  // would move away under their click.
+  const [edited, setEdited] = useState<readonly string[]>([]);
+  const validationErrors = useMemo(() => {
+    const problems = error instanceof CallError ? error.problems : [];
+    const shown = problems.filter(({ field }) => !edited.includes(field));
+    return Object.fromEntries(shown.map(({ field, message }) => [field, message]));
+  }, [error, edited]);
+
+  function noteEdit({ target }: FormEvent<HTMLFormElement>) {
+    if (!(target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement)) return;
+    const { name } = target;
+    if (name in validationErrors) setEdited([...edited, name]);
+  }
+
+  async function submit(event: FormEvent<HTMLFormElement>) {
+    event.preventDefault();
+    if (isPending) return;
+    const data = new FormData(event.currentTarget);
+    const fields: Record<string, string> = {};
+    for (const [name, value] of data) if (typeof value === "string") fields[name] = value;
+    const summary = JSON.stringify(fields);
+    if (action.current?.fields !== summary) action.current = { fields: summary, key: crypto.randomUUID() };
+    setNames(Object.keys(fields));
+    setEdited([]);
+    setPending(true);
+    setError(null);
+    try {
+      await onSubmit(fields, action.current.key);
+      action.current = null;
+    } catch (failure) {
+      if (!(failure instanceof CallError) || !failure.isPassing) action.current = null;
+      setError(failure);
+    } finally {
+      setPending(false);
+    }
+  }
+
+  return (
+    <AriaForm
+      className="stack"
+      onSubmit={(event) => void submit(event)}
+      render={(props) => <form {...props} onInput={noteEdit} />}
+      validationErrors={validationErrors}
+    >
+      {error !== null && (
+        <div ref={scrollHere}>
+          <ErrorNotice error={error} shownFields={names} />
+        </div>
+      )}
+      {children({ isPending })}
+    </AriaForm>
+  );
+}
+
+/** In a long form, the button that people pressed is far below the error. */
+function scrollHere(notice: Element | null): void {
+  notice?.scrollIntoView({ block: "nearest" });
+}
