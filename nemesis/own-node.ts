@@ -2,7 +2,7 @@
 import fs from "node:fs";
 import { join } from "node:path";
 import { type NodeParts, openNode } from "#app/compose.ts";
-import { goLive, untilStopped } from "#app/lifecycle/run-node.ts";
+import { goLive } from "#app/lifecycle/run-node.ts";
 import { createLog } from "#app/log.ts";
 import { folderFileName, readConfig } from "#app/settings/config.ts";
 import { present } from "#base/assert.ts";
@@ -30,8 +30,8 @@ export async function serveForParent<Question>(
       (error: unknown) => process.send?.({ error: error instanceof Error ? error.stack : String(error) }),
     );
   });
-  await goLive(node, log);
+  const { stopped } = await goLive(node, log);
   process.stderr.write(`set-up#${await setUpToken(node.kernel.services.tokens, Date.now())}\n`);
-  process.exitCode = await untilStopped(node, log);
+  process.exitCode = await stopped;
   process.disconnect?.();
 }

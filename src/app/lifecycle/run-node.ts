@@ -10,16 +10,21 @@ const drainMsMax = 15_000;
 /** Exit statuses in addition to `failureTable` (sysexits.h). */
 export const exits = { ok: 0, unavailable: 69, fault: 70, folderRefused: 73, badConfig: 78 } as const;
 
-/** Starts listening and the background work, and logs the addresses. */
-export async function goLive(node: Node, log: Log): Promise<Addresses | null> {
+/** Starts listening and the background work, and logs the addresses. `stopped` resolves with the exit status. */
+export async function goLive(
+  node: Node,
+  log: Log,
+): Promise<{ readonly addresses: Addresses | null; readonly stopped: Promise<number> }> {
   const addresses = await node.listen();
   node.start();
+  // First, because a program that reads the line below may send a signal immediately.
+  const stopped = untilStopped(node, log);
   log("info", "listening", { ...(addresses ?? {}), publicUrl: node.publicUrl(), pid: process.pid });
-  return addresses;
+  return { addresses, stopped };
 }
 
 /** Resolves with an exit status once the node has stopped. A second signal stops it immediately. */
-export function untilStopped(node: Node, log: Log): Promise<number> {
+function untilStopped(node: Node, log: Log): Promise<number> {
   return new Promise((resolve) => {
     let stopping = false;
     const stop = (why: string) => {

@@ -9,7 +9,7 @@ import { defaultProcessCount } from "../processes/process-count.ts";
 import type { Config } from "../settings/config.ts";
 import { refuseClearText, refuseLonelyRoles } from "../settings/exposure.ts";
 import { installedWeb } from "../web-build.ts";
-import { goLive, untilStopped } from "./run-node.ts";
+import { goLive } from "./run-node.ts";
 import { ownUser, requireReadable } from "./service-user.ts";
 
 const againMs = 1_000;
@@ -24,7 +24,7 @@ export async function serve(config: Config): Promise<number> {
   const webRoot = config.webRoot ?? (await installedWeb((line) => log("warn", line)));
   const processes = config.processes ?? defaultProcessCount();
   const node = await openNode({ config: { ...config, processes }, log, webRoot });
-  await goLive(node, log).catch(async (error: unknown) => {
+  const { stopped } = await goLive(node, log).catch(async (error: unknown) => {
     await node.close();
     throw error;
   });
@@ -33,7 +33,7 @@ export async function serve(config: Config): Promise<number> {
       error: error instanceof Error ? error.message : String(error),
     }),
   );
-  return untilStopped(node, log);
+  return stopped;
 }
 
 type OpenNode = Awaited<ReturnType<typeof openNode>>;

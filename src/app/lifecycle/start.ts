@@ -8,7 +8,7 @@ import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { refuseLonelyRoles, refuseOpenDemo } from "../settings/exposure.ts";
 import { builtWeb } from "../web-build.ts";
-import { goLive, untilStopped } from "./run-node.ts";
+import { goLive } from "./run-node.ts";
 
 /** Runs the demo school until a signal arrives. Returns the exit status. */
 export async function start(config: Config): Promise<number> {
@@ -27,9 +27,9 @@ export async function start(config: Config): Promise<number> {
     throw error;
   };
   if (password !== null) await makeDemo(node.kernel, config, password, say).catch(closing);
-  const addresses = await goLive(node, log).catch(closing);
+  const { addresses, stopped } = await goLive(node, log).catch(closing);
   if (addresses !== null) say(await banner(config, node.publicUrl(), addresses.grpc));
-  return untilStopped(node, log);
+  return stopped;
 }
 
 async function banner(
