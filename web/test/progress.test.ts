@@ -115,12 +115,13 @@ test("marks are set by keyboard, pasted, undone, and met where somebody was firs
   }>("tomas", "grades.listGradebookRows", { courseId });
   const lena = items.find(({ student }) => student.name === "Lena Fischer");
   const columnId = lena?.cells.at(-1)?.columnId;
+  // The page shows a colleague's grade right away, so a conflict needs one that arrives while typing.
+  await cell(page, /^Lena Fischer, Taking part/).click();
+  await page.keyboard.type("9");
   await demo.call("tomas", "grades.setGradeCells", {
     courseId,
     cells: [{ columnId, studentId: lena?.student.personId, version: 1, points: 4, excused: false }],
   });
-  await cell(page, /^Lena Fischer, Taking part/).click();
-  await page.keyboard.type("9");
   await page.keyboard.press("Enter");
   await page.getByText(/Tomáš Novák changed “?"?Taking part/).waitFor();
   await cell(page, /^Lena Fischer, Taking part: 4/).waitFor();

@@ -33,7 +33,7 @@ export class Rooms {
   readonly #checks: Checks;
   readonly #topics: readonly Topic[];
   readonly #rooms = new Map<string, Set<Listener>>();
-  /** Events up to here were sent, or are being sent to those who were in the room when that began. */
+  /** Events up to here were sent, or are being sent to everyone who was in the room when that began. */
   #cursor = 0;
   #wakes = 0;
   #sending: Promise<void> | null = null;

@@ -11,7 +11,7 @@ export const getQuery = operation({
   kind: "read",
   input: z.strictObject({ queryId: queryIdField }),
   output: QueryThread,
-  // "Is answering" ends by itself.
+  // "Is answering" ends after a few minutes.
   recheckMs: ({ answering }) => (answering.length > 0 ? 10_000 : null),
   policy: seesQuery,
   handle: async ({ found, actor, db, now }) => threadOf(db, found.row, actor, now),
