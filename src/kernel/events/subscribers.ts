@@ -60,7 +60,7 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
       clock,
       step: subscriber.where === "once" ? clusterStep(options, subscriber) : localStep(options, subscriber),
       failed: (error, retryInMs) =>
-        log("error", "a subscriber of the feed failed", {
+        log("error", "a subscriber of the event log failed", {
           subscriber: subscriber.name,
           retryInMs,
           err: error,
