@@ -1,5 +1,5 @@
 /**
- * How long one person waits for a page that is opened anew, in a real browser with a warm cache, and how much memory
+ * How long one person waits for a page that is opened from its address, in a real browser with a warm cache, and how much memory
  * all processes of the node use at rest afterwards. With `--against`, another checkout takes turns with this one.
  */
 import { mkdtemp, rm } from "node:fs/promises";

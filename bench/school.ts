@@ -93,12 +93,12 @@ async function indexBuilt(call: Call, school: MadeSchool, print: (line: string) 
   for (;;) {
     const state = await call<{
       position: number;
-      eventPosition: number;
+      feedPosition: number;
       entries: number;
       queuedFiles: number;
       bytes: number;
     }>(school.admin, "search.getIndexState", {});
-    if (state.position >= state.eventPosition && state.queuedFiles === 0) {
+    if (state.position >= state.feedPosition && state.queuedFiles === 0) {
       print(
         `search index: ${state.entries} entries, ${megabytes(state.bytes)}, ready ${((performance.now() - began) / 1_000).toFixed(1)} s later`,
       );

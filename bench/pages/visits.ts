@@ -4,7 +4,7 @@ import { type PersonKey, people } from "#app/demo/school.ts";
 import { present } from "#base/assert.ts";
 import { password } from "./school.ts";
 
-/** Opens a page anew. Returns the milliseconds from the start of the navigation. */
+/** Opens a page from its address. Returns the milliseconds from the start of the navigation. */
 export type Visit = () => Promise<number>;
 
 /** Runs in the page. Content is there in the first frame that has a heading and no placeholder. */

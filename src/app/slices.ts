@@ -1,6 +1,6 @@
 /** Every slice, in the order in which their schemas are created. */
 import type { Slice } from "#kernel/declare/slice.ts";
-import { kernelMigrations } from "#kernel/tables.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { accessSlice } from "#slices/access/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { calendarSlice } from "#slices/calendar/slice.ts";
@@ -41,4 +41,4 @@ export const slices = [
 ] as const satisfies readonly Slice[];
 
 /** The number of schema changes in this version of Lyceum. */
-export const schemaKnown = [...kernelMigrations, ...slices.flatMap((slice) => slice.migrations)].length;
+export const schemaKnown = migrationsOf(slices).length;

@@ -49,7 +49,7 @@ import { createRegistry, type RegisteredOperation, type Registry } from "./run/r
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
-import { kernelMigrations } from "./tables.ts";
+import { migrationsOf } from "./tables.ts";
 
 export interface KernelParts {
   readonly store: Store;
@@ -253,9 +253,4 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     });
   }
   return kernel;
-}
-
-/** The schema of a kernel with these slices, in the order of its migrations. */
-export function migrationsOf(slices: readonly Slice[]): Slice["migrations"] {
-  return [...kernelMigrations, ...slices.flatMap((slice) => slice.migrations)];
 }

@@ -4,7 +4,7 @@ import { keyringMigrations } from "./access/keyring.ts";
 import { openingMigrations } from "./access/restored-copy.ts";
 import { auditMigrations } from "./audit/audit.ts";
 import { idempotencyMigrations } from "./audit/idempotency-records.ts";
-import type { TableFacts } from "./declare/slice.ts";
+import type { Slice, TableFacts } from "./declare/slice.ts";
 import { eventLogMigrations, jobQueuesMigration } from "./events/event-log-tables.ts";
 import { blobMigrations } from "./files/blob-holds.ts";
 
@@ -31,3 +31,8 @@ export const kernelTables: Readonly<Record<string, TableFacts>> = {
   kernel_keys: { personal: [] },
   kernel_openings: { personal: [] },
 };
+
+/** The schema of a kernel with these slices, in the order of its migrations. */
+export function migrationsOf(slices: readonly Slice[]): Slice["migrations"] {
+  return [...kernelMigrations, ...slices.flatMap((slice) => slice.migrations)];
+}

@@ -14,7 +14,7 @@ after(async () => {
   await demo.close();
 });
 
-/** For each page, the reads that must wait for the person's role in the course. All others start at once. */
+/** For each page, the reads that must wait for the person's role in the course. All others start immediately. */
 const secondRounds = {
   "home-student": [],
   "contents-student": ["list-recent-reading"],

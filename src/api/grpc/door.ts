@@ -68,7 +68,7 @@ export function createGrpcDoor(options: GrpcDoorOptions): GrpcDoor {
     "stream",
     (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _flags: number, rawHeaders: string[]) => {
       if (calls !== null) return calls.answer(stream, headers, rawHeaders);
-      // The client can give up while the call waits.
+      // The client can cancel while the call waits.
       stream.on("error", () => {});
       load()
         .then(({ answer }) => {

@@ -12,7 +12,7 @@ import { holdsNobody } from "../declare/person-life.ts";
 import { signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { BlobTables } from "../files/blob-holds.ts";
-import { migrationsOf } from "../kernel.ts";
+import { migrationsOf } from "../tables.ts";
 import { openTestKernel, personToken } from "../testing.ts";
 import { importer } from "./importer.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";

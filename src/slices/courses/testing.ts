@@ -9,7 +9,7 @@ import type { JsonObject } from "#base/json.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import type { Decision } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { migrationsOf } from "#kernel/kernel.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { identitySlice } from "../identity/slice.ts";
 import { type CourseAccess, coursesTaughtBy } from "./api.ts";

@@ -2,7 +2,7 @@
 import type { TestContext } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import type { TestEngine } from "#engines/store/testing/each-engine.ts";
-import { migrationsOf } from "#kernel/kernel.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, type TestKernel, type TestKernelOptions } from "#kernel/testing.ts";
 import { type BuiltSchool, buildSchool } from "./fixtures.ts";
 import type { TaughtCourse } from "./schema.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
-import { migrationsOf } from "#kernel/kernel.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { coursesTaughtBy } from "../courses/api.ts";
 import { coursesSlice } from "../courses/slice.ts";

@@ -3,7 +3,7 @@ import type { NextStep, ProgressCount, ProgressItem } from "./schema.ts";
 
 type Parts = Pick<ProgressCount, "read" | "materials" | "handedIn" | "assignments">;
 
-/** Each material and piece of work counts as one. Rounded down, so that 100% means everything. */
+/** Each material and activity counts as one. Rounded down, so that 100% means everything. */
 export function withPercent(parts: Parts): ProgressCount {
   const all = parts.materials + parts.assignments;
   const done = parts.read + parts.handedIn;

@@ -14,7 +14,7 @@ export const getIndexState = operation({
       position: z
         .int()
         .meta({ description: "The position of the index in the feed. -1 while it's being built." }),
-      eventPosition: z.int().meta({ description: "The latest position in the feed." }),
+      feedPosition: z.int().meta({ description: "The latest position in the feed." }),
       entries: z
         .int()
         .meta({ description: "The number of pages, sections, answers and other texts in the index." }),
@@ -27,5 +27,5 @@ export const getIndexState = operation({
     .meta({ id: "IndexState" }),
   policy: hasRole("admin"),
   prepare: async ({ textIndex }) => ({ position: textIndex.knownPosition, ...(await textIndex.status()) }),
-  handle: async ({ db, facts }) => ({ ...facts, eventPosition: await eventLogEnd(db) }),
+  handle: async ({ db, facts }) => ({ ...facts, feedPosition: await eventLogEnd(db) }),
 });

@@ -17,7 +17,7 @@ export interface GradedWork {
   readonly hidesNames: boolean;
 }
 
-/** What we know about one student and one piece of work. */
+/** What we know about one student and one activity. */
 export interface StudentMark {
   /** Null if not graded. */
   readonly hundredths: number | null;
@@ -46,7 +46,7 @@ export const unmarked: StudentMark = {
   ownMissingAfter: null,
 };
 
-/** The key for one student and one piece of work in a map. */
+/** The key for one student and one activity in a map. */
 export function markKey(workId: string, studentId: string): string {
   return `${workId} ${studentId}`;
 }
@@ -85,7 +85,7 @@ export interface GradeSource {
   readonly about: Subject;
   /** The page where it's graded. */
   gradingPath(address: SubjectAddress): string;
-  /** A column for each piece of work that students can see. */
+  /** A column for each activity that students can see. */
   columns(database: Database, courseId: string): Promise<readonly GradedWork[]>;
   /** The grades of one to a few hundred students, by `markKey`. The gradebook hides unreleased and anonymous ones. */
   marks(

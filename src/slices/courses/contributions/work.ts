@@ -4,7 +4,7 @@ import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Subject } from "./subject.ts";
 
-/** How far a student is with a piece of work. */
+/** How far a student is with an activity. */
 export const WorkState = z
   .enum(["upcoming", "to_do", "draft", "handed_in", "late", "graded", "missing", "closed"])
   .meta({
@@ -13,7 +13,7 @@ export const WorkState = z
   });
 export type WorkState = z.output<typeof WorkState>;
 
-/** A piece of work, for one student. */
+/** An activity, for one student. */
 export interface OwnWork {
   readonly id: string;
   readonly courseId: string;
@@ -32,7 +32,7 @@ export interface OwnWork {
 
 /** A student's work, without what is graded anonymously. */
 export interface StudentWork {
-  /** Pieces of work for this student, without excused ones. */
+  /** Activities for this student, without excused ones. */
   readonly expected: number;
   readonly handedIn: number;
   readonly late: number;
@@ -44,7 +44,7 @@ export interface StudentWork {
 
 export interface CourseWork {
   readonly students: ReadonlyMap<string, StudentWork>;
-  /** Anonymous pieces of work that are left out. */
+  /** Anonymous activities that are left out. */
   readonly unnamed: number;
 }
 
