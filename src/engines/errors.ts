@@ -12,6 +12,15 @@ export class Unavailable extends Error {
   }
 }
 
+/** This node has no space for a file. Another node may have. */
+export class NoDiskSpace extends Unavailable {
+  constructor() {
+    super("There isn't enough disk space on the server for this file. Try again once there is.", {
+      retryAfterMs: 30_000,
+    });
+  }
+}
+
 /** Commands run on another node: the one named, or one that is still to be elected. Nothing was done here. */
 export class NotLeader extends Unavailable {
   readonly leaderId: string | null;

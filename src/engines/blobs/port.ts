@@ -40,7 +40,7 @@ export interface BlobStore {
   /**
    * Starts an upload. If its owner has too many unfinished ones, the longest inactive one is deleted. Throws
    * `BlobError` `too_large` if `bytesExpected` is over the limit for a file or the owner's share of the disk, `too_many`
-   * if all others are receiving bytes right now, and `Unavailable` if the disk has no space for it.
+   * if all others are receiving bytes right now, and `NoDiskSpace` if the disk has no space for it.
    */
   beginUpload(options: {
     readonly owner: string;

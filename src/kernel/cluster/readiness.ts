@@ -74,7 +74,7 @@ export function createReadiness(parts: {
     else if (behind > behindEntriesMax)
       unreadable = `This node is ${behind} entries behind the others and is catching up.`;
     else if (misses > 0)
-      unreadable = `This node is ${misses} entries behind the others and can't catch up: ${trouble}`;
+      unreadable = `This node is ${misses} entries behind the others and can't catch up: ${trouble}.`;
     else unreadable = null;
     return unreadable;
   }

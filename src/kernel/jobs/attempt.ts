@@ -1,6 +1,6 @@
 /** One attempt at a job: runs it, renews its lease while it's alive, and reports how it ended. */
 import type { JsonObject } from "#base/json.ts";
-import { Unavailable } from "#engines/errors.ts";
+import { NoDiskSpace, Unavailable } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { passes } from "../cluster/failover.ts";
 import { type AnyNodeRun, FinalFailure, type Job, type JobRun } from "../declare/job.ts";
@@ -26,6 +26,8 @@ export interface AttemptOptions extends StepParts {
   readonly position: () => number;
   /** Called when the work is done and its result is on the way. */
   readonly onFinishing: () => void;
+  /** Leaves this kind of job to the other nodes for a while. */
+  readonly pause: (job: Job, ms: number) => void;
   readonly services: Services;
   readonly log: Log;
 }
@@ -86,6 +88,12 @@ export class Attempt {
     const { lease, job } = this;
     const err: unknown = this.#abort.signal.reason ?? error;
     if (err instanceof Interrupted || passes(err)) return this.#deliver({ kind: "giveBack", lease });
+    // Such a node fails fastest, so it would take most jobs and use up their attempts.
+    if (err instanceof NoDiskSpace && job.where === "anyNode") {
+      this.#options.log("warn", "this node has too little disk space for a job", { jobId, job: job.name });
+      this.#options.pause(job, err.retryAfterMs);
+      return this.#deliver({ kind: "giveBack", lease });
+    }
     const isFinal = attempt >= job.attemptsMax || err instanceof FinalFailure;
     this.#options.log(isFinal ? "error" : "warn", "a job failed", { jobId, job: job.name, attempt, err });
     return this.#deliver({

@@ -4,6 +4,7 @@ import { type TestContext, test } from "node:test";
 import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
+import { NoDiskSpace } from "#engines/errors.ts";
 import { type Migration, type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { eventType } from "../declare/event.ts";
@@ -121,6 +122,22 @@ function inLane(runningMax: number, started: number[]): Job {
 }
 
 eachEngine("lanes and leases", (engine) => {
+  test("a node without disk space leaves a job to the others, and uses up no attempts", async (t) => {
+    const { runner, enqueue, job, results, clock } = await setUp(t, engine);
+    const error = new NoDiskSpace();
+    const run = t.mock.fn<Run>(() => Promise.reject(error));
+    const full = runner({ ...doubling(run), where: "anyNode" });
+    const id = await enqueue(7);
+    for (let round = 1; round <= 4; round++) {
+      clock.advance(error.retryAfterMs);
+      await full.settle();
+      assert.equal(run.mock.callCount(), round);
+    }
+    await runner({ ...doubling(), where: "anyNode" }).settle();
+    assert.deepEqual(await results(), [14]);
+    assert.equal((await job(id)).attempt, 1);
+  });
+
   test("a full lane doesn't hold up another", async (t) => {
     const { runner, enqueue, results } = await setUp(t, engine);
     const started: number[] = [];

@@ -56,6 +56,8 @@ export function createWorker(options: WorkerOptions): Background {
   const enqueueScheduled = createScheduler(options, options.jobs);
   const selectDue = dueQuery(options.jobs);
   const attempts = new Set<Attempt>();
+  const pausedUntil = new Map<Job, number>();
+  const isPaused = (job: Job) => clock.monotonic() < (pausedUntil.get(job) ?? 0);
   const subscriptions: (() => void)[] = [];
   let position = 0;
   let endedCount = 0;
@@ -66,6 +68,7 @@ export function createWorker(options: WorkerOptions): Background {
     ...options,
     position: () => position,
     onFinishing: () => loop.wake(),
+    pause: (job, ms) => void pausedUntil.set(job, clock.monotonic() + ms),
     async dispatch(request) {
       const answer = await dispatch(request);
       position = Math.max(position, answer.position);
@@ -128,7 +131,7 @@ export function createWorker(options: WorkerOptions): Background {
       .map(([lane, inLane]) => ({
         lane: lane.name,
         names: inLane
-          .filter((job) => value.due[0]?.[job.name] !== null && mayRun(job))
+          .filter((job) => value.due[0]?.[job.name] !== null && mayRun(job) && !isPaused(job))
           .map(({ name }) => name),
         free: freeIn(lane),
       }))

@@ -16,7 +16,7 @@ import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { uuidPattern, uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
-import { Unavailable } from "#engines/errors.ts";
+import { NoDiskSpace, Unavailable } from "#engines/errors.ts";
 import { cleanFileName } from "../file-name.ts";
 import {
   BlobError,
@@ -527,11 +527,7 @@ class LocalBlobStore implements LocalBlobs {
 
   async #demandRoom(bytes: number): Promise<void> {
     const free = await this.#files.freeBytes(this.#paths.uploads);
-    if (free >= bytes + this.#limits.diskReserveBytes) return;
-    throw new Unavailable(
-      "There isn't enough disk space on the server for this file. Try again once there is.",
-      { retryAfterMs: 30_000 },
-    );
+    if (free < bytes + this.#limits.diskReserveBytes) throw new NoDiskSpace();
   }
 
   #demandOpen(): void {
