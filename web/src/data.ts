@@ -22,6 +22,7 @@ import type {
 } from "./contract.ts";
 import type { Reader } from "./head-start/head-start.ts";
 import { takeAnswer } from "./head-start/run.ts";
+import { isHeld } from "./live/editing.ts";
 import { LiveQueries } from "./live/live-queries.ts";
 import { askIfSignedOut } from "./session.ts";
 
@@ -36,6 +37,7 @@ export const queryClient = new QueryClient({
       networkMode: "always",
       // Each call already retries.
       retry: false,
+      refetchOnWindowFocus: ({ state }) => !isHeld(state.data),
       refetchInterval: ({ state }) => isAway(state.error) && askAgainMs,
     },
   },

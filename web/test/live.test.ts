@@ -78,3 +78,70 @@ test("where sockets are blocked, server-sent events take over", async () => {
   await linkTo(page, "Without a socket").waitFor();
   await post(page, "Still from here");
 });
+
+test("coming back from another tab doesn't let an open form overwrite a change", async () => {
+  const { moduleId, version } = await demo.call<{ moduleId: string; version: number }>(
+    "ines",
+    "courses.createModule",
+    { courseId, title: "Comets" },
+  );
+  const page = await (await demo.profileOf("ines")).newPage();
+  await openSettled(page, `/courses/${courseId}`);
+  await page.getByRole("button", { name: say("actionsFor", { name: "Comets" }) }).click();
+  await page.getByRole("menuitem", { name: say("rename") }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("textbox").fill("Mine");
+  await demo.call("ines", "courses.updateModule", { moduleId, version, title: "Theirs" });
+
+  await page.clock.setSystemTime(Date.now() + 60_000);
+  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange", { bubbles: true })));
+  await assert.rejects(page.getByText("Theirs").waitFor({ timeout: 1_000 }));
+  await dialog.getByRole("button", { name: say("save") }).click();
+  await dialog.getByText(say("error.refused")).waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByRole("heading", { name: "Theirs" }).waitFor();
+  await page.close();
+});
+
+test("a page still follows something that was hidden for a while", async () => {
+  const { items } = await demo.call<{ items: { materialId: string; title: string; version: number }[] }>(
+    "ines",
+    "materials.getCourseContents",
+    { courseId },
+  );
+  const { materialId, version } = items.find(({ title }) => title === "Orion") ?? assert.fail();
+  const page = await (await demo.profileOf("mira")).newPage();
+  await openSettled(page, `/courses/${courseId}/materials/${materialId}`);
+  const refused = page.waitForResponse((response) => response.status() === 404);
+  await demo.call("ines", "materials.updateMaterial", { materialId, version, published: false });
+  await refused;
+  // Long enough for the page to tell the node what it still follows.
+  await page.waitForTimeout(500);
+  await demo.call("ines", "materials.updateMaterial", {
+    materialId,
+    version: version + 1,
+    published: true,
+    title: "Orion again",
+  });
+  await page.getByRole("heading", { name: "Orion again" }).waitFor();
+  await page.close();
+});
+
+test("an answer that arrives doesn't move the field that someone types in", async () => {
+  const { items } = await demo.call<{ items: { queryId: string }[] }>("ines", "queries.getQueries", {
+    courseId,
+  });
+  const queryId = items[0]?.queryId;
+  const page = await (await demo.profileOf("ines", { height: 700 })).newPage();
+  await openSettled(page, `/courses/${courseId}/queries/${queryId}`);
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  const field = page.getByLabel(say("query.answerLabel"));
+  await field.fill("Half a thought");
+  const top = () => field.evaluate((element) => element.getBoundingClientRect().top);
+  const begun = await top();
+  await demo.call("tomas", "queries.answerQuery", { queryId, body: "A faster answer" });
+  await page.getByText("A faster answer").waitFor();
+  assert.ok(Math.abs((await top()) - begun) < 2);
+  assert.equal(await page.locator(":focus").inputValue(), "Half a thought");
+  await page.close();
+});

@@ -137,7 +137,7 @@ export class LiveQueries {
     if (!isHeld(query.state.data)) void this.#load(query);
   }
 
-  /** Loads the query if it's outdated. A load that has begun ends first, or frequent changes would starve it. */
+  /** Loads an outdated or failed query. A load that has begun ends first, or frequent changes would starve it. */
   #load(query: Query): Promise<void> {
     const load = async () => {
       await query.promise?.catch(() => undefined);
@@ -146,15 +146,17 @@ export class LiveQueries {
         const shown = this.#answers.get(query)?.get(answer.input.cursor);
         return !isRefused && shown !== undefined && shown.digest !== digest;
       });
-      if (isOutdated) await this.#client.invalidateQueries({ predicate: (each) => each === query });
+      if (isOutdated || query.state.status === "error")
+        await this.#client.invalidateQueries({ predicate: (each) => each === query });
     };
     const waiting = this.#waiting.get(query) ?? load();
     this.#waiting.set(query, waiting);
     return waiting;
   }
 
+  /** Also after a failed load: the page keeps its last answer, and what was hidden can come back. */
   #shownBy(query: Query): Answer[] {
-    const isLive = query.meta?.live === true && query.isActive() && query.state.status === "success";
+    const isLive = query.meta?.live === true && query.isActive();
     return isLive ? [...(this.#answers.get(query)?.values() ?? [])] : [];
   }
 
