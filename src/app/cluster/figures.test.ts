@@ -11,6 +11,15 @@ test("only a node that is running can be too slow", async () => {
   assert.equal(figures.cluster_follower_behind_seconds_max, 3);
 });
 
+test("a wrong clock and free disk space have metrics", async () => {
+  const nodes = [{ id: "a", isReachable: true, behindMs: 0, diskFreeBytes: 512, clockOffMs: 3_600_000 }];
+  const output = { nodes, concerns: [{ kind: "clock_ahead", durationMs: 3_600_000 }], answeredBy: "a" };
+  assert.partialDeepStrictEqual(
+    await clusterFigures({ callAs: async () => ({ output, replayed: false }) as never }),
+    { disk_free_bytes: 512, cluster_clock_ahead_seconds: 3_600, cluster_clocks_apart_seconds: 3_600 },
+  );
+});
+
 test("a node that answers no reads still gives its other metrics", async () => {
   const refusing = (error: Error) => ({ callAs: () => Promise.reject(error) });
   assert.deepEqual(await clusterFigures(refusing(new Unavailable("This node rebuilds its data."))), {});

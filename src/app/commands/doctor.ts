@@ -283,19 +283,20 @@ async function certificateFindings({ tlsCert, tlsKey }: Config): Promise<Finding
 async function portFinding(name: string, host: string, port: number, runs: boolean): Promise<Finding> {
   if (port === 0) return { level: "ok", message: `${name} uses any free port.` };
   const problem = await listenProblem(host, port);
+  // The service may have permission for a port that this account doesn't have.
+  if (runs && (problem === "EADDRINUSE" || problem === "EACCES"))
+    return { level: "ok", message: `Port ${port} (${name}) is used by this school, which is running.` };
   switch (problem) {
     case null:
       return { level: "ok", message: `Port ${port} (${name}) is free.` };
     case "EADDRINUSE":
-      return runs
-        ? { level: "ok", message: `Port ${port} (${name}) is used by this school, which is running.` }
-        : {
-            level: "warn",
-            message: `Port ${port} (${name}) is used by another program. Stop it, or choose another port.`,
-          };
+      return {
+        level: "warn",
+        message: `Port ${port} (${name}) is used by another program. Stop it, or choose another port.`,
+      };
     case "EACCES":
       return {
-        level: runs ? "ok" : "error",
+        level: "error",
         message: `This account can't use port ${port} (${name}). Choose one above 1023, or give the service permission.`,
       };
     default:
