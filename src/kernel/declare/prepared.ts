@@ -5,7 +5,7 @@
 
 import type { Compilable, CompiledQuery, Kysely } from "kysely";
 import { type Database, runCompiled, tablesOf } from "#engines/store/port.ts";
-import { noteQuery } from "../live/dependencies.ts";
+import { noteQuery } from "./query-trace.ts";
 
 /** The place of a parameter in a compiled query. */
 class Slot {

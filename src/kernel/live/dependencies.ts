@@ -5,6 +5,7 @@
 import { type OperationNode, sql } from "kysely";
 import { idColumn, rowKey } from "#engines/store/changes.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { type TracedQuery, traces } from "../declare/query-trace.ts";
 import { type IdColumns, type Source, sourcesOf } from "./query-sources.ts";
 
 /** A commit can only affect a query if it has a key (see `Changes`) from each of these lists. */
@@ -16,22 +17,9 @@ export const anyTable = "*";
 /** With more ids than this, it's cheaper to depend on the whole table. */
 const idsMax = 500;
 
-interface TracedQuery {
-  readonly node: OperationNode;
-  /** Replaces a placeholder with its value. */
-  readonly fill: (value: unknown) => unknown;
-}
-
 /** The ids that the rows can have, by column. Empty for all rows. */
 type Ids = ReadonlyMap<string, readonly string[]>;
 type AnyTables = Record<string, Record<string, unknown>>;
-
-const traces = new WeakMap<Database, TracedQuery[]>();
-
-/** Reports a query that was compiled earlier, which a trace can't see for itself. */
-export function noteQuery(database: Database, node: OperationNode, fill: TracedQuery["fill"]): void {
-  traces.get(database)?.push({ node, fill });
-}
 
 /** Traces reads for one schema. */
 export class Tracer {

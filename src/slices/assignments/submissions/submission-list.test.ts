@@ -81,8 +81,10 @@ eachCourse("the list of submissions", [assignmentsSlice], (built) => {
       assert.equal(best?.points, 4);
       const [first] = await walk({ assignmentId, sort: "state" });
       assert.equal(first?.state, "handed_in");
-      const [earliest] = await walk({ assignmentId, sort: "received" });
-      assert.equal(earliest?.state, "graded");
+      const byTime = await walk({ assignmentId, sort: "received" });
+      // The order of submitting could reveal who is who.
+      if (isAnonymous) assert.deepEqual(byTime, whole.items);
+      else assert.equal(byTime[0]?.state, "graded");
       const { test: kernel } = built();
       for (const { nextCursor } of [
         await must<List>("assistant", "listSubmissions", { assignmentId, filter: "missing", limit: 1 }),
