@@ -116,7 +116,7 @@ async function demandNothingElse(folder: string, contents: ReadonlySet<string>):
   assert.deepEqual(await readdir(join(folder, "uploads")), [], "nothing is left of uploads");
 }
 
-/** Starts a sender, kills it `afterMs` after it is ready, and returns what it was told until then. */
+/** Starts a sender, kills it `afterMs` after its first upload, and returns what it was told until then. */
 async function sendUntilKilled(
   folder: string,
   seed: number,
@@ -131,7 +131,7 @@ async function sendUntilKilled(
   const ready = Promise.withResolvers<void>();
   child.stdout.setEncoding("utf8").on("data", (text: string) => {
     output += text;
-    if (output.startsWith("ready\n")) ready.resolve();
+    if (output.includes("\nfinished ")) ready.resolve();
   });
   const closed = once(child, "close");
   void closed.then(() => ready.reject(new Error("the sender ended by itself")));
