@@ -11,8 +11,8 @@ import { findBrowser, noBrowser } from "../web/test/browser.ts";
 
 const root = join(import.meta.dirname, "..");
 const all = ["src", "test", "sim", "nemesis", "web"].map((folder) => `${folder}/**/*.test.ts`);
-/** Files that take longer are listed at the end, so that we notice when the tests get slow. */
-const slowFileMs = 10_000;
+/** The slowest files are listed at the end, so that we notice when the tests get slow. */
+const slowestListed = 10;
 
 /** Runs these files, prints the results, and returns the exit status. */
 export async function runTests(files: readonly string[]): Promise<number> {
@@ -30,8 +30,8 @@ export async function runTests(files: readonly string[]): Promise<number> {
     if (file !== undefined && counts.tests > counts.skipped) unfinished.delete(resolve(file));
   });
   for await (const text of events.compose(spec)) process.stdout.write(text);
-  for (const [file, ms] of [...durationsMs].sort(([, a], [, b]) => b - a))
-    if (ms > slowFileMs) say(`ℹ slow: ${file} took ${Math.round(ms / 1_000)} s`);
+  for (const [file, ms] of [...durationsMs].sort(([, a], [, b]) => b - a).slice(0, slowestListed))
+    say(`ℹ ${file} took ${Math.round(ms / 1_000)} s`);
   for (const file of unfinished)
     say(`✖ ${relative(root, file)} ran no test, or its process ended before its tests did`);
   return hasFailed || unfinished.size > 0 ? 1 : 0;

@@ -48,6 +48,7 @@ for (const [name, secondRound] of Object.entries(secondRounds))
     // Otherwise the page would do this, and load again what that changes.
     const subjectIds = path.match(/[0-9a-f-]{36}/g);
     if (who !== null && subjectIds !== null) await demo.call(who, "notices.markNoticesRead", { subjectIds });
+    if (who !== null) await demo.call(who, "progress.recordVisit", {});
     const settled = openSettled(page, path);
 
     await untilReads(page, 1);

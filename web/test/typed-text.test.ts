@@ -73,8 +73,8 @@ async function lostOn(page: Page, path: string, seen: Set<string>): Promise<stri
   const ways: Way[] = [[]];
   for (let way = ways.shift(); way !== undefined; way = ways.shift()) {
     if (!(await go(page, way))) {
-      // A press before this one has changed the page.
-      await visitSettled(page, path);
+      // A press before this one has changed the page, or left a toast that only a reload removes.
+      await openSettled(page, path);
       if (!(await go(page, way))) continue;
     }
     const form = await formOn(page);

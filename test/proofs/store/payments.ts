@@ -12,7 +12,7 @@ interface Tables {
 const accounts = 50;
 
 export const payments: Migration = {
-  name: "test/proofs/0001-payments",
+  name: "prove/0001-payments",
   up: (schema) => [
     schema
       .createTable("accounts")
