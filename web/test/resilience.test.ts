@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import type { Browser } from "playwright-core";
 import { say } from "./app-text.ts";
 import { launchBrowser } from "./browser.ts";
-import { type Demo, demoPassword, openDemo } from "./demo.ts";
+import { type Demo, demoPassword, openDemo, pagesOf } from "./demo.ts";
 
 let browser: Browser;
 let demo: Demo;
@@ -42,6 +42,31 @@ test("a command whose answer was lost is sent again under its key, and happens o
   assert.equal(new Set(keys).size, 1);
   const { items } = await demo.call<{ items: { code: string }[] }>("ines", "courses.listCourses", {});
   assert.equal(items.filter(({ code }) => code === "WEA-1").length, 1);
+  await context.close();
+});
+
+test("after a reload, a file only counts as incomplete if it didn't reach the draft", async () => {
+  const { path } = (await pagesOf(demo)).find(({ name }) => name === "contents-student") ?? assert.fail();
+  const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
+    courseId: path.split("/").at(-1),
+    title: "Two drawings",
+    pointsMax: 10,
+    filesMax: 2,
+    published: true,
+  });
+  const { page, context } = await demo.openAs("mira", `${path}/assignments/${assignmentId}`);
+  const file = { name: "thumb.md", mimeType: "text/markdown", buffer: Buffer.from("# Far\n") };
+  // The second file has the name of one that is already there.
+  for (const arrives of [true, false]) {
+    const sent = Promise.withResolvers<unknown>();
+    await page.route("**/add-draft-file", (route) => sent.resolve(arrives && route.fetch()));
+    await page.locator('input[type="file"]').setInputFiles(file);
+    await sent.promise;
+    await page.reload();
+    await page.getByText(say("submit.notYet")).waitFor();
+    const submit = page.getByRole("button", { name: say("submit.handIn"), exact: true });
+    assert.equal(await submit.isEnabled(), arrives);
+  }
   await context.close();
 });
 

@@ -39,7 +39,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
   });
   const { queue, items, pending: waiting } = uploads;
   const room = filesMax - draft.files.length - waiting;
-  const unfinished = useUnfinishedFiles(assignmentId, items);
+  const unfinished = useUnfinishedFiles(assignmentId, items, draft.files);
   const isEmpty = draft.files.length === 0 && written.text.trim() === "";
   const isIncomplete =
     waiting > 0 || unfinished.names.length > 0 || hasLeftovers({ assignment, draft, written });
