@@ -77,6 +77,7 @@ eachEngine("pages by id", (engine) => {
           const { value: page } = await store.read((database) => read(database, options));
           assert(page.items.length > 0 && page.items.length <= limit, "no page is empty or too long");
           seen.push(...page.items.map(({ id }) => id));
+          assert(seen.length <= order.length, "the pages end");
           cursor = page.nextCursor;
         }
         assert.deepEqual(seen, order, `pages of ${limit}`);
