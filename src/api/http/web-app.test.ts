@@ -35,7 +35,7 @@ test("any address of the app gives its page, asked for again each time", async (
   }
 });
 
-test("the school's address answers whoever asks, also without saying that a page is wanted", async () => {
+test("the school's address answers any client, even one that doesn't ask for HTML", async () => {
   const page = await door.get("/", asAnything);
   assert.equal(page.status, 200);
   assert.match(page.text, /the app/);

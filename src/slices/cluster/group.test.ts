@@ -96,7 +96,7 @@ test("anyone finds the nodes, and who leads, at every node", async (t) => {
   assert.equal((await ask("b", "getLeader", {})).leader, null);
 });
 
-test("a clock that is an hour off is named at every node, whoever leads; of two that differ neither", async (t) => {
+test("a clock that is an hour off is named at every node, whichever one leads; of two that differ neither", async (t) => {
   const { ask, at, setWrong } = await setUp(t);
   const concernsAt = async (id: string) => {
     await at(id).settle();
