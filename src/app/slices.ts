@@ -16,6 +16,7 @@ import { progressSlice } from "#slices/progress/slice.ts";
 import { queriesSlice } from "#slices/queries/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
+import { tutorSlice } from "#slices/tutor/slice.ts";
 
 const owners = [
   // Faculty sign-in returns the person's courses, but identity doesn't know courses.
@@ -32,6 +33,7 @@ const owners = [
   searchSlice,
   calendarSlice,
   progressSlice,
+  tutorSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

@@ -35,6 +35,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   notices: ["identity", "courses"],
   search: ["courses"],
   progress: ["identity", "courses", "observers", "materials", "queries", "grades"],
+  tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models"],
   access: ["identity", "courses"],
 };
 

@@ -1,0 +1,19 @@
+/** Files and photos that people ask about: added first, then sent with the question. */
+import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
+import type { TutorAttachmentsTable, TutorTables } from "../tables.ts";
+
+/** For a file that isn't the asker's, or is in another conversation. */
+export const unusableFile = {
+  field: "attachmentId",
+  message: "You can't use this file here. Attach it again.",
+};
+
+export const tutorFiles = textAttachments<TutorTables, TutorAttachmentsTable>({
+  table: "tutor_attachments",
+  unsent: { conversation_id: null, turn_id: null },
+  tooMany: {
+    code: "too_many_attachments",
+    message: `You've attached ${unsentFilesMax} files without asking about them. Unused files are deleted after a day.`,
+  },
+  unusable: unusableFile,
+});

@@ -1,0 +1,18 @@
+/** Conversations belong to the person who asked, and are erased with them. */
+import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import { tutorFiles } from "./conversations/attachments.ts";
+import type { TutorTables } from "./tables.ts";
+
+const eraseFile = rowErasureFor<TutorTables>()(async (step, [id = ""]) => {
+  const files = await tutorFiles.drop(step, { id });
+  step.count({ rows: files, files });
+  return false;
+});
+
+export const tutorPerson = personLifeFor<TutorTables>()({
+  tables: {
+    tutor_conversations: { key: ["id"], theirs: ["person_id"], shown: "Conversations with the tutor" },
+    tutor_turns: { key: ["id"], theirs: ["person_id"], shown: "Questions to the tutor" },
+    tutor_attachments: { key: ["id"], theirs: ["added_by"], shown: "Files for the tutor", erase: eraseFile },
+  },
+});
