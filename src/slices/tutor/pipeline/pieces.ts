@@ -1,0 +1,104 @@
+/** The pieces that an answer arrives in. */
+import { z } from "zod";
+import type { PieceSchema } from "#kernel/declare/stream.ts";
+import { StageName } from "./stage-names.ts";
+
+const number = z.int().positive().meta({ description: "The text refers to it as [1], [2] and so on." });
+
+export const Stage = z
+  .object({
+    name: StageName,
+    state: z.enum(["started", "done", "failed"]),
+    durationMs: z.int().nonnegative(),
+    detail: z.string().meta({ description: "What it found or decided. Can be empty." }),
+  })
+  .meta({ description: "A stage has started or ended. Those that have ended are the trace." });
+export type Stage = z.output<typeof Stage>;
+
+export const Citation = z
+  .object({
+    number,
+    role: z
+      .enum(["source", "further"])
+      .meta({ description: "Whether the text rests on it, or it's another place to look." }),
+    kind: z.string().meta({ description: "The kind of source, as in search." }),
+    sourceId: z.string(),
+    title: z.string(),
+    place: z.string().meta({ description: "Such as page=3, slide=2 or time=90. Can be empty." }),
+    heading: z.string(),
+    quote: z.string().meta({ description: "Plain text that was checked against the stored passage." }),
+    path: z.string().meta({ description: "The page that opens with the quote highlighted." }),
+  })
+  .meta({ description: "A place in the course." });
+export type Citation = z.output<typeof Citation>;
+
+export const OutsideSource = z
+  .object({ number, title: z.string(), url: z.string(), quote: z.string() })
+  .meta({ description: "A web page. It's not from the course." });
+export type OutsideSource = z.output<typeof OutsideSource>;
+
+export const Flag = z
+  .object({ claim: z.string() })
+  .meta({ description: "A sentence of the text that its sources don't support." });
+export type Flag = z.output<typeof Flag>;
+
+export const Choice = z
+  .object({ label: z.string(), question: z.string() })
+  .meta({ description: "A question that the student can ask next with one click." });
+export type Choice = z.output<typeof Choice>;
+
+export const Link = z
+  .object({ label: z.string(), path: z.string() })
+  .meta({ description: "A page of the school, such as an assignment or the grades." });
+export type Link = z.output<typeof Link>;
+
+export const Outcome = z.enum([
+  "quoted",
+  "written",
+  "closest",
+  "outside",
+  "hint",
+  "asked_back",
+  "not_in_materials",
+  "off_topic",
+  "no_materials",
+  "school_facts",
+  "distress",
+  "small_talk",
+  "declined",
+]);
+export type Outcome = z.output<typeof Outcome>;
+
+export const Verdict = z
+  .object({
+    outcome: Outcome,
+    offersInstructor: z.boolean().meta({ description: "Whether asking the instructor is the next step." }),
+    relevance: z.number().optional().meta({ description: "How close the course is in meaning, up to 1." }),
+    searchedFor: z
+      .string()
+      .optional()
+      .meta({ description: "The question as it was understood, after typos or for a follow-up." }),
+    hintLevel: z.int().positive().optional().meta({ description: "1: nudge, 2: hint, 3: similar example." }),
+    workId: z.string().optional().meta({ description: "The graded work that the question is about." }),
+  })
+  .meta({ description: "What kind of answer it was. Ends the answer." });
+export type Verdict = z.output<typeof Verdict>;
+
+export const answerPieces = {
+  stage: Stage,
+  text: z.string().meta({ description: "More of the answer, in Markdown. Quotations are block quotes." }),
+  restart: z
+    .object({ reason: z.string() })
+    .meta({ description: "Discard everything so far except the stages. Another answer follows." }),
+  citation: Citation,
+  outside: OutsideSource,
+  flag: Flag,
+  choice: Choice,
+  link: Link,
+  verdict: Verdict,
+};
+
+export type Piece = z.output<PieceSchema<typeof answerPieces>>;
+
+/** A part of the pipeline: it yields pieces, and can return something to its caller. */
+export type Pieces<Result = void> = AsyncGenerator<Piece, Result, undefined>;

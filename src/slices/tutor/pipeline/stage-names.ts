@@ -1,0 +1,47 @@
+/** The stages of an answer, and which of them a school or course can switch. */
+import { z } from "zod";
+
+/** The stages that can be switched, in the order they run. All of them need a chat model. */
+export const SwitchName = z.enum([
+  "follow_up",
+  "clarify",
+  "hyde",
+  "step_back",
+  "sub_questions",
+  "rerank",
+  "judge_evidence",
+  "web_search",
+  "write",
+  "judge_answer",
+]);
+export type SwitchName = z.output<typeof SwitchName>;
+
+export type StageSwitches = Readonly<Record<SwitchName, boolean>>;
+
+/** A stage is off until published results or `npm run eval` show that it helps. */
+export const defaultSwitches: StageSwitches = {
+  follow_up: true,
+  clarify: false,
+  hyde: true,
+  step_back: false,
+  sub_questions: false,
+  rerank: false,
+  judge_evidence: true,
+  web_search: false,
+  write: true,
+  judge_answer: true,
+};
+
+/** Everything that can appear in a trace. */
+export const StageName = z.enum([
+  "route",
+  "school_facts",
+  "retrieve",
+  "gate",
+  "merge",
+  "hint",
+  "quote",
+  "check_citations",
+  ...SwitchName.options,
+]);
+export type StageName = z.output<typeof StageName>;

@@ -1,0 +1,96 @@
+/** What `answer()` works with. The caller binds the tools to one person and one course. */
+import type { Clock } from "#base/clock.ts";
+import type { Link, Verdict } from "./pieces.ts";
+import type { StageSwitches } from "./stage-names.ts";
+
+export interface Passage {
+  readonly id: number;
+  readonly kind: string;
+  readonly sourceId: string;
+  readonly version: string;
+  readonly title: string;
+  readonly place: string;
+  readonly heading: string;
+  readonly text: string;
+  readonly markdown: string;
+  readonly score: number;
+  readonly cosine: number | null;
+}
+
+export interface Retrieved {
+  readonly passages: readonly Passage[];
+  readonly relevance: number | null;
+  readonly corrected: string | null;
+  readonly idf: ReadonlyMap<string, number>;
+  readonly isIndexing: boolean;
+}
+
+/** The kind of the passages that instructors wrote as answers. Their title is the question. */
+export const courseAnswerKind = "course_answer";
+
+export interface Tools {
+  readonly clock: Pick<Clock, "now" | "monotonic">;
+  readonly signal: AbortSignal;
+  /** The best passages that the person may read, best first. */
+  retrieve(question: string, limit: number): Promise<Retrieved>;
+  /** Those of the passages that are stored unchanged, and that the person may read right now. */
+  stillReadable(passages: readonly Passage[]): Promise<readonly Passage[]>;
+  /** The page that opens at a passage, with a quote highlighted. */
+  pathOf(passage: Passage, quote: string): string;
+  /** The titles of the first few materials that the person may read. Empty if there are none. */
+  topics(): Promise<readonly string[]>;
+  schoolFacts(): Promise<SchoolFacts>;
+}
+
+/** What the school knows about the course, as this person may see it. */
+export interface SchoolFacts {
+  readonly timeZone: string;
+  readonly instructors: readonly string[];
+  readonly work: readonly WorkFact[];
+  /** The grade so far, such as "87% (B+)". Null if there is none or it's hidden. */
+  readonly total: string | null;
+  readonly paths: Readonly<Record<"work" | "grades", Link["path"]>>;
+}
+
+export interface WorkFact {
+  readonly title: string;
+  readonly path: string;
+  /** With the student's extension, if any. */
+  readonly dueAt: number | null;
+  readonly submittedAt: number | null;
+  /** The released grade, such as "8 of 10". */
+  readonly grade: string | null;
+}
+
+/** An earlier question of the conversation. */
+export interface Turn {
+  readonly question: string;
+  readonly answer: string;
+  readonly verdict: Verdict | null;
+}
+
+/** Graded work that is open for the student. */
+export interface GradedWork {
+  readonly id: string;
+  readonly title: string;
+  readonly text: string;
+  readonly mode: "full" | "hints" | "off";
+  /** The highest level of hint that the student got for it, in any conversation. 0 at first. */
+  readonly hintLevel: number;
+}
+
+export interface AnswerOptions {
+  readonly courseTitle: string;
+  /** Without it, `defaultSwitches`. */
+  readonly switches?: StageSwitches | undefined;
+  /** Oldest first. */
+  readonly history?: readonly Turn[] | undefined;
+  /** The text of an attached file or photo. */
+  readonly attachmentText?: string | undefined;
+  readonly selectedText?: string | undefined;
+  /** The material that is open beside the chat. */
+  readonly materialId?: string | undefined;
+  readonly gradedWork?: readonly GradedWork[] | undefined;
+  /** Whom students in distress can talk to, in the school's words. */
+  readonly supportContact?: string | undefined;
+}
