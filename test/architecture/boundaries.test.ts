@@ -211,7 +211,13 @@ test("each event is declared once, and emitted by the slice that declares it", (
 /**
  * Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them.
  */
-const sharedWithWeb = ["src/base/plain-text.ts", "src/base/stream-events.ts", "src/base/typed-number.ts"];
+const sharedWithWeb = [
+  "src/base/markdown-blocks.ts",
+  "src/base/place-address.ts",
+  "src/base/plain-text.ts",
+  "src/base/stream-events.ts",
+  "src/base/typed-number.ts",
+];
 
 test("the web app takes only types from the one file that app offers, and the rules that both share", () => {
   assert.deepEqual(

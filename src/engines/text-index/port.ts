@@ -12,6 +12,8 @@ export interface IndexEntry {
   readonly heading: string;
   /** Can be long. The index splits it. */
   readonly body: string;
+  /** The passage as in the material, with its code, formulas and pictures. */
+  readonly markdown?: string;
 }
 
 export interface Source {

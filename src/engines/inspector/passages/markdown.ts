@@ -1,0 +1,35 @@
+/** Markdown files and typed pages. Each passage opens at its heading. */
+import { markdownBlocks } from "#base/markdown-blocks.ts";
+import { plainText } from "#base/plain-text.ts";
+import type { IndexEntry } from "#engines/text-index/port.ts";
+import { type Block, rowBlocks } from "./blocks.ts";
+import { passagesOfBlocks } from "./passages.ts";
+
+/** The passages of a Markdown text. */
+export function passagesOf(markdown: string): IndexEntry[] {
+  return [...passagesOfBlocks(blocksOfMarkdown(markdown))];
+}
+
+export function* blocksOfMarkdown(markdown: string): Generator<Block> {
+  let headings = 0;
+  for (const block of markdownBlocks(markdown)) {
+    if (block.kind === "heading") headings++;
+    const place = headings === 0 ? "" : `heading=${headings}`;
+    if (block.kind === "heading")
+      yield { kind: "heading", place, level: block.level, title: plainText(block.title) };
+    else if (block.kind === "code") yield { kind: "code", place, language: block.language, code: block.code };
+    else if (block.kind === "text") yield { kind: "text", place, markdown: block.source };
+    else
+      yield* rowBlocks(
+        block.source
+          .split("\n")
+          .toSpliced(1, 1)
+          .map((row) => ({ place, cells: cellsOf(row) })),
+      );
+  }
+}
+
+function cellsOf(row: string): string[] {
+  const inner = row.trim().replace(/^\||(?<!\\)\|$/g, "");
+  return inner.split(/(?<!\\)\|/).map((cell) => cell.replaceAll("\\|", "|"));
+}

@@ -1,0 +1,152 @@
+/**
+ * Joins blocks into passages: long enough to make sense alone, short enough for an embedding model. A passage never
+ * crosses a heading or a page, so that its place is exact.
+ */
+import { plainText } from "#base/plain-text.ts";
+import type { IndexEntry } from "#engines/text-index/port.ts";
+import { type Block, rowText } from "./blocks.ts";
+
+const wordsMin = 60;
+const wordsMax = 220;
+/** Text without spaces, such as Chinese, is measured by its letters. */
+const lettersPerWordMax = 10;
+/** Only longer code is split, between its lines. */
+const codeLettersMax = 4_000;
+const titleLettersMax = 200;
+
+/** A block, or a part of a long one. */
+interface Piece {
+  readonly place: string;
+  readonly text: string;
+  readonly markdown: string;
+  readonly words: number;
+  readonly isCode: boolean;
+  /** For a row, the first two lines of its table. */
+  readonly tableHead: string;
+}
+
+/** The passages of a file. A heading with nothing below it has an empty one, so that search finds it. */
+export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry> {
+  let path: Extract<Block, { kind: "heading" }>[] = [];
+  let pieces: Piece[] = [];
+  let words = 0;
+  let isBare = false;
+  function* takeDownTo(wordsLeft: number): Generator<IndexEntry> {
+    while (words > wordsLeft) {
+      const taken = pieces.slice(0, nextLength(pieces, words));
+      pieces = pieces.slice(taken.length);
+      words -= wordsIn(taken);
+      yield passageOf(taken, path);
+    }
+  }
+  for (const block of blocks) {
+    if (block.kind === "heading") {
+      yield* takeDownTo(0);
+      if (isBare && block.level <= (path.at(-1)?.level ?? 0)) yield passageOf([], path);
+      const title = block.title.slice(0, titleLettersMax);
+      path = [...path.filter(({ level }) => level < block.level), { ...block, title }];
+      isBare = title !== "";
+      continue;
+    }
+    if (block.place.startsWith("page=") && block.place !== pieces[0]?.place) yield* takeDownTo(0);
+    for (const piece of piecesOf(block)) {
+      if (piece.text.trim() === "") continue;
+      isBare = false;
+      pieces.push(piece);
+      words += piece.words;
+      yield* takeDownTo(2 * wordsMax);
+    }
+  }
+  yield* takeDownTo(0);
+  if (isBare) yield passageOf([], path);
+}
+
+/** How many pieces the next passage gets. Passages have about the same size, so that the last is no scrap. */
+function nextLength(pieces: readonly Piece[], words: number): number {
+  const aim = words / Math.ceil(words / wordsMax);
+  let taken = 0;
+  for (const [at, piece] of pieces.entries()) {
+    // Code stays with the text that introduces it.
+    const isIntroduced = piece.isCode && pieces[at - 1]?.isCode === false;
+    const isFull = taken + piece.words > wordsMax && !(isIntroduced && taken < wordsMin);
+    if (at > 0 && (isFull || (taken + piece.words / 2 > aim && taken >= wordsMin && !isIntroduced)))
+      return at;
+    taken += piece.words;
+  }
+  return pieces.length;
+}
+
+function passageOf(pieces: readonly Piece[], path: readonly { title: string; place: string }[]): IndexEntry {
+  let body = "";
+  let markdown = "";
+  for (const [at, piece] of pieces.entries()) {
+    const isNextRow = piece.tableHead !== "" && piece.tableHead === pieces[at - 1]?.tableHead;
+    const gap = at === 0 ? "" : isNextRow ? "\n" : "\n\n";
+    body += gap + piece.text;
+    markdown += gap + (isNextRow ? "" : piece.tableHead) + piece.markdown;
+  }
+  const heading = [...new Set(path.map(({ title }) => title))].filter((title) => title !== "").join(" › ");
+  return { place: (pieces[0] ?? path.at(-1))?.place ?? "", title: "", heading, body, markdown };
+}
+
+function piecesOf(block: Exclude<Block, { kind: "heading" }>): Piece[] {
+  const { place } = block;
+  const piece = (text: string, markdown: string, tableHead = ""): Piece => {
+    return { place, text, markdown, tableHead, words: sizeOf(markdown, text), isCode: block.kind === "code" };
+  };
+  if (block.kind === "code")
+    return split(
+      withoutIndent(block.code),
+      [/(?<=\n\n)/, /(?<=\n)/],
+      (code) => code.length / codeLettersMax,
+    ).map((code) => piece(code.trimEnd(), fenced(code.trimEnd(), block.language)));
+  if (block.kind === "text") {
+    const seams = [/(?<=\n)(?=[-*+] |\d{1,9}[.)] )/, /(?<=[.!?]\s|[。！？])/, /(?<=\s)/];
+    return split(block.markdown, seams, (text) => sizeOf(text) / wordsMax).map((part) =>
+      piece(plainText(part).trim(), part.trimEnd()),
+    );
+  }
+  const { head, cells } = block;
+  const columns = head.length < cells.length ? cells : head;
+  const line = (of: readonly string[]) =>
+    `| ${columns.map((_, at) => (of[at] ?? "").replaceAll("|", "\\|")).join(" | ")} |`;
+  const row = piece(rowText(head, cells), line(cells), `${line(head)}\n|${"---|".repeat(columns.length)}\n`);
+  return row.words <= wordsMax ? [row] : piecesOf({ kind: "text", place, markdown: cells.join("; ") });
+}
+
+/** Splits a text at the coarsest seams that make it fit. `shareOf` is 1 for a part that is full. */
+function split(text: string, seams: readonly RegExp[], shareOf: (text: string) => number): string[] {
+  const whole = shareOf(text);
+  if (whole <= 1) return [text];
+  const [seam, ...finer] = seams;
+  if (seam === undefined) return text.match(/[\s\S]{1,1000}/gu) ?? [];
+  const aim = whole / Math.ceil(whole);
+  const parts: string[] = [];
+  let filled = 1;
+  for (const unit of text.split(seam).flatMap((each) => split(each, finer, shareOf))) {
+    const share = shareOf(unit);
+    const fits = filled < aim && filled + share <= 1;
+    parts.push((fits ? parts.pop() : "") + unit);
+    filled = (fits ? filled : 0) + share;
+  }
+  return parts;
+}
+
+const wordsIn = (pieces: readonly Piece[]) => pieces.reduce((sum, { words }) => sum + words, 0);
+
+function sizeOf(markdown: string, text = markdown): number {
+  const letters = Math.max(markdown.length, text.length);
+  return Math.max(text.match(/\S+/g)?.length ?? 0, Math.floor(letters / lettersPerWordMax), 1);
+}
+
+function withoutIndent(code: string): string {
+  const lines = code.split("\n");
+  const indents = lines.map((line) => line.search(/\S/)).filter((indent) => indent >= 0);
+  const shared = indents.reduce((least, indent) => Math.min(least, indent), code.length);
+  return lines.map((line) => line.slice(shared)).join("\n");
+}
+
+function fenced(code: string, language: string): string {
+  const fence = "`".repeat(Math.max(2, ...(code.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
+  return `${fence}${language}\n${code}\n${fence}`;
+}
