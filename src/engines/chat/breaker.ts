@@ -1,0 +1,47 @@
+/** A circuit breaker (Nygard, Release It!): after a server has failed, calls fail immediately for a while. */
+import type { Clock } from "#base/clock.ts";
+import { type FailureKind, ModelFailure } from "./port.ts";
+
+/** How long calls are refused before one of them tries again. */
+export const pauseMs = 15_000;
+
+/** Failures of the server. The others can be caused by one request, which must not lock out everyone else. */
+const outages: readonly FailureKind[] = ["down", "slow", "rate_limited", "unauthorized"];
+
+export class Breaker {
+  readonly #clock: Clock;
+  #outage: { readonly failure: ModelFailure; readonly until: number } | null = null;
+  #isTrying = false;
+  #successes = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Why a call would be refused now, or null. */
+  get failure(): ModelFailure | null {
+    if (this.#outage === null) return null;
+    return this.#isTrying || this.#clock.monotonic() < this.#outage.until ? this.#outage.failure : null;
+  }
+
+  /** Starts a call, or throws. Call the result when it ends, with its error if it has one. */
+  enter(): (error: unknown) => void {
+    if (this.failure !== null) throw this.failure;
+    const isTrial = this.#outage !== null;
+    if (isTrial) this.#isTrying = true;
+    const successes = this.#successes;
+    return (error) => {
+      if (isTrial) this.#isTrying = false;
+      if (!(error instanceof ModelFailure) || !outages.includes(error.kind)) return;
+      // A server that answered others in the meantime is only busy.
+      if (error.kind === "slow" && this.#successes > successes) return;
+      this.#outage = { failure: error, until: this.#clock.monotonic() + pauseMs };
+    };
+  }
+
+  /** The server has started to answer a call. */
+  succeeded(): void {
+    this.#outage = null;
+    this.#successes++;
+  }
+}

@@ -1,0 +1,66 @@
+/** Builds text and structured answers on top of any adapter. */
+import { z } from "zod";
+import type { JsonObject } from "#base/json.ts";
+import { type ChatMessage, type ChatModel, type ChatPiece, type Complete, ModelFailure } from "./port.ts";
+
+/** The model that features use. */
+export function chatModel(adapter: Complete, about: Pick<ChatModel, "name" | "seesImages">): ChatModel {
+  const complete: Complete = (completion, signal) =>
+    adapter(
+      about.seesImages ? completion : { ...completion, messages: completion.messages.map(withoutImages) },
+      signal,
+    );
+  return {
+    name: about.name,
+    seesImages: about.seesImages,
+    stream: ({ signal, ...completion }) => complete(completion, signal),
+    text: ({ signal, ...completion }) => textOf(complete(completion, signal)),
+    async object({ signal, schema, ...completion }) {
+      const jsonSchema = jsonSchemaOf(schema);
+      // Servers enforce a schema without showing it to the model, and some ignore it.
+      const system = `${completion.system}\n\nReply with JSON only, following this schema:\n${JSON.stringify(jsonSchema)}`;
+      const ask = (messages: readonly ChatMessage[]) =>
+        textOf(complete({ ...completion, system, messages, jsonSchema }, signal));
+      const text = await ask(completion.messages);
+      const first = schema.safeParse(jsonIn(text));
+      if (first.success) return first.data;
+      const repaired = await ask([
+        ...completion.messages,
+        { role: "assistant", text },
+        {
+          role: "user",
+          text: `That isn't valid:\n${z.prettifyError(first.error)}\nReply with the corrected JSON only.`,
+        },
+      ]);
+      const second = schema.safeParse(jsonIn(repaired));
+      if (second.success) return second.data;
+      throw new ModelFailure("malformed", z.prettifyError(second.error));
+    },
+  };
+}
+
+/** A Zod schema in the form that model servers take. */
+export function jsonSchemaOf(schema: z.ZodType): JsonObject {
+  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema);
+  return rest as JsonObject;
+}
+
+function withoutImages(message: ChatMessage): ChatMessage {
+  return message.role === "user" ? { role: "user", text: message.text } : message;
+}
+
+async function textOf(pieces: AsyncIterable<ChatPiece>): Promise<string> {
+  let text = "";
+  for await (const piece of pieces) if (piece.type === "text") text += piece.text;
+  return text;
+}
+
+/** Models like to put a code fence or a sentence around their JSON. */
+function jsonIn(text: string): unknown {
+  const end = Math.max(text.lastIndexOf("}"), text.lastIndexOf("]"));
+  try {
+    return JSON.parse(text.slice(text.search(/[{[]/), end + 1));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,62 @@
+/** Limits the time and length of every answer, so that no adapter has to. */
+import type { Clock } from "#base/clock.ts";
+import type { Breaker } from "./breaker.ts";
+import { type Complete, ModelFailure, thoughtTokensMax } from "./port.ts";
+
+/** The default wait for the first word. A local server may have to load its model first. */
+export const firstPieceMsDefault = 30_000;
+/** The longest silence in the middle of an answer. */
+export const silenceMsMax = 15_000;
+/** From the first word to the last. */
+const writingMsMax = 120_000;
+/** Real text has about four characters per token. */
+const charactersPerTokenMax = 12;
+
+/** Turns a slow, endless, empty or unfinished answer into a `ModelFailure`, and stops the model's work on it. */
+export function guarded(
+  adapter: Complete,
+  { clock, breaker, firstPieceMs }: { clock: Clock; breaker: Breaker; firstPieceMs: number },
+): Complete {
+  return async function* (completion, outer) {
+    outer.throwIfAborted();
+    const leave = breaker.enter();
+    const own = new AbortController();
+    const signal = AbortSignal.any([outer, own.signal]);
+    const failAfter = (ms: number) => clock.after(ms, () => own.abort(new ModelFailure("slow")));
+    let stopWaiting = failAfter(firstPieceMs);
+    let startedAt: number | null = null;
+    let hasContent = false;
+    let failure: unknown = null;
+    const tokensLeft = { answer: completion.tokensMax, thought: 2 * completion.tokensMax + thoughtTokensMax };
+    try {
+      for await (const piece of adapter(completion, signal)) {
+        // The time that the reader takes isn't the model's.
+        stopWaiting();
+        signal.throwIfAborted();
+        if (startedAt === null) breaker.succeeded();
+        startedAt ??= clock.monotonic();
+        if (piece.type === "end") {
+          if (!hasContent) throw new ModelFailure("malformed", "The answer was empty.");
+          yield piece;
+          return;
+        }
+        const text = piece.type === "toolCall" ? piece.call.name + piece.call.input : piece.text;
+        const part = piece.type === "thought" ? "thought" : "answer";
+        tokensLeft[part] -= text.length / charactersPerTokenMax;
+        if (tokensLeft[part] < 0 || clock.monotonic() - startedAt > writingMsMax)
+          throw new ModelFailure("endless");
+        hasContent ||= part === "answer" && text.trim() !== "";
+        yield piece;
+        stopWaiting = failAfter(part === "thought" ? firstPieceMs : silenceMsMax);
+      }
+      throw new ModelFailure("cut_off");
+    } catch (error) {
+      failure = signal.aborted ? signal.reason : error;
+      throw failure;
+    } finally {
+      stopWaiting();
+      own.abort();
+      leave(failure);
+    }
+  };
+}

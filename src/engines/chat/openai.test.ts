@@ -1,0 +1,153 @@
+import assert from "node:assert/strict";
+import test, { after, beforeEach } from "node:test";
+import { z } from "zod";
+import { ManualClock } from "#base/clock.ts";
+import { pauseMs } from "./breaker.ts";
+import { jsonSchemaOf } from "./chat-model.ts";
+import { firstPieceMsDefault, silenceMsMax } from "./guard.ts";
+import type { ChatRequest, FailureKind } from "./port.ts";
+import { serverModel } from "./server-model.ts";
+import { type Reply, startModelServer } from "./testing/model-server.ts";
+
+const server = await startModelServer();
+after(() => server.close());
+beforeEach(() => {
+  server.requests.length = 0;
+});
+
+const request: ChatRequest = {
+  system: "Be brief.",
+  messages: [{ role: "user", text: "Hi" }],
+  tokensMax: 20,
+  signal: new AbortController().signal,
+};
+const schema = z.object({ sum: z.number() });
+function script(...replies: Reply[]): void {
+  server.reply = () => replies.shift() ?? { status: 503 };
+}
+
+test("an answer arrives in pieces and ends with its usage", async () => {
+  script("Hello there.");
+  assert.deepEqual(await Array.fromAsync(server.model().stream(request)), [
+    { type: "text", text: "Hello " },
+    { type: "text", text: "there." },
+    { type: "end", isTruncated: false, usage: { inputTokens: 100, outputTokens: 10 } },
+  ]);
+});
+
+test("a model calls a tool and gets its result", async () => {
+  script({ toolCall: { name: "save", input: { sum: 5 } } }, "Saved.");
+  const tools = [{ name: "save", description: "Saves a sum.", input: jsonSchemaOf(schema) }];
+  const [piece] = await Array.fromAsync(server.model().stream({ ...request, tools }));
+  const call = { id: "call-1", name: "save", input: '{"sum":5}' };
+  assert.deepEqual(piece, { type: "toolCall", call });
+  const messages = [
+    { role: "assistant", text: "", toolCalls: [call] },
+    { role: "tool", callId: call.id, text: "done" },
+  ] as const;
+  await server.model().text({ ...request, tools, messages });
+  assert.match(JSON.stringify(server.requests[1]?.body), /"tool_call_id":"call-1","content":"done"/);
+});
+
+test("images only go to a model that sees them", async () => {
+  script("A cat.", "No idea.");
+  const messages = [
+    { role: "user", text: "What is it?", images: [{ mediaType: "image/png", base64: "AAAA" }] },
+  ] as const;
+  for (const seesImages of [true, false]) await server.model({ seesImages }).text({ ...request, messages });
+  assert.deepEqual(
+    server.requests.map(({ body }) => JSON.stringify(body).includes("data:image/png;base64,AAAA")),
+    [true, false],
+  );
+});
+
+test("it finds out once which fields and which form of structured output a server takes", async () => {
+  server.reply = ({ body }) => {
+    if ("max_tokens" in body)
+      return { status: 400, body: "Use max_completion_tokens instead of max_tokens." };
+    return JSON.stringify(body).includes("json_schema") ? { status: 500 } : '```json\n{"sum": 5}\n```';
+  };
+  const model = server.model();
+  for (const calls of [3, 4]) {
+    assert.deepEqual(await model.object({ ...request, schema }), { sum: 5 });
+    assert.equal(server.requests.length, calls);
+  }
+  assert.deepEqual(server.requests[3]?.body.response_format, {
+    type: "json_object",
+    schema: jsonSchemaOf(schema),
+  });
+  assert.equal(server.requests[3]?.body.max_completion_tokens, 20);
+});
+
+test("broken JSON is repaired once", async () => {
+  script('{"sum": ', { json: { sum: 5 } }, "Five.", { json: { sum: "five" } });
+  assert.deepEqual(await server.model().object({ ...request, schema }), { sum: 5 });
+  await assert.rejects(server.model().object({ ...request, schema }), { kind: "malformed" });
+});
+
+test("a reasoning model gets room for its thoughts, which aren't part of the answer", async () => {
+  script({ text: "<think>The solution is", end: "length" }, "<think>The solution is 5.</think> Try adding.");
+  assert.equal(await server.model().text(request), "Try adding.");
+  assert.deepEqual(
+    server.requests.map(({ body }) => body.max_tokens),
+    [20, 2020],
+  );
+});
+
+const failures: Record<string, [Reply, FailureKind]> = {
+  "an overloaded server": [{ status: 503 }, "down"],
+  "a rate limit": [{ status: 429 }, "rate_limited"],
+  "a redirect": [{ status: 307, headers: { location: "/v1/chat/completions" } }, "rejected"],
+  "a lost connection": [{ text: "It is", end: "cut" }, "cut_off"],
+  "an endless answer": [{ text: "and so on ", end: "endless" }, "endless"],
+  "an empty answer": [" ", "malformed"],
+  "a broken event": [{ status: 200, body: "data: {oops\n\n" }, "malformed"],
+};
+for (const [name, [reply, kind]] of Object.entries(failures))
+  test(`${name} fails as ${kind}, without a retry`, async () => {
+    script(reply);
+    await assert.rejects(server.model().text(request), { kind });
+    assert.equal(server.requests.length, 1);
+    await server.requests[0]?.closed;
+  });
+
+test("a failure never repeats the key", async () => {
+  server.reply = ({ headers }) => ({ status: 401, body: `Bad ${headers.authorization}` });
+  await assert.rejects(serverModel({ url: server.url, model: "m", key: "sk-secret" }).text(request), {
+    kind: "unauthorized",
+    detail: "HTTP 401: Bad Bearer [key]",
+  });
+});
+
+test("after a silent server, no one waits until one call has tried it again", async () => {
+  const clock = new ManualClock();
+  const model = server.model({ clock });
+  server.reply = () => {
+    clock.advance(firstPieceMsDefault);
+    return { text: "", end: "hang" };
+  };
+  for (const _call of [1, 2]) await assert.rejects(model.text(request), { kind: "slow" });
+  assert.equal(server.requests.length, 1);
+  clock.advance(pauseMs);
+  server.reply = () => "Back.";
+  const outcomes = async () =>
+    (await Promise.allSettled([model.text(request), model.text(request)])).map(({ status }) => status);
+  assert.deepEqual(await outcomes(), ["fulfilled", "rejected"]);
+  assert.deepEqual(await outcomes(), ["fulfilled", "fulfilled"]);
+});
+
+test("silence in the middle of an answer, and a reader who leaves, close the connection", async () => {
+  const clock = new ManualClock();
+  const reader = new AbortController();
+  server.reply = () => ({ text: "It", end: "hang" });
+  for (const [interrupt, expected] of [
+    [() => clock.advance(silenceMsMax), { kind: "slow" }],
+    [() => reader.abort(), { name: "AbortError" }],
+  ] as const) {
+    const pieces = server.model({ clock }).stream({ ...request, signal: reader.signal });
+    await pieces.next();
+    setImmediate(interrupt);
+    await assert.rejects(pieces.next(), expected);
+    await server.requests.at(-1)?.closed;
+  }
+});

@@ -1,0 +1,105 @@
+/** A chat model, wherever it runs. Features use `ChatModel`. Adapters only implement `Complete`. */
+import type { z } from "zod";
+import type { JsonObject } from "#base/json.ts";
+
+export interface ChatModel {
+  readonly name: string;
+  /** If false, images are left out of requests. */
+  readonly seesImages: boolean;
+  /** The answer in pieces. The last one is `end`. Throws `ModelFailure`, or the reason of `signal`. */
+  stream(request: ChatRequest): AsyncGenerator<ChatPiece, void>;
+  /** The whole text of the answer. Throws like `stream`. */
+  text(request: ChatRequest): Promise<string>;
+  /** An answer that fits `schema`. If it doesn't, the model gets one chance to repair it. Throws like `stream`. */
+  object<Value>(request: ChatRequest & { readonly schema: z.ZodType<Value> }): Promise<Value>;
+}
+
+export interface ChatRequest extends Omit<Completion, "jsonSchema"> {
+  readonly signal: AbortSignal;
+}
+
+/** One call to a model, as plain JSON, so that it can go to another process or machine. */
+export interface Completion {
+  /** The `id` of the prompt, for the record of what was sent. */
+  readonly prompt?: string;
+  readonly system: string;
+  readonly messages: readonly ChatMessage[];
+  /** The longest answer. */
+  readonly tokensMax: number;
+  /** Default: 0. */
+  readonly temperature?: number;
+  readonly tools?: readonly ChatTool[];
+  readonly jsonSchema?: JsonObject;
+}
+
+export type ChatMessage =
+  | { readonly role: "user"; readonly text: string; readonly images?: readonly ChatImage[] }
+  | { readonly role: "assistant"; readonly text: string; readonly toolCalls?: readonly ToolCall[] }
+  | { readonly role: "tool"; readonly text: string; readonly callId: string };
+
+export interface ChatImage {
+  readonly mediaType: string;
+  readonly base64: string;
+}
+
+export interface ChatTool {
+  readonly name: string;
+  readonly description: string;
+  /** A JSON Schema: see `jsonSchemaOf`. */
+  readonly input: JsonObject;
+}
+
+export interface ToolCall {
+  readonly id: string;
+  readonly name: string;
+  /** JSON, as the model wrote it. Check it before you use it. */
+  readonly input: string;
+}
+
+export interface Usage {
+  readonly inputTokens: number;
+  readonly outputTokens: number;
+}
+
+export type ChatPiece =
+  | { readonly type: "text"; readonly text: string }
+  /** A reasoning model's notes. Never show them: they can contain the prompt or a solution. */
+  | { readonly type: "thought"; readonly text: string }
+  | { readonly type: "toolCall"; readonly call: ToolCall }
+  /** `isTruncated`: the answer reached `tokensMax`. `usage` is null if the server doesn't count. */
+  | { readonly type: "end"; readonly isTruncated: boolean; readonly usage: Usage | null };
+
+/** What an adapter does: one call, streamed. It stops when `signal` is aborted. */
+export type Complete = (completion: Completion, signal: AbortSignal) => AsyncGenerator<ChatPiece, void>;
+
+/** What a reasoning model can use for its thoughts, in addition to `tokensMax`. */
+export const thoughtTokensMax = 2_000;
+
+const failureMessages = {
+  down: "The server can't be reached.",
+  slow: "The server took too long.",
+  rate_limited: "The server has too many requests.",
+  unauthorized: "The server didn't accept the key.",
+  rejected: "The server rejected the request.",
+  cut_off: "The answer was cut off.",
+  endless: "The model didn't stop writing.",
+  malformed: "The answer couldn't be read.",
+  not_allowed: "The school's limits or settings don't allow this request.",
+} as const;
+
+export type FailureKind = keyof typeof failureMessages;
+export const failureKinds = Object.keys(failureMessages) as [FailureKind, ...FailureKind[]];
+
+/** A model or a web search gave no usable answer. The message is safe to show to anyone. */
+export class ModelFailure extends Error {
+  override readonly name = "ModelFailure";
+  readonly kind: FailureKind;
+  /** What the server said. Only for admins, and only about their own tests: it can repeat the request. */
+  readonly detail: string;
+
+  constructor(kind: FailureKind, detail = "") {
+    super(failureMessages[kind]);
+    this.kind = kind;
+    this.detail = detail.slice(0, 300);
+  }
+}

@@ -1,0 +1,20 @@
+/** A model without a school, for tests and the evaluation. Features get theirs from `slices/models/api.ts`. */
+import { type Clock, systemClock } from "#base/clock.ts";
+import { Breaker } from "./breaker.ts";
+import { chatModel } from "./chat-model.ts";
+import { firstPieceMsDefault, guarded } from "./guard.ts";
+import { type OpenAiServer, openAiAdapter } from "./openai.ts";
+import type { ChatModel } from "./port.ts";
+
+/** A model on an OpenAI-compatible server, with time limits but without budgets or redaction. */
+export function serverModel(
+  server: OpenAiServer,
+  {
+    clock = systemClock,
+    firstPieceMs = firstPieceMsDefault,
+    seesImages = false,
+  }: { clock?: Clock; firstPieceMs?: number; seesImages?: boolean } = {},
+): ChatModel {
+  const complete = guarded(openAiAdapter(server), { clock, breaker: new Breaker(clock), firstPieceMs });
+  return chatModel(complete, { name: server.model, seesImages });
+}
