@@ -8,9 +8,6 @@ import { programOf } from "./page.ts";
 import { openTerminal, program, setUpSchool, typedPassword, writeCertificate } from "./preparations.ts";
 import type { Shell } from "./shell.ts";
 
-/** The archive is about a second behind. */
-const archiveMs = 3_000;
-
 /** The program is already installed. */
 export async function readOnOneMachine(machine: Machine): Promise<string[]> {
   const faults = await readReadme(await openTerminal(machine));
@@ -111,11 +108,10 @@ export async function readBackup(machine: Machine): Promise<string[]> {
       // People keep working, and the school is then restored to a moment in between.
       async after() {
         await signIn("before");
-        await sleep(1_000);
-        moment = `${new Date().toISOString().slice(0, 19)}Z`;
-        await sleep(1_000);
-        await signIn("behind");
-        await sleep(archiveMs);
+        const nextSecond = Math.ceil(Date.now() / 1_000) * 1_000;
+        moment = new Date(nextSecond).toISOString().replace(".000", "");
+        while (Date.now() <= nextSecond) await sleep(50);
+        await signIn("after");
         await shell.interrupt();
       },
     },

@@ -47,6 +47,9 @@ const logBytesMaxUsual = 1 << 30;
 const pieceBytesMax = 4 << 20;
 const pieceEntriesMax = 100_000;
 
+/** The first whole second that includes the moment. */
+const secondOf = ({ ms }: Moment) => Math.ceil(ms / 1_000);
+
 export class Archiver {
   readonly #options: ArchiverOptions;
   readonly #files: LogFiles;
@@ -57,6 +60,8 @@ export class Archiver {
   #recentFiles: string[] = [];
   /** For everything that is not in a final file yet. */
   #moments: Moment[] = [];
+  /** The last commit. */
+  #latest: Moment = { index: 0, ms: 0 };
   #stopTimer: (() => void) | null = null;
   #writtenAt: number;
   #writing: Promise<void> = Promise.resolve();
@@ -72,6 +77,14 @@ export class Archiver {
     this.#recent = this.#through;
     this.#writtenAt = options.clock.monotonic();
     this.#sample();
+  }
+
+  /** Call this after each commit. Keeps the time of each second's last commit, so that a restore to a second is exact. */
+  committed(): void {
+    const now = { index: this.#options.position(), ms: this.#options.clock.now() };
+    if (now.index <= this.#latest.index) return;
+    if (secondOf(now) !== secondOf(this.#latest)) this.#keepLatest();
+    this.#latest = now;
   }
 
   /** How far the log may be trimmed, if everything else allows `index`. */
@@ -129,9 +142,13 @@ export class Archiver {
 
   /** Remembers how far entries are committed now. */
   #note(): void {
-    const index = this.#options.position();
+    this.committed();
+    this.#keepLatest();
+  }
+
+  #keepLatest(): void {
     const newest = this.#moments.at(-1)?.index ?? this.#through;
-    if (index > newest) this.#moments.push({ index, ms: this.#options.clock.now() });
+    if (this.#latest.index > newest) this.#moments.push(this.#latest);
   }
 
   async #write(isDue: boolean): Promise<void> {

@@ -413,6 +413,7 @@ export class SqliteStore implements Store {
 
   #committed(position: number, changesets?: readonly Uint8Array[]): void {
     this.#readers.committed(position);
+    this.#archiver?.committed();
     for (const listener of [...this.#listeners]) {
       try {
         listener(position, changesets);

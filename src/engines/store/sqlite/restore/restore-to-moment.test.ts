@@ -278,6 +278,26 @@ test("a store archives its log while it works, and what was acknowledged before 
   await back.close();
 });
 
+test("a restore to a second has everything that was saved by then, whenever the archive was written", async (t) => {
+  const folder = temporaryFolder(t);
+  const [archiveFolder, snapshotFile] = [`${folder}-archive`, `${folder}-backup.db`];
+  const second = 1_767_225_600_000;
+  const clock = new ManualClock(second - 500);
+  const store = await openSqliteStore({ folder, logArchive: archiveFolder, clock });
+  await store.migrate([notesMigration]);
+  await store.snapshotTo(snapshotFile);
+  for (const ms of [-400, 0, 1, 999, 1_001]) {
+    clock.advance(second + ms - clock.now());
+    await store.write((tx) => addNote(tx.database, `at ${ms}`));
+  }
+  await store.close();
+  const changesUntil = async (ms: number) =>
+    (await restoreToMoment({ folder: `${folder}-${ms}`, snapshotFile, archiveFolder, until: { ms } }))
+      .replayed;
+  assert.equal(await changesUntil(second), 2);
+  assert.equal(await changesUntil(second + 1_000), 4);
+});
+
 test("work done after a restore is restored from a backup made before it; a copy that was only looked at is left out", async (t) => {
   const folder = temporaryFolder(t);
   const archive = `${folder}-archive`;
