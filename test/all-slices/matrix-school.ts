@@ -119,6 +119,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     ),
   });
 
+  const courseAnswer = { courseId, question: "How small is a cell?", answer: "Too small to see." };
+  const { courseAnswerId = "" } = await make("tutor.createCourseAnswer", instructor, courseAnswer);
+
   const lectures = await kernel.must<{ items: { eventId: string }[] }>(
     instructor.token,
     "calendar.createEvent",
@@ -533,6 +536,20 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       },
       addNode: { nodeId: "4f2a9c01d7e3" },
       keepAuthority: { sealed: "any" },
+    },
+    tutor: {
+      getTutorStatus: { courseId },
+      getSchoolRules: {},
+      updateSchoolRules: { version: 1 },
+      getCourseRules: { courseId },
+      updateCourseRules: { courseId, version: 1 },
+      listWorkModes: { courseId },
+      setWorkMode: { courseId, workId: assignmentId, mode: "hints" },
+      createCourseAnswer: courseAnswer,
+      updateCourseAnswer: { courseAnswerId, version: 1 },
+      removeCourseAnswer: { courseAnswerId },
+      getCourseAnswer: { courseAnswerId },
+      listCourseAnswers: { courseId },
     },
   } satisfies Record<string, Record<string, JsonObject>>;
 

@@ -69,6 +69,7 @@ import { getSubmission } from "./submissions/get-submission.ts";
 import { getSubmittedAssignment } from "./submissions/get-submitted-assignment.ts";
 import { listObservedWork } from "./submissions/list-observed-work.ts";
 import { listSubmissions } from "./submissions/list-submissions.ts";
+import { attemptedAssignments } from "./submissions/open-work.ts";
 import { submitAssignment } from "./submissions/submit-assignment.ts";
 import { verifyReceipt } from "./submissions/verify-receipt.ts";
 import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
@@ -148,6 +149,7 @@ export const assignmentsSlice = {
     ...assignmentsNotifications,
     indexedAssignments,
     assignmentsInContents,
+    attemptedAssignments,
     assignmentsOfGroupSet,
     calendarDates({ about: assignmentSubject, between: datedAssignments }),
     dueWork({ about: assignmentSubject, ofPerson: workOfPerson, progress: workOfCourse }),
@@ -162,7 +164,7 @@ export const assignmentsSlice = {
     copyChoice({
       name: "assignments",
       isDefault: true,
-      needs: ["groups", "gradebook", "places"],
+      needs: ["groups", "gradebook", "places", "work_modes"],
       notes: ["markers_dropped"],
     }),
   ],

@@ -57,6 +57,12 @@ export {
   type Occasion,
 } from "./contributions/notifications.ts";
 export {
+  type AttemptedWork,
+  attemptedWork,
+  type ClosedBook,
+  closedBooks,
+} from "./contributions/open-work.ts";
+export {
   pathField,
   type SeenSubject,
   type Subject,

@@ -11,6 +11,10 @@ const eraseFile = rowErasureFor<TutorTables>()(async (step, [id = ""]) => {
 
 export const tutorPerson = personLifeFor<TutorTables>()({
   tables: {
+    tutor_school_rules: { key: ["id"], authored: ["updated_by"] },
+    tutor_course_rules: { key: ["course_id"], authored: ["updated_by"] },
+    tutor_work_modes: "nobody",
+    course_answers: { key: ["id"], authored: ["updated_by"] },
     tutor_conversations: { key: ["id"], theirs: ["person_id"], shown: "Conversations with the tutor" },
     tutor_turns: { key: ["id"], theirs: ["person_id"], shown: "Questions to the tutor" },
     tutor_attachments: { key: ["id"], theirs: ["added_by"], shown: "Files for the tutor", erase: eraseFile },

@@ -1,17 +1,51 @@
 /** Everything that belongs to the tutor slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
+import { closedBooks, copyChoice } from "#slices/courses/api.ts";
+import { createCourseAnswer } from "./course-answers/create-course-answer.ts";
+import { getCourseAnswer } from "./course-answers/get-course-answer.ts";
+import { indexedCourseAnswers } from "./course-answers/indexed.ts";
+import { listCourseAnswers } from "./course-answers/list-course-answers.ts";
+import { removeCourseAnswer } from "./course-answers/remove-course-answer.ts";
+import { updateCourseAnswer } from "./course-answers/update-course-answer.ts";
 import { tutorLife } from "./course-life.ts";
 import { conversations } from "./migrations/0001-conversations.ts";
+import { teaching } from "./migrations/0002-teaching.ts";
 import { tutorPerson } from "./person-life.ts";
+import { getCourseRules } from "./rules/get-course-rules.ts";
+import { getSchoolRules } from "./rules/get-school-rules.ts";
+import { getTutorStatus } from "./rules/get-tutor-status.ts";
+import { listWorkModes } from "./rules/list-work-modes.ts";
+import { setWorkMode } from "./rules/set-work-mode.ts";
+import { closedBooksAmong } from "./rules/tutor-rules.ts";
+import { updateCourseRules } from "./rules/update-course-rules.ts";
+import { updateSchoolRules } from "./rules/update-school-rules.ts";
 import { tutorTables } from "./tables.ts";
 
 export const tutorSlice = {
   name: "tutor",
   grpcService: "LlmService",
   summary: "Answers questions from the materials of a course.",
-  operations: [],
-  migrations: [conversations],
+  operations: [
+    getTutorStatus,
+    getSchoolRules,
+    updateSchoolRules,
+    getCourseRules,
+    updateCourseRules,
+    listWorkModes,
+    setWorkMode,
+    createCourseAnswer,
+    updateCourseAnswer,
+    removeCourseAnswer,
+    getCourseAnswer,
+    listCourseAnswers,
+  ],
+  migrations: [conversations, teaching],
   tables: tutorTables,
   course: tutorLife,
   person: tutorPerson,
+  contributes: [
+    indexedCourseAnswers,
+    closedBooks(closedBooksAmong),
+    copyChoice({ name: "tutor", isDefault: true }),
+  ],
 } as const satisfies Slice;

@@ -2,6 +2,8 @@
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
+import type { Versioned } from "#slices/courses/api.ts";
+import type { WorkMode } from "./rules/schema.ts";
 
 /** One person's conversation with the tutor of a course. Only they can read it. */
 export interface TutorConversationsTable {
@@ -49,7 +51,49 @@ export interface TutorAttachmentsTable extends TextAttachmentColumns {
   turn_id: string | null;
 }
 
+/** The school's rules: one row, once an admin has changed something. */
+export interface TutorSchoolRulesTable extends Versioned {
+  id: string;
+  enabled: number;
+  /** The stages that differ from the defaults, as JSON: `{"hyde":false}`. */
+  stages: string;
+  courses_choose_stages: number;
+  /** Instructors see who asked the questions after this time. Null for no names at all. */
+  names_shown_at: number | null;
+  support_contact: string;
+}
+
+/** A course's rules, once an instructor has changed something. */
+export interface TutorCourseRulesTable extends Versioned {
+  course_id: string;
+  enabled: number;
+  /** The stages that differ from the school's, as JSON. */
+  stages: string;
+}
+
+/** How the tutor helps with one piece of work, if an instructor has chosen. */
+export interface TutorWorkModesTable {
+  /** The id of the work, such as an assignment. */
+  id: string;
+  course_id: string;
+  mode: WorkMode;
+}
+
+/** An answer that instructors published for the tutor to cite. */
+export interface CourseAnswersTable extends Versioned {
+  id: string;
+  course_id: string;
+  question: string;
+  answer: string;
+  /** A hash of the students' question that it was written for, or null. */
+  question_key: string | null;
+}
+
 export interface TutorTables {
+  tutor_school_rules: TutorSchoolRulesTable;
+  tutor_course_rules: TutorCourseRulesTable;
+  tutor_work_modes: TutorWorkModesTable;
+  course_answers: CourseAnswersTable;
   tutor_conversations: TutorConversationsTable;
   tutor_turns: TutorTurnsTable;
   tutor_attachments: TutorAttachmentsTable;
@@ -57,6 +101,10 @@ export interface TutorTables {
 
 /** All tables, with the columns that contain personal data. */
 export const tutorTables: Readonly<Record<keyof TutorTables, TableFacts>> = {
+  tutor_school_rules: { personal: ["updated_by"] },
+  tutor_course_rules: { personal: ["updated_by"] },
+  tutor_work_modes: { personal: [] },
+  course_answers: { personal: ["updated_by"] },
   tutor_conversations: { personal: ["person_id", "title"] },
   tutor_turns: { personal: ["person_id", "question", "selection", "pieces", "rating", "rating_comment"] },
   tutor_attachments: { personal: ["added_by", "file_name"] },

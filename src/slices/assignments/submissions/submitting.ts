@@ -251,6 +251,14 @@ export async function allowanceOf(
   return {
     used,
     attemptsMax: dates.attemptsMax,
-    mayFollowGrade: assignment.resubmission === "after_release" || (extension?.extra_attempts ?? 0) > 0,
+    mayFollowGrade: mayFollowGrade(assignment, extension),
   };
+}
+
+/** Whether this student or group can submit again after a grade was released. */
+export function mayFollowGrade(
+  { resubmission }: Pick<AssignmentsTable, "resubmission">,
+  extension: AssignmentExtensionsTable | undefined,
+): boolean {
+  return resubmission === "after_release" || (extension?.extra_attempts ?? 0) > 0;
 }

@@ -1,0 +1,72 @@
+/** Answers that instructors wrote or approved. Everyone in the course can read them, and the tutor cites them. */
+import { z } from "zod";
+import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import { courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
+import { hasTeachingTables } from "../rules/stored-rules.ts";
+import type { CourseAnswersTable, TutorTables } from "../tables.ts";
+
+export const answersPerCourseMax = 1_000;
+
+export const courseAnswerIdField = idField("the course answer");
+export const questionField = lineField(300, "The question, as students would ask it.");
+export const answerField = z
+  .string()
+  .max(4_000)
+  .regex(/\S/, "Can't be blank.")
+  .meta({ description: "In Markdown. The tutor quotes all of it." });
+
+export const CourseAnswer = z
+  .object({
+    courseAnswerId: z.string(),
+    courseId: z.string(),
+    question: z.string(),
+    answer: z.string().meta({ description: "In Markdown." }),
+    version: z.int(),
+    updatedAt: z.int().meta({ description: "Milliseconds UTC." }),
+  })
+  .meta({ id: "CourseAnswer" });
+
+export function courseAnswerOf(row: CourseAnswersTable): z.output<typeof CourseAnswer> {
+  const { id, question, answer, version } = row;
+  return { courseAnswerId: id, courseId: row.course_id, question, answer, version, updatedAt: row.updated_at };
+}
+
+export const answerRows = courseRow<TutorTables>()({
+  table: "course_answers",
+  noun: "course answer",
+  idField: "courseAnswerId",
+});
+
+export const editsCourseAnswer = answerRows.policy("teaches the answer's course", onlyStaff);
+
+export const copiedAnswers = coursePartFor<TutorTables>()({
+  choice: "tutor",
+  isItem: true,
+  async read({ db, courseId }) {
+    if (!(await hasTeachingTables(db))) return [];
+    return db
+      .selectFrom("course_answers")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .orderBy("id")
+      .execute();
+  },
+  idOf: ({ id }) => id,
+  async write({ tx, now, courseId, by, newIdOf, relinked }, rows) {
+    for (const { id, question, answer } of rows)
+      await tx
+        .insertInto("course_answers")
+        .values({
+          id: newIdOf(id),
+          course_id: courseId,
+          question,
+          answer: relinked(answer),
+          question_key: null,
+          version: 1,
+          updated_by: by,
+          updated_at: now,
+        })
+        .execute();
+  },
+});

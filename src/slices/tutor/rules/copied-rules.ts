@@ -1,0 +1,44 @@
+/** A copy of a course keeps its rules for the tutor. Modes go with their work. */
+import { coursePartFor } from "#kernel/declare/course-life.ts";
+import type { TutorTables } from "../tables.ts";
+import { hasTeachingTables } from "./stored-rules.ts";
+
+export const copiedRules = coursePartFor<TutorTables>()({
+  choice: "tutor",
+  async read({ db, courseId }) {
+    if (!(await hasTeachingTables(db))) return [];
+    return db.selectFrom("tutor_course_rules").selectAll().where("course_id", "=", courseId).execute();
+  },
+  idOf: () => null,
+  async write({ tx, now, courseId, by }, rows) {
+    for (const row of rows)
+      await tx
+        .insertInto("tutor_course_rules")
+        .values({ ...row, course_id: courseId, version: 1, updated_by: by, updated_at: now })
+        .execute();
+  },
+});
+
+export const copiedModes = coursePartFor<TutorTables>()({
+  choice: "work_modes",
+  async read({ db, courseId }) {
+    if (!(await hasTeachingTables(db))) return [];
+    return db
+      .selectFrom("tutor_work_modes")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .orderBy("id")
+      .execute();
+  },
+  idOf: () => null,
+  async write({ tx, courseId, newIdIfCopied }, rows) {
+    for (const row of rows) {
+      const id = newIdIfCopied(row.id);
+      if (id !== null)
+        await tx
+          .insertInto("tutor_work_modes")
+          .values({ ...row, id, course_id: courseId })
+          .execute();
+    }
+  },
+});

@@ -1,0 +1,30 @@
+import { z } from "zod";
+import { gather } from "#kernel/contributions/point.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { attemptedWork, courseIdField, idField, managesCourse } from "#slices/courses/api.ts";
+import { operation } from "../tables.ts";
+import { WorkMode } from "./schema.ts";
+
+/** Applies at once, also to students who have already started. */
+export const setWorkMode = operation({
+  name: "tutor.setWorkMode",
+  summary: "Chooses how the tutor helps with an assignment.",
+  kind: "command",
+  input: z.strictObject({ courseId: courseIdField, workId: idField("the assignment"), mode: WorkMode }),
+  output: z.object({ mode: WorkMode }),
+  policy: managesCourse,
+  async handle({ input: { courseId, workId, mode }, tx, slices }) {
+    const all = await gather(attemptedWork.of(slices), ({ inCourse }) => inCourse(tx, courseId));
+    const work = all.find(({ id }) => id === workId);
+    if (work === undefined) throw refusalOfDecision(denyNotFound("assignment"));
+    if (mode === "closed_book" && work.endsAt === null)
+      throw invalidField("mode", "Set a due date first, so that students get the tutor and search back.");
+    await tx
+      .insertInto("tutor_work_modes")
+      .values({ id: workId, course_id: courseId, mode })
+      .onConflict((conflict) => conflict.column("id").doUpdateSet({ mode }))
+      .execute();
+    return { mode };
+  },
+});

@@ -1,0 +1,100 @@
+/** What admins and instructors have set, with defaults for the rest. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import type { AttemptedWork } from "#slices/courses/api.ts";
+import { teaching } from "../migrations/0002-teaching.ts";
+import { defaultSwitches, type StageSwitches, SwitchName } from "../pipeline/stage-names.ts";
+import type { TutorCourseRulesTable, TutorSchoolRulesTable, TutorTables } from "../tables.ts";
+import type { CourseRules, SchoolRules, StageSetting, StageSwitch, WorkMode } from "./schema.ts";
+
+const untouched = { enabled: 1, stages: "{}", version: 1, updated_by: "system", updated_at: 0 };
+const schoolDefaults: TutorSchoolRulesTable = {
+  ...untouched,
+  id: "school",
+  courses_choose_stages: 1,
+  names_shown_at: null,
+  support_contact: "",
+};
+
+/** False during the upgrade that adds the tutor. */
+export const hasTeachingTables = (database: Database) => hasMigration(database, teaching.name);
+
+export async function schoolRow(database: Database): Promise<TutorSchoolRulesTable> {
+  const row = await tablesOf<TutorTables>(database)
+    .selectFrom("tutor_school_rules")
+    .selectAll()
+    .where("id", "=", schoolDefaults.id)
+    .executeTakeFirst();
+  return row ?? schoolDefaults;
+}
+
+export async function courseRulesRow(database: Database, courseId: string): Promise<TutorCourseRulesTable> {
+  const row = await tablesOf<TutorTables>(database)
+    .selectFrom("tutor_course_rules")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .executeTakeFirst();
+  return row ?? { ...untouched, course_id: courseId };
+}
+
+/** Returns the mode of any work in the course. Without a choice, graded work gets hints. */
+export async function modesIn(
+  database: Database,
+  courseId: string,
+): Promise<(work: AttemptedWork) => WorkMode> {
+  const rows = await tablesOf<TutorTables>(database)
+    .selectFrom("tutor_work_modes")
+    .select(["id", "mode"])
+    .where("course_id", "=", courseId)
+    .execute();
+  const chosen = new Map(rows.map(({ id, mode }) => [id, mode]));
+  return ({ id, isGraded }) => chosen.get(id) ?? (isGraded ? "hints" : "full");
+}
+
+/** Lyceum's defaults, then the school's choices, then the course's if the school allows them. */
+export function switchesOf(school: TutorSchoolRulesTable, course?: TutorCourseRulesTable): StageSwitches {
+  const own = course !== undefined && school.courses_choose_stages === 1 ? choicesIn(course.stages) : {};
+  return { ...defaultSwitches, ...choicesIn(school.stages), ...own };
+}
+
+/** The column `stages` after these changes. It only keeps what differs, so that the rest follows new defaults. */
+export function withChanges(
+  stages: string,
+  changes: readonly StageSwitch[],
+  defaults: StageSwitches,
+): string {
+  const choices = choicesIn(stages);
+  for (const { stage, enabled } of changes)
+    if (enabled === defaults[stage]) delete choices[stage];
+    else choices[stage] = enabled;
+  return JSON.stringify(choices);
+}
+
+function choicesIn(stages: string): Partial<Record<SwitchName, boolean>> {
+  return JSON.parse(stages);
+}
+
+export function schoolRulesOf(school: TutorSchoolRulesTable): SchoolRules {
+  return {
+    enabled: school.enabled === 1,
+    stages: settingsOf(switchesOf(school), defaultSwitches),
+    coursesChooseStages: school.courses_choose_stages === 1,
+    showsNames: school.names_shown_at !== null,
+    supportContact: school.support_contact,
+    version: school.version,
+  };
+}
+
+export function courseRulesOf(school: TutorSchoolRulesTable, course: TutorCourseRulesTable): CourseRules {
+  return {
+    enabled: course.enabled === 1,
+    enabledInSchool: school.enabled === 1,
+    stages: settingsOf(switchesOf(school, course), switchesOf(school)),
+    choosesStages: school.courses_choose_stages === 1,
+    version: course.version,
+  };
+}
+
+function settingsOf(switches: StageSwitches, defaults: StageSwitches): StageSetting[] {
+  return SwitchName.options.map((stage) => ({ stage, enabled: switches[stage], byDefault: defaults[stage] }));
+}

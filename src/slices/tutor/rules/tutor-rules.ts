@@ -1,0 +1,132 @@
+/** Decides what the tutor and search may do for one person in one course, right now. */
+import { tablesOf } from "#engines/store/port.ts";
+import { type Contributors, gather } from "#kernel/contributions/point.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import {
+  type AttemptedWork,
+  attemptedWork,
+  type ClosedBook,
+  loadCourseAccess,
+  studies,
+  type Viewing,
+} from "#slices/courses/api.ts";
+import { timeZonesOf } from "#slices/identity/api.ts";
+import { defaultSwitches, type StageSwitches } from "../pipeline/stage-names.ts";
+import type { TutorTables } from "../tables.ts";
+import type { WorkMode } from "./schema.ts";
+import { courseRulesRow, hasTeachingTables, modesIn, schoolRow, switchesOf } from "./stored-rules.ts";
+
+type Asking = Viewing & { readonly slices: Contributors };
+
+export const rulesRefusals = {
+  tutor_off: "failed_precondition",
+  closed_book: "failed_precondition",
+} as const;
+
+export interface TutorRules {
+  /** Why the person can't use the tutor now, or null. */
+  readonly closed: Refusal | null;
+  readonly switches: StageSwitches;
+  /** Who students in distress can talk to. Empty if the school hasn't said. */
+  readonly supportContact: string;
+  /** Whether instructors will see who asked. */
+  readonly showsNames: boolean;
+  /** Empty for everyone but students. */
+  readonly openWork: readonly OpenWork[];
+}
+
+export interface OpenWork<Mode = Exclude<WorkMode, "closed_book">> extends AttemptedWork {
+  readonly kind: string;
+  readonly path: string;
+  readonly text: string;
+  readonly mode: Mode;
+}
+
+/** The rules of the school, of the course and of the work that the person has open. */
+export async function tutorRules(asking: Asking, courseId: string): Promise<TutorRules> {
+  const { database, now } = asking;
+  if (!(await hasTeachingTables(database))) {
+    const closed = refusal("tutor_off", "The tutor will be ready once your school's upgrade is complete.");
+    return { closed, switches: defaultSwitches, supportContact: "", showsNames: false, openWork: [] };
+  }
+  const school = await schoolRow(database);
+  const course = await courseRulesRow(database, courseId);
+  const work = await openWorkOf(asking, courseId);
+  const exam = work.findLast(({ mode, endsAt }) => mode === "closed_book" && now <= (endsAt ?? now));
+  let closed: Refusal | null = null;
+  if (exam !== undefined) closed = refusal("closed_book", await closedBookMessage(asking, exam));
+  else if (school.enabled === 0) closed = refusal("tutor_off", "Your school has turned the tutor off.");
+  else if (course.enabled === 0) closed = refusal("tutor_off", "The tutor is turned off in this course.");
+  return {
+    closed,
+    switches: switchesOf(school, course),
+    supportContact: school.support_contact,
+    showsNames: school.names_shown_at !== null,
+    // Late work can stay open forever. It no longer closes the course, but still gets no help.
+    openWork: work.map((each) => ({ ...each, mode: each.mode === "closed_book" ? "off" : each.mode })),
+  };
+}
+
+/** The rules, if the person can ask the tutor now. Otherwise refuses. */
+export async function requireTutor(asking: Asking, courseId: string): Promise<TutorRules> {
+  const rules = await tutorRules(asking, courseId);
+  if (rules.closed !== null) throw rules.closed;
+  return rules;
+}
+
+/** Refuses during closed-book work. For earlier answers, which stay readable if the tutor is only turned off. */
+export async function requireOpenBook(asking: Asking, courseId: string): Promise<void> {
+  const [closed] = await closedBooksAmong(asking, [courseId]);
+  if (closed !== undefined) throw refusal("closed_book", closed.message);
+}
+
+/** The courses in which the person has closed-book work open. Most have none at all, which one query shows. */
+export async function closedBooksAmong(asking: Asking, courseIds: readonly string[]): Promise<ClosedBook[]> {
+  if (!(await hasTeachingTables(asking.database))) return [];
+  const candidates = await tablesOf<TutorTables>(asking.database)
+    .selectFrom("tutor_work_modes")
+    .select("course_id as courseId")
+    .distinct()
+    .where("course_id", "in", courseIds)
+    .where("mode", "=", "closed_book")
+    .orderBy("course_id")
+    .execute();
+  return gather(candidates, async ({ courseId }) => {
+    const { closed } = await tutorRules(asking, courseId);
+    return closed?.code === "closed_book" ? [{ courseId, message: closed.message }] : [];
+  });
+}
+
+/** The work that a student has open, each with the mode that its instructors chose. */
+async function openWorkOf(asking: Asking, courseId: string): Promise<OpenWork<WorkMode>[]> {
+  if (!studies(await loadCourseAccess(asking.database, asking.actor, courseId))) return [];
+  const modeOf = await modesIn(asking.database, courseId);
+  return gather(attemptedWork.of(asking.slices), async ({ about, open }) =>
+    (await open(asking, courseId)).map((work) => ({
+      ...work,
+      kind: about.kind,
+      path: about.path({ courseId, id: work.id }),
+      mode: modeOf(work),
+    })),
+  );
+}
+
+async function closedBookMessage({ database, actor }: Asking, { title, endsAt }: AttemptedWork) {
+  const { personId } = personOf(actor);
+  const timeZone = (await timeZonesOf(database, [personId])).get(personId);
+  const format = new Intl.DateTimeFormat("en-US", {
+    timeZone,
+    month: "short",
+    day: "numeric",
+    hour: "numeric",
+    minute: "2-digit",
+    timeZoneName: "short",
+  });
+  const until = endsAt === null ? "it's graded" : format.format(endsAt);
+  return `“${title}” is closed book. The tutor and search are paused in its course until ${until}.`;
+}
+
+function refusal(code: keyof typeof rulesRefusals, message: string): Refusal {
+  return new Refusal(code, message, { kind: rulesRefusals[code] });
+}
