@@ -10,6 +10,7 @@ import { type Node, openNode } from "#app/compose.ts";
 import { people } from "#app/demo/school.ts";
 import { readConfig } from "#app/settings/config.ts";
 import { copyDemoSchool, demoPassword } from "#app/testing/demo-school.ts";
+import { withoutModel } from "#app/testing/environment.ts";
 import { present } from "#base/assert.ts";
 import { median } from "./cluster/figures.ts";
 import { load } from "./http.ts";
@@ -67,7 +68,7 @@ async function serve(nodes: Node[], data: string, processes: number) {
   const started = Promise.withResolvers<void>();
   let running = 1;
   const node = await openNode({
-    config: readConfig({ flags, environment: {}, file: null }).config,
+    config: readConfig({ flags, environment: withoutModel, file: null }).config,
     webRoot: null,
     log(level, message, facts) {
       if (level === "error") started.reject(new Error(message, { cause: facts }));

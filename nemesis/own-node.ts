@@ -5,6 +5,7 @@ import { type NodeParts, openNode } from "#app/compose.ts";
 import { goLive } from "#app/lifecycle/run-node.ts";
 import { createLog } from "#app/log.ts";
 import { folderFileName, readConfig } from "#app/settings/config.ts";
+import { withoutModel } from "#app/testing/environment.ts";
 import { present } from "#base/assert.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { setUpToken } from "#slices/identity/api.ts";
@@ -18,7 +19,7 @@ export async function serveForParent<Question>(
   const path = join(data, folderFileName);
   const { config } = readConfig({
     flags: { data },
-    environment: {},
+    environment: withoutModel,
     file: null,
     folderFile: { path, text: fs.readFileSync(path, "utf8") },
   });

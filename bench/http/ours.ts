@@ -4,11 +4,12 @@
  */
 import { openNode } from "#app/compose.ts";
 import { readConfig } from "#app/settings/config.ts";
+import { withoutModel } from "#app/testing/environment.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 
 const [data = ""] = process.argv.slice(2);
 const flags = { data, "http-port": "0", "grpc-port": "0" };
-const { config } = readConfig({ flags, environment: {}, file: null });
+const { config } = readConfig({ flags, environment: withoutModel, file: null });
 const unlimited = 1e9;
 const node = await openNode({
   config,

@@ -13,6 +13,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { openNode } from "#app/compose.ts";
 import { readConfig } from "#app/settings/config.ts";
+import { withoutModel } from "#app/testing/environment.ts";
 import { idFor, idsFrom, Loading, multiply, type Plan, readPlan, withFresh } from "./multiply.ts";
 import { addressOf, type PersonFacts } from "./people.ts";
 import { dayMs, makeTemplate, password, ShiftedClock, type Template } from "./template.ts";
@@ -69,7 +70,7 @@ export async function seedSchool(options: {
     "grpc-port": "0",
     ...(databaseUrl === null ? {} : { "database-url": databaseUrl }),
   };
-  const { config } = readConfig({ flags, environment: {}, file: null });
+  const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const clock = new ShiftedClock(0);
   const node = await openNode({ config, webRoot: null, clock, log: () => {} });
   try {

@@ -4,6 +4,7 @@
  */
 import { openNode } from "#app/compose.ts";
 import { readConfig } from "#app/settings/config.ts";
+import { withoutModel } from "#app/testing/environment.ts";
 import { watchStatements } from "./statements.ts";
 
 const [data = "", databaseUrl = ""] = process.argv.slice(2);
@@ -13,7 +14,7 @@ const flags = {
   "grpc-port": "0",
   ...(databaseUrl === "" ? {} : { "database-url": databaseUrl }),
 };
-const { config } = readConfig({ flags, environment: {}, file: null });
+const { config } = readConfig({ flags, environment: withoutModel, file: null });
 const unlimited = 1e9;
 const statements = watchStatements(databaseUrl);
 const node = await openNode({

@@ -39,6 +39,7 @@ import { openControlSocket } from "./control-socket.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
 import { openDoors } from "./open-doors.ts";
+import { embedderOf } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
 import { type Helpers, startHelpers } from "./processes/supervisor.ts";
@@ -162,12 +163,18 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     opened.push(() => mailer.close());
     const textIndex = openTextIndex({ folder: paths.textIndex, clock });
     opened.push(() => textIndex.close());
+    const embedder = embedderOf(config, {
+      clock,
+      onProblem: (problem) => log("warn", "search works by words only", { problem }),
+    });
+    opened.push(() => embedder.close());
     const kernel = await openKernel({
       store,
       blobs,
       inspector: createFileInspector(),
       mailer,
       textIndex,
+      embedder,
       slices: parts.slices ?? slices,
       authenticator: createAuthenticator(tokens),
       tokens,

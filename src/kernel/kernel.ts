@@ -8,6 +8,7 @@ import { createIdSource } from "#base/ids.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Random } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
@@ -57,6 +58,8 @@ export interface KernelParts {
   readonly inspector: FileInspector;
   readonly mailer: Mailer;
   readonly textIndex: TextIndex;
+  /** Without one, search only knows words. */
+  readonly embedder?: Embedder | undefined;
   readonly slices: readonly Slice[];
   readonly authenticator: Authenticator;
   readonly tokens: TokenSealer;
@@ -145,6 +148,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     inspector,
     mailer,
     textIndex,
+    embedder: parts.embedder ?? noEmbedder,
     publicUrl,
     cluster,
     admission: group?.admission ?? null,

@@ -70,6 +70,8 @@ export interface TestKernelOptions {
   readonly store?: Store;
   readonly clock?: ManualClock;
   readonly seed?: number;
+  /** An embedding model, which the caller closes. Default: none. */
+  readonly embedder?: KernelParts["embedder"];
   /** Default: `http://school.test`. */
   readonly publicUrl?: string;
   /** Creates identity's authenticator. Default: the simple one. */
@@ -96,6 +98,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     inspector,
     mailer,
     textIndex,
+    embedder: options.embedder,
     slices: options.slices,
     authenticator: options.authenticator?.(tokens) ?? actorAuthenticator,
     tokens,

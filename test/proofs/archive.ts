@@ -16,6 +16,7 @@ import { runInNewContext } from "node:vm";
 import { parse } from "csv-parse/sync";
 import { openNode } from "#app/compose.ts";
 import { readConfig } from "#app/settings/config.ts";
+import { withoutModel } from "#app/testing/environment.ts";
 import { present } from "#base/assert.ts";
 import { folderOf, type HandedIn, handInAll } from "./archive/class.ts";
 import { readZip } from "./archive/zip.ts";
@@ -30,7 +31,7 @@ export async function prove({ count, seed, print }: ProofOptions): Promise<void>
   const folder = await mkdtemp(join(tmpdir(), "lyceum-archive-"));
   const { config } = readConfig({
     flags: { data: join(folder, "data"), "http-port": "0", "grpc-port": "0" },
-    environment: {},
+    environment: withoutModel,
     file: null,
   });
   const node = await openNode({ config, webRoot: null, log: () => {} });

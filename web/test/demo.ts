@@ -11,6 +11,8 @@ import { builtWeb } from "../../src/app/web-build.ts";
 
 export { demoPassword } from "../../src/app/testing/demo-school.ts";
 
+import { withoutModel } from "#app/testing/environment.ts";
+
 export interface Demo {
   readonly url: string;
   /** Calls an operation as one of the school's people, past the pages; gives its output. */
@@ -34,7 +36,7 @@ export async function openDemo(browser: Browser): Promise<Demo> {
   const data = join(folder, "data");
   await copyDemoSchool(data);
   const flags = { data, "http-port": "0", "grpc-port": "0" };
-  const { config } = readConfig({ flags, environment: {}, file: null });
+  const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const node = await openNode({ config, log: () => {}, webRoot });
   const addresses = await node.listen();
   if (addresses === null) throw new Error("the demo's node listens");

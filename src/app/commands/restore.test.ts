@@ -11,6 +11,7 @@ import { setUpToken } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
 import { type Config, readConfig } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import { withoutModel } from "../testing/environment.ts";
 import { backup } from "./backup.ts";
 import { examine } from "./doctor.ts";
 import { restore, untilOf } from "./restore.ts";
@@ -24,7 +25,7 @@ const positions = new Map<string, number>();
 
 const configOf = (name: string) => {
   const flags = { data: join(folder, name), "log-archive": join(folder, "archive") };
-  return readConfig({ flags, environment: {}, file: null }).config;
+  return readConfig({ flags, environment: withoutModel, file: null }).config;
 };
 
 async function withNode<T>(config: Config, work: (school: School) => Promise<T>): Promise<T> {

@@ -13,7 +13,7 @@ import { restore } from "../commands/restore.ts";
 import { type Node, openNode } from "../compose.ts";
 import { type Config, readConfig } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
-import { bareEnvironment } from "../testing/environment.ts";
+import { bareEnvironment, withoutModel } from "../testing/environment.ts";
 
 const email = "rowan@school.test";
 const password = "correct horse battery";
@@ -32,7 +32,7 @@ before(async () => {
   url = `http://127.0.0.1:${http}`;
   const configOf = (name: string) => {
     const flags = { data: join(folder, name), "http-port": `${http}`, "grpc-port": `${grpc}` };
-    return readConfig({ flags, environment: {}, file: null }).config;
+    return readConfig({ flags, environment: withoutModel, file: null }).config;
   };
   [school, copy] = [configOf("school"), configOf("copy")];
   admin = await serving(school, async (node) => {

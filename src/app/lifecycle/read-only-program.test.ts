@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, before, test } from "node:test";
+import { withoutModel } from "../testing/environment.ts";
 import { builtWeb } from "../web-build.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -44,7 +45,7 @@ function serve(): ChildProcess {
   const [command = "", ...words] = [...asAnyone, process.execPath, join(program, "bin/lyceum.js"), "serve"];
   const data = join(folder, "data");
   return spawn(command, [...words, "--data", data, "--http-port", "0", "--grpc-port", "0"], {
-    env: { PATH: process.env.PATH },
+    env: { ...withoutModel, PATH: process.env.PATH },
     stdio: ["ignore", "pipe", "pipe"],
   });
 }

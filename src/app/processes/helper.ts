@@ -56,6 +56,7 @@ const kernel = await openKernel({
       return state().indexPosition;
     },
   }),
+  embedder: main.remote("embedder"),
   slices,
   authenticator: createAuthenticator(tokens),
   tokens,

@@ -36,7 +36,7 @@ export function mainParts(
 ): MainParts {
   const { kernel, doors, heavyRead } = options;
   const { store } = kernel;
-  const { blobs, textIndex } = kernel.services;
+  const { blobs, textIndex, embedder } = kernel.services;
 
   /** One chunk at a time, so that a fast sender waits for the disk. */
   async function* chunksOf(source: number): AsyncIterable<Uint8Array> {
@@ -51,6 +51,7 @@ export function mainParts(
     cluster: store.cluster,
     blobs,
     textIndex,
+    embedder,
     node: {
       setup: async () => ({ ...options.setup, state: stateOf(options) }),
       ready,

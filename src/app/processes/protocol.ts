@@ -3,6 +3,7 @@ import type { RequestSeries } from "#api/http/metrics.ts";
 import type { RateLimits } from "#api/http/rate-limits.ts";
 import type { Counted } from "#api/http/request-counts.ts";
 import type { BlobStat, BlobStore, Upload } from "#engines/blobs/port.ts";
+import type { Embedder } from "#engines/embedder/port.ts";
 import type { Changes } from "#engines/store/changes.ts";
 import type { ReadOptions, Store, StoreStatus } from "#engines/store/port.ts";
 import type { Cluster, ClusterView } from "#engines/store/replica/cluster.ts";
@@ -63,6 +64,7 @@ export interface MainParts {
   readonly cluster: Cluster | null;
   readonly blobs: BlobStore;
   readonly textIndex: TextIndex;
+  readonly embedder: Embedder;
 }
 
 export interface HelperParts {

@@ -14,6 +14,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { openNode } from "../compose.ts";
 import { readConfig, settings } from "../settings/config.ts";
 import { slices } from "../slices.ts";
+import { withoutModel } from "../testing/environment.ts";
 
 export const keptFolder = join(import.meta.dirname, "testdata");
 
@@ -40,7 +41,7 @@ export type OpenSchool = Awaited<ReturnType<typeof openSchool>>;
 /** Opens the school in `folder`. Its clock is stopped, so that sessions and imports never expire. */
 export async function openSchool(folder: string) {
   const flags = { data: join(folder, "data"), "public-url": "http://localhost" };
-  const { config } = readConfig({ flags, environment: {}, file: null });
+  const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const clock = new ManualClock(Date.UTC(2027, 0, 11, 9));
   const errors: unknown[] = [];
   const { kernel, close } = await openNode({

@@ -212,6 +212,46 @@ export const settings = {
     fallback: null,
     parse: wholeNumber(1, 64),
   }),
+  embeddingModel: setting({
+    name: "embedding-model",
+    summary:
+      "The model with which search and the tutor understand meaning. The built-in one knows English. After a change, everything is indexed again in the background.",
+    takes: "built-in, off, or the path of a .gguf file",
+    fallback: "built-in",
+    parse: (text) => (/^(built-in|off)$|\.gguf$/.test(text) ? text : null),
+  }),
+  embeddingQuestionPrefix: setting<string | null>({
+    name: "embedding-question-prefix",
+    summary: "The words that your embedding model expects before a question.",
+    takes: "a text such as query:",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  embeddingPassagePrefix: setting<string | null>({
+    name: "embedding-passage-prefix",
+    summary: "The words that your embedding model expects before a passage.",
+    takes: "a text such as passage:",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  embeddingGate: setting<readonly [number, number] | null>({
+    name: "embedding-gate",
+    summary:
+      "How similar a course must be to a question for the tutor to show the closest passage, and to answer. Default: the values for the built-in model.",
+    takes: "two numbers between 0 and 1, the smaller one first, such as 0.25,0.33",
+    fallback: null,
+    parse(text) {
+      const [closest = 0, answer = 0, ...more] = text.split(",").map(Number);
+      return more.length === 0 && closest > 0 && closest <= answer && answer < 1 ? [closest, answer] : null;
+    },
+  }),
+  embeddingThreads: setting<number | null>({
+    name: "embedding-threads",
+    summary: "How many cores the embedding model uses. Default: half of them, up to 4.",
+    takes: "a whole number from 1 to 64",
+    fallback: null,
+    parse: wholeNumber(1, 64),
+  }),
   logLevel: setting<LogLevel>({
     name: "log-level",
     summary: "The least severe messages to log.",

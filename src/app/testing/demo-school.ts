@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { openNode } from "../compose.ts";
 import { seedDemoSchool } from "../demo/seed.ts";
 import { readConfig } from "../settings/config.ts";
+import { withoutModel } from "./environment.ts";
 
 /** The password of every account. */
 export const demoPassword = "seven quiet otters";
@@ -33,7 +34,7 @@ async function makeDemoSchool(): Promise<string> {
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
   const data = join(folder, "data");
   const flags = { data, "http-port": "0", "grpc-port": "0" };
-  const { config } = readConfig({ flags, environment: {}, file: null });
+  const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const node = await openNode({ config, log: () => {}, webRoot: null });
   await seedDemoSchool(node.kernel, { password: demoPassword, now: Date.now(), progress: () => {} });
   await node.kernel.settle();

@@ -1,8 +1,12 @@
+/** For nodes that don't need the embedding model. It would keep a core busy with everything that they store. */
+export const withoutModel = { LYCEUM_EMBEDDING_MODEL: "off" };
+
 /**
  * The environment for a process that a test starts. It has none of the developer's settings, but shares the code that
  * the test run has compiled, which halves the time of each start.
  */
 export const bareEnvironment = {
+  ...withoutModel,
   PATH: process.env.PATH,
   // The same on every machine.
   LYCEUM_PROCESSES: "1",

@@ -11,6 +11,7 @@ import { joinCluster } from "../cluster/join.ts";
 import { type SchoolClient, schoolClient } from "../cluster/school-client.ts";
 import { type Addresses, type Node, openNode } from "../compose.ts";
 import { type Config, readConfig } from "../settings/config.ts";
+import { withoutModel } from "./environment.ts";
 import { adminEmail, password } from "./test-node.ts";
 
 export interface ClusterMember {
@@ -79,7 +80,7 @@ export async function openTestCluster(parts: TestClusterParts = {}): Promise<Tes
         "grpc-port": "0",
         "peer-port": String(peerPort),
       };
-      return readConfig({ flags, environment: {}, file: null }).config;
+      return readConfig({ flags, environment: withoutModel, file: null }).config;
     },
     async add(name) {
       const config = await cluster.configOf(name);

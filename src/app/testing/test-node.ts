@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setUpToken } from "#slices/identity/api.ts";
 import { type Addresses, type Node, openNode } from "../compose.ts";
 import { readConfig } from "../settings/config.ts";
+import { withoutModel } from "./environment.ts";
 
 export const adminEmail = "rowan@school.test";
 /** The password of every account. */
@@ -22,7 +23,7 @@ export interface TestNode {
 export async function openTestNode(): Promise<TestNode> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-node-"));
   const flags = { data: join(folder, "data"), "http-port": "0", "grpc-port": "0" };
-  const { config } = readConfig({ flags, environment: {}, file: null });
+  const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const node = await openNode({ config, log: () => {}, webRoot: null });
   const addresses = await node.listen();
   if (addresses === null) throw new Error("a node with the role web listens");

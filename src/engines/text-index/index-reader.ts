@@ -2,6 +2,9 @@
 import type { DatabaseSync } from "node:sqlite";
 import { excerptLettersMax, excerptOf, hitBegin, hitEnd } from "./excerpt.ts";
 import type { Hits, IndexHit, Marked, TextQuestion } from "./port.ts";
+import { createRanker } from "./ranking/ranker.ts";
+import { hitOf } from "./rows.ts";
+import { createSourceReader } from "./source-reader.ts";
 import { guessedLengthMin, guesses } from "./spelling.ts";
 import { createVocabulary } from "./vocabulary.ts";
 import { markOf, matchOf, readable, type Strictness, type Term, termsOf } from "./words.ts";
@@ -35,17 +38,18 @@ export function createIndexReader(database: DatabaseSync) {
     const match = matchOf(terms, strictness, question);
     if (match === null) return [];
     const table = strictness === "exact" ? find.texts : find.stems;
-    return table.all(match, question.limit).map((row) => ({
-      entryId: Number(row.id),
-      kind: String(row.kind),
-      sourceId: String(row.source_id),
-      part: String(row.part),
-      place: String(row.place),
-      sha256: String(row.sha256),
-    }));
+    const allowed =
+      question.sources && new Map(question.sources.map((one) => [`${one.kind} ${one.sourceId}`, one]));
+    const isAllowed = ({ kind, sourceId, sha256 }: IndexHit) => {
+      const source = allowed?.get(`${kind} ${sourceId}`);
+      return allowed === undefined || (source !== undefined && (source.versions?.includes(sha256) ?? true));
+    };
+    return Iterator.from(table.iterate(match)).map(hitOf).filter(isAllowed).take(question.limit).toArray();
   }
 
   return {
+    ...createRanker(database, vocabulary),
+    ...createSourceReader(database),
     search(question: TextQuestion): Hits {
       const terms = termsOf(question.words);
       if (question.manner === "similar") return { hits: ask(terms, "some", question), match: "some" };
@@ -57,7 +61,7 @@ export function createIndexReader(database: DatabaseSync) {
       const isOrdered = terms.some(({ words }) => words.length > 1);
       const stemmed = isOrdered ? [] : ask(terms, "stemmed", question);
       const hits = [...exact, ...stemmed.filter(({ entryId }) => !known.has(entryId))];
-      if (hits.length > 0 || terms.length < 2 || isQuoted)
+      if (hits.length > 0 || terms.length < 2 || isQuoted || question.manner === "all")
         return { hits: hits.slice(0, question.limit), match: "all" };
       return { hits: ask(terms, "some", question), match: "some" };
     },
@@ -79,7 +83,7 @@ export function createIndexReader(database: DatabaseSync) {
         const folded = fold(term);
         const length = [...folded].length;
         if (length < guessedLengthMin || knows.get(folded) !== undefined) return [term];
-        const found = guesses(folded, vocabulary.near(length), guessesMax);
+        const found = guesses(folded, vocabulary.near(folded), guessesMax);
         return found.length > 0 ? found : [term];
       });
       const asked = terms.join(" ");
@@ -97,8 +101,7 @@ export function createIndexReader(database: DatabaseSync) {
 function finder(database: DatabaseSync, table: "texts" | "stems") {
   return database.prepare(
     `select e.id, e.kind, e.source_id, e.part, e.place, e.sha256
-     from (select rowid, rank from ${table} where ${table} match ? order by rank limit ?) as found
-     join entries e on e.id = found.rowid order by found.rank`,
+     from ${table} cross join entries e on e.id = ${table}.rowid where ${table} match ? order by rank`,
   );
 }
 

@@ -1,17 +1,26 @@
 /** Changes the index file. Everything here is synchronous and runs in its own thread. */
-import type { DatabaseSync, StatementSync } from "node:sqlite";
+import type { DatabaseSync } from "node:sqlite";
 import { withPlainLetters } from "#base/folding.ts";
 import { inPieces } from "./pieces.ts";
-import type { IndexEntry, IndexStatus, QueuedFile, Source, SourceChange } from "./port.ts";
+import type { Audiences, IndexEntry, IndexStatus, QueuedFile, Source, SourceChange } from "./port.ts";
+import { analyze } from "./ranking/analysis.ts";
+import { filePart, textColumns, textKeyOf, writtenEntry } from "./rows.ts";
 import { columns, openTables, startAgain } from "./schema.ts";
+import { createStatements } from "./statements.ts";
 import { inTransaction } from "./transaction.ts";
-import { kindWord, prepared } from "./words.ts";
+import { createVectorWriter, deleteUnusedVectors } from "./vector-writer.ts";
+import { kindWord } from "./words.ts";
 
 /** What the index gets from an entry. Audiences are ids. */
 const plainColumns = columns.map((name) => (name === "audience" ? name : `plain(${name})`)).join(", ");
 
-/** The part of a source that comes from its file. */
-export const filePart = "file";
+const ofPart = "kind = ? and source_id = ? and part = ?";
+
+interface WantedFile {
+  readonly title: string;
+  readonly sha256: string;
+  readonly audience: string;
+}
 
 /** The calls that change the index, by name. */
 export type IndexWriter = ReturnType<typeof createIndexWriter>;
@@ -21,16 +30,8 @@ export function createIndexWriter(database: DatabaseSync) {
   // The index gets plain letters (`lodz` finds `Łódź`), but excerpts come from the original text. Both have the same
   // words in the same places.
   database.function("plain", { deterministic: true }, (text) => withPlainLetters(String(text)));
-  const statements = new Map<string, StatementSync>();
-  const run = (sql: string, ...values: (string | number | null)[]) => statement(sql).run(...values);
-  const all = (sql: string, ...values: (string | number)[]) => statement(sql).all(...values);
-
-  function statement(sql: string): StatementSync {
-    const known = statements.get(sql) ?? database.prepare(sql);
-    statements.set(sql, known);
-    return known;
-  }
-
+  const statements = createStatements(database);
+  const { run, all } = statements;
   const transaction = <T>(work: () => T): T => inTransaction(database, work);
 
   function fact(name: string): number | null {
@@ -64,64 +65,77 @@ export function createIndexWriter(database: DatabaseSync) {
   }
 
   function add(
-    source: Source,
-    { part, place, sha256, text }: { part: string; place: string; sha256: string; text: readonly string[] },
+    { kind, sourceId }: Source,
+    entry: IndexEntry,
+    { part, sha256, audience }: { part: string; sha256: string; audience: string },
   ): void {
+    const { length, english, weight, terms } = analyze(entry);
+    const origin = [kind, sourceId, part, entry.place, sha256];
+    const forRanking = [textKeyOf(entry, part), length, english, weight, terms];
+    const values = [...origin, ...forRanking, ...textColumns(entry), audience];
     const { lastInsertRowid } = run(
-      `insert into entries (kind, source_id, part, place, sha256, ${columns.join(", ")})
-       values (?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-      ...[source.kind, source.sourceId, part, place, sha256, ...text],
+      `insert into entries values (null${", ?".repeat(values.length)})`,
+      ...values,
     );
     indexWords("insert", "id = ?", Number(lastInsertRowid));
+  }
+
+  function addFromFile(source: Source, entries: readonly IndexEntry[], file: WantedFile): void {
+    const { title, sha256, audience } = file;
+    for (const entry of entries) add(source, { ...entry, title }, { part: filePart, sha256, audience });
+  }
+
+  const fileEntries = (kind: string, sourceId: string) =>
+    all(`select * from entries where ${ofPart} order by id`, kind, sourceId, filePart).map(writtenEntry);
+
+  function register({ kind, sourceId }: Source, audiences: Audiences): void {
+    run("insert or ignore into sources values (?, ?, 0)", kind, sourceId);
+    run("delete from audiences where kind = ? and source_id = ?", kind, sourceId);
+    for (const each of audiences)
+      run("insert or ignore into audiences values (?, ?, ?)", kind, sourceId, each);
+  }
+
+  function remove(kind: string, sourceId: string): void {
+    forget("kind = ? and source_id = ?", kind, sourceId);
+    for (const table of ["files", "sources", "audiences"])
+      run(`delete from ${table} where kind = ? and source_id = ?`, kind, sourceId);
+  }
+
+  /** A rebuild or a new version of a file brings back most texts, so their vectors stay until it has been read. */
+  function tidyVectors(): void {
+    const [unread] = all("select 1 from files where state = 'waiting' and try_at = 0 limit 1");
+    if (unread === undefined && fact("position") !== null) deleteUnusedVectors(statements);
   }
 
   const audienceOf = (source: Source, audiences: readonly string[]) =>
     [kindWord(source.kind), ...audiences].join(" ");
 
   function change(one: SourceChange): void {
-    if (one.change === "forget") {
-      for (const { rowid } of all(
-        "select rowid from texts where texts match ?",
-        `audience : "${one.audience}"`,
-      ))
-        forget("id = ?", Number(rowid));
-      run(
-        "delete from files where exists (select 1 from json_each(audiences) where value = ?)",
-        one.audience,
-      );
-      return;
+    if (one.change === "forget")
+      for (const row of all("select kind, source_id from audiences where audience = ?", one.audience))
+        remove(String(row.kind), String(row.source_id));
+    else if (one.change === "remove") remove(one.kind, one.sourceId);
+    else {
+      register(one, one.audiences);
+      const audience = audienceOf(one, one.audiences);
+      if (one.change === "replace") replace(one, audience);
+      else wantFile(one, audience);
     }
-    const { kind, sourceId } = one;
-    if (one.change === "remove") {
-      forget("kind = ? and source_id = ?", kind, sourceId);
-      run("delete from files where kind = ? and source_id = ?", kind, sourceId);
-      return;
-    }
-    const audience = audienceOf(one, one.audiences);
-    if (one.change === "replace") {
-      replace(one, audience);
-      return;
-    }
-    wantFile(one, audience);
   }
 
   /** Keeps entries that stay the same, because long threads change one answer at a time. */
   function replace(one: Extract<SourceChange, { change: "replace" }>, audience: string): void {
-    const rows = all(
-      `select id, place, sha256, ${columns.join(", ")} from entries
-       where kind = ? and source_id = ? and part = ?`,
-      ...[one.kind, one.sourceId, one.part],
-    );
+    const { kind, sourceId, part, edition: sha256 = "" } = one;
+    const compared = "place, sha256, audience, title, heading, body, written";
+    const rows = all(`select id, ${compared} from entries where ${ofPart}`, kind, sourceId, part);
     const before = Map.groupBy(rows, ({ id: _id, ...row }) => JSON.stringify(Object.values(row)));
+    const keyOf = (entry: IndexEntry) =>
+      JSON.stringify([entry.place, sha256, audience, ...textColumns(entry)]);
     const added = one.entries
       .flatMap(inPieces)
-      .map((entry) => ({ place: entry.place, sha256: one.edition ?? "", text: textOf(entry, audience) }))
-      .filter(
-        ({ place, sha256, text }) =>
-          before.get(JSON.stringify([place, sha256, ...text]))?.pop() === undefined,
-      );
+      .filter((entry) => before.get(keyOf(entry))?.pop() === undefined);
     for (const { id } of [...before.values()].flat()) forget("id = ?", Number(id));
-    for (const entry of added) add(one, { part: one.part, ...entry });
+    for (const entry of added) add(one, entry, { part, sha256, audience });
   }
 
   function wantFile(one: Extract<SourceChange, { change: "file" }>, audience: string): void {
@@ -132,7 +146,7 @@ export function createIndexWriter(database: DatabaseSync) {
     );
     const audiences = JSON.stringify(one.audiences);
     if (known?.sha256 !== file.sha256) {
-      forget("kind = ? and source_id = ? and part = ?", kind, sourceId, filePart);
+      forget(ofPart, kind, sourceId, filePart);
       run(
         "insert or replace into files values (?, ?, ?, ?, ?, ?, ?, 'waiting', 0, 0, null)",
         ...[kind, sourceId, file.sha256, file.mediaType, file.bytes, file.title, audiences],
@@ -142,33 +156,28 @@ export function createIndexWriter(database: DatabaseSync) {
         "update files set title = ?, audiences = ? where kind = ? and source_id = ?",
         ...[file.title, audiences, kind, sourceId],
       );
-      rename(
-        "kind = ? and source_id = ? and part = ?",
-        prepared(file.title),
-        audience,
-        kind,
-        sourceId,
-        filePart,
-      );
+      const entries = fileEntries(kind, sourceId);
+      forget(ofPart, kind, sourceId, filePart);
+      addFromFile(one, entries, { title: file.title, sha256: file.sha256, audience });
     }
   }
 
-  function rename(where: string, title: string, audience: string, ...values: string[]): void {
-    for (const row of all(`select id from entries where ${where}`, ...values)) {
-      const id = Number(row.id);
-      indexWords("delete", "id = ?", id);
-      run("update entries set title = ?, audience = ? where id = ?", title, audience, id);
-      indexWords("insert", "id = ?", id);
-    }
+  /** The title and the audiences may have changed since the file was taken from the queue. */
+  function stillWanted(file: QueuedFile): WantedFile | undefined {
+    const { kind, sourceId, sha256 } = file;
+    const [row] = all(
+      "select * from files where kind = ? and source_id = ? and sha256 = ?",
+      kind,
+      sourceId,
+      sha256,
+    );
+    if (row === undefined) return undefined;
+    const audience = audienceOf(file, JSON.parse(String(row.audiences)) as string[]);
+    return { title: String(row.title), sha256, audience };
   }
-
-  const stillWanted = ({ kind, sourceId, sha256 }: QueuedFile) =>
-    all(
-      "select title, audiences from files where kind = ? and source_id = ? and sha256 = ?",
-      ...[kind, sourceId, sha256],
-    )[0];
 
   return {
+    ...createVectorWriter(database, statements),
     position(version: number): number {
       return fact("version") === version ? (fact("position") ?? -1) : -1;
     },
@@ -183,6 +192,7 @@ export function createIndexWriter(database: DatabaseSync) {
       transaction(() => {
         for (const each of changes) change(each);
         if (upTo !== null) setFact("position", upTo);
+        tidyVectors();
       });
     },
     nextFile(now: number): QueuedFile | null {
@@ -205,7 +215,7 @@ export function createIndexWriter(database: DatabaseSync) {
     /** Counted before it is read, so that a file that stops the server comes last after the next start. */
     beginFile({ kind, sourceId, sha256 }: QueuedFile): void {
       transaction(() => {
-        forget("kind = ? and source_id = ? and part = ?", kind, sourceId, filePart);
+        forget(ofPart, kind, sourceId, filePart);
         run(
           "update files set attempts = attempts + 1 where kind = ? and source_id = ? and sha256 = ?",
           ...[kind, sourceId, sha256],
@@ -220,16 +230,7 @@ export function createIndexWriter(database: DatabaseSync) {
         );
         const wanted = stillWanted(file);
         if (read === undefined || wanted === undefined) return false;
-        const audience = audienceOf(file, JSON.parse(String(wanted.audiences)) as string[]);
-        const title = prepared(String(wanted.title));
-        const rows = all(
-          "select place, heading, body from entries where kind = ? and source_id = ? and part = ?",
-          ...[String(read.kind), String(read.source_id), filePart],
-        );
-        for (const { place, heading, body } of rows) {
-          const text = [title, String(heading), String(body), audience];
-          add(file, { part: filePart, place: String(place), sha256: file.sha256, text });
-        }
+        addFromFile(file, fileEntries(String(read.kind), String(read.source_id)), wanted);
         return true;
       });
     },
@@ -237,13 +238,7 @@ export function createIndexWriter(database: DatabaseSync) {
       return transaction(() => {
         const wanted = stillWanted(file);
         if (wanted === undefined) return false;
-        const audience = audienceOf(file, JSON.parse(String(wanted.audiences)) as string[]);
-        // The title may have changed since the file was taken from the queue.
-        for (const entry of entries.flatMap(inPieces))
-          add(file, {
-            ...{ part: filePart, place: entry.place, sha256: file.sha256 },
-            text: textOf({ ...entry, title: String(wanted.title) }, audience),
-          });
+        addFromFile(file, entries.flatMap(inPieces), wanted);
         return true;
       });
     },
@@ -259,30 +254,29 @@ export function createIndexWriter(database: DatabaseSync) {
           `update files set state = ?, problem = ? ${ofFile}`,
           ...[problem === null ? "read" : "failed", problem, ...key],
         );
+      tidyVectors();
     },
     status(): IndexStatus {
       const [row] = all(
         `select (select count(*) from entries) as entries,
                 (select count(*) from files where state = 'waiting') as queued,
                 (select count(*) from files where state = 'failed') as failed,
+                (select count(*) from unembedded) as unembedded,
                 (select page_count * page_size from pragma_page_count, pragma_page_size) as bytes`,
       );
       return {
         entries: Number(row?.entries),
         queuedFiles: Number(row?.queued),
         failedFiles: Number(row?.failed),
+        entriesWithoutVector: Number(row?.unembedded),
         bytes: Number(row?.bytes),
       };
     },
     /** Leaves no trace of deleted text in the log next to the file. */
     close(): void {
+      deleteUnusedVectors(statements);
       database.exec("pragma wal_checkpoint(truncate)");
       database.close();
     },
   };
-}
-
-/** The columns of an entry, as the index keeps them. */
-function textOf({ title, heading, body }: IndexEntry, audience: string): string[] {
-  return [prepared(title), prepared(heading), prepared(body), audience];
 }

@@ -23,6 +23,7 @@ export interface TextIndexOptions {
 }
 
 const questionsWaitingMax = 400;
+const loadStepsMax = 150;
 
 type Calls = Readonly<Record<string, (...values: never[]) => unknown>>;
 type Far<Side extends Calls> = <Name extends keyof Side & string>(
@@ -150,6 +151,13 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
         look();
       }),
     search: (question) => ask("search", question),
+    sources: (question) => ask("sources", question),
+    rank: (question) => whenLoaded(() => ask("rank", question)),
+    typos: (words, sources) => whenLoaded(() => ask("typos", words, sources)),
+    neighbors: (entry) => ask("neighbors", entry),
+    progress: (sources) => ask("progress", sources),
+    textsToEmbed: (modelId, limit) => write("textsToEmbed", modelId, limit),
+    addVectors: (modelId, vectors) => write("addVectors", modelId, vectors),
     excerpts: (entryIds, words) => ask("excerpts", entryIds, words),
     corrections: (words) => ask("corrections", words),
     nextFile: (now) => write("nextFile", now),
@@ -174,6 +182,15 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
       }
     },
   };
+}
+
+/** A large course is loaded in steps, and other searches have their turn in between. */
+async function whenLoaded<Answer>(step: () => Promise<Answer | null>): Promise<Answer> {
+  for (let steps = 0; steps < loadStepsMax; steps++) {
+    const answer = await step();
+    if (answer !== null) return answer;
+  }
+  throw new Unavailable("There is too much to search at once. Search in one course, or try again.");
 }
 
 class BrokenFile extends Error {}

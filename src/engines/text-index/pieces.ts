@@ -15,5 +15,7 @@ export function inPieces(entry: IndexEntry): IndexEntry[] {
     rest = rest.slice(cut).trim();
   }
   if (rest !== "" || found.length === 0) found.push(rest);
-  return found.map((body) => ({ ...entry, body }));
+  // Markdown can't be cut at the same places.
+  const { markdown: _whole, ...plain } = entry;
+  return found.map((body) => ({ ...(found.length === 1 ? entry : plain), body }));
 }

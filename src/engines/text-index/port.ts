@@ -1,5 +1,5 @@
 /**
- * A full-text index in a file of this node. Its content is derived, so it can be deleted and rebuilt at any time. It
+ * An index of words and vectors in a file of this node. Its content is derived, so it can be deleted and rebuilt at any time. It
  * only knows the audiences of its entries. Callers must check whether a person may see each hit.
  */
 
@@ -21,7 +21,13 @@ export interface Source {
   readonly sourceId: string;
 }
 
-/** Who can find an entry: words of letters and digits. One match is enough. */
+/** A source that the asker may read. */
+export interface AllowedSource extends Source {
+  /** Only entries with one of these as their `sha256`. Default: all. */
+  readonly versions?: readonly string[];
+}
+
+/** Who can find a source, the same for all its parts: words of letters and digits. One match is enough. */
 export type Audiences = readonly string[];
 
 export type SourceChange =
@@ -55,10 +61,12 @@ export interface QueuedFile extends Source, IndexedFile {
   readonly attempts: number;
 }
 
-/** What someone typed. `similar` looks for texts that share many of the words, not all. */
+/** What someone typed. Texts must have `all` words, or many to be `similar`. A `search` tries one, then the other. */
 export interface TextQuestion {
   readonly words: string;
-  readonly manner: "search" | "similar";
+  readonly manner: "search" | "all" | "similar";
+  /** Only these sources, if given. */
+  readonly sources?: readonly AllowedSource[];
   /** Null searches everything. */
   readonly audiences: Audiences | null;
   readonly kinds: readonly string[] | null;
@@ -80,6 +88,82 @@ export interface Hits {
   readonly match: "all" | "some";
 }
 
+/** A question to rank passages by. Nothing outside of `sources` has any effect on the result. */
+export interface RankQuestion {
+  readonly words: string;
+  /** More words, which count less. */
+  readonly expansion?: string;
+  /** Null ranks by words alone. */
+  readonly meaning: {
+    readonly modelId: string;
+    readonly isEnglishOnly: boolean;
+    readonly vector: Float32Array;
+  } | null;
+  readonly sources: readonly AllowedSource[];
+  /** Whether to include entries that have only a title or a heading. */
+  readonly withBareTitles: boolean;
+  readonly limit: number;
+}
+
+/** Names an entry in the same way on every node. */
+export interface EntryAddress extends Source {
+  readonly sha256: string;
+  /** A hash of its text. */
+  readonly textKey: string;
+}
+
+export interface StoredEntry extends IndexHit, IndexEntry, EntryAddress {}
+
+export interface Scores {
+  /** From 0 to 1, compared with the best entries. */
+  readonly score: number;
+  /** Null without a vector, or if the model doesn't know the language of the texts. */
+  readonly cosine: number | null;
+  /** Whether it has any of the question's terms. */
+  readonly hasWords: boolean;
+}
+
+export interface Ranking {
+  /** The best first. */
+  readonly entries: readonly (StoredEntry & Scores)[];
+  /** The mean of the five best cosines, or of fewer in a small course. Null if too many cosines are unknown. */
+  readonly relevance: number | null;
+  /** The largest share of the question's terms, weighted by `idf`, in one of the five best entries. */
+  readonly coverage: number;
+  /** How rare each term of the question is. The keys come from `searchTerms`. */
+  readonly idf: ReadonlyMap<string, number>;
+  /** The terms that no entry has. */
+  readonly unknownTerms: readonly string[];
+  /** Whether files or vectors of the sources are still missing. */
+  readonly isIndexing: boolean;
+}
+
+export interface Neighbors<Entry = StoredEntry> {
+  readonly before: Entry | null;
+  readonly after: Entry | null;
+}
+
+export interface TextToEmbed {
+  readonly textKey: string;
+  readonly text: string;
+}
+
+export interface NewVector {
+  readonly textKey: string;
+  readonly vector: Float32Array;
+}
+
+/** How much of a source is in the index. */
+export interface SourceProgress extends Pick<IndexStatus, "entries" | "entriesWithoutVector"> {
+  readonly file: {
+    readonly sha256: string;
+    /** Whether it has been read, or has failed for good. */
+    readonly isSettled: boolean;
+    readonly problem: string | null;
+    readonly entries: number;
+  } | null;
+}
+
 /** A text in pieces, with the matches marked. */
 export type Marked = readonly { readonly text: string; readonly isHit: boolean }[];
 
@@ -89,6 +173,7 @@ export interface IndexStatus {
   readonly queuedFiles: number;
   /** Files that could not be read. */
   readonly failedFiles: number;
+  readonly entriesWithoutVector: number;
   readonly bytes: number;
 }
 
@@ -106,6 +191,19 @@ export interface TextIndex {
   /** Waits up to `msMax` for the index to reach `position`. Returns whether it has. */
   reaches(position: number, msMax: number): Promise<boolean>;
   search(question: TextQuestion): Promise<Hits>;
+  /** The sources of these audiences and kinds, so that the caller can check them before a search. */
+  sources(question: Pick<TextQuestion, "audiences" | "kinds" | "limit">): Promise<readonly Source[]>;
+  /** Ranks entries by words and meaning together. */
+  rank(question: RankQuestion): Promise<Ranking>;
+  /** For words that `sources` don't have, the most similar word that they do have. */
+  typos(words: string, sources: readonly AllowedSource[]): Promise<ReadonlyMap<string, string>>;
+  /** The entries with text before and after one, in the same part. */
+  neighbors(entry: EntryAddress): Promise<Neighbors>;
+  /** Null for a source that isn't in the index yet. */
+  progress(sources: readonly Source[]): Promise<readonly (SourceProgress | null)[]>;
+  /** Texts without a vector. Courses take turns. If the model has changed, all vectors are deleted first. */
+  textsToEmbed(modelId: string, limit: number): Promise<readonly TextToEmbed[]>;
+  addVectors(modelId: string, vectors: readonly NewVector[]): Promise<void>;
   /** The heading and the text around the words for each entry. Deleted entries are left out. */
   excerpts(
     entryIds: readonly number[],

@@ -1,12 +1,13 @@
 /**
  * The tables of the index file. `entries` has the text once. `texts` finds exact words and their beginnings, `stems`
  * finds other forms of English words. Both use FTS5 and refer to `entries`.
+ * `vectors` has one vector for each different text, all from the model in `vector_model`.
  */
 import type { DatabaseSync } from "node:sqlite";
 import { inTransaction } from "./transaction.ts";
 
 /** Increase this when you change the tables. Older files are then deleted and rebuilt. */
-const formatVersion = 3;
+const formatVersion = 4;
 
 /** How much a word counts in the title, the heading and the body. The audience does not count. */
 const weights = "8.0, 4.0, 1.0, 0.0";
@@ -18,18 +19,35 @@ const tokenizer = "unicode61 remove_diacritics 2";
 
 export const columns = ["title", "heading", "body", "audience"] as const;
 
+/** SQL for a revision that a source has never had, even before a rebuild. It fits a JavaScript number. */
+export const newRevision = "random() >> 12";
+
+/** SQL for whose turn an entry waits for: the first audience after its kind, which stands for its course. */
+export function turnOf(audience: string): string {
+  const rest = `substr(${audience}, instr(${audience}, ' ') + 1) || ' '`;
+  return `substr(${rest}, 1, instr(${rest}, ' '))`;
+}
+
 /** Creates missing tables. A file of another format becomes empty. */
 export function openTables(database: DatabaseSync): void {
   database.exec("pragma journal_mode = wal; pragma synchronous = normal; pragma secure_delete = on;");
   const { user_version: found } = database.prepare("pragma user_version").get() as { user_version: number };
   if (found === formatVersion) return;
-  inTransaction(database, () => startAgain(database));
+  inTransaction(database, () => {
+    makeVectorTables(database);
+    startAgain(database);
+  });
 }
 
-/** Empties the file in a transaction, so that a full disk can't leave it without its tables. */
+/**
+ * Empties the file in a transaction, so that a full disk can't leave it without its tables. Vectors take long to make,
+ * so they stay until it's clear which are needed again.
+ */
 export function startAgain(database: DatabaseSync): void {
   dropTables(database);
   makeTables(database);
+  makeTriggers(database);
+  database.exec("insert or ignore into released select text_key from vectors");
 }
 
 function dropTables(database: DatabaseSync): void {
@@ -40,6 +58,9 @@ function dropTables(database: DatabaseSync): void {
     drop table if exists entries;
     drop table if exists files;
     drop table if exists facts;
+    drop table if exists sources;
+    drop table if exists audiences;
+    drop table if exists unembedded;
   `);
 }
 
@@ -49,9 +70,20 @@ function makeTables(database: DatabaseSync): void {
     create table entries (
       id integer primary key,
       kind text not null, source_id text not null, part text not null, place text not null, sha256 text not null,
-      title text not null, heading text not null, body text not null, audience text not null
+      text_key text not null, length integer not null, english integer not null, weight real not null, terms blob not null,
+      title text not null, heading text not null, body text not null, written text not null, audience text not null
     ) strict;
     create index entries_by_source on entries (kind, source_id, part);
+    create index entries_by_text on entries (text_key, kind, source_id);
+    create table sources (
+      kind text not null, source_id text not null, revision integer not null, primary key (kind, source_id)
+    ) strict, without rowid;
+    create table audiences (
+      kind text not null, source_id text not null, audience text not null, primary key (kind, source_id, audience)
+    ) strict, without rowid;
+    create index audiences_by_name on audiences (audience);
+    create table unembedded (entry_id integer primary key, turn text not null) strict;
+    create index unembedded_by_turn on unembedded (turn);
     create table files (
       kind text not null, source_id text not null, sha256 text not null, media_type text not null,
       bytes integer not null, title text not null, audiences text not null,
@@ -74,4 +106,37 @@ function makeTables(database: DatabaseSync): void {
     database.exec(`insert into ${table} (${table}, rank) values ('secure-delete', 1)`);
     database.exec(`insert into ${table} (${table}, rank) values ('rank', 'bm25(${weights})')`);
   }
+}
+
+/** `released` has the vectors that may no longer be needed. */
+function makeVectorTables(database: DatabaseSync): void {
+  database.exec(`
+    drop table if exists vectors;
+    drop table if exists vector_model;
+    drop table if exists released;
+    create table vectors (text_key text primary key, vector blob not null) strict;
+    create table vector_model (id text primary key) strict;
+    create table released (text_key text primary key) strict, without rowid;
+  `);
+}
+
+/** Every change gives a source a new revision, which tells the searching thread to load it again. */
+function makeTriggers(database: DatabaseSync): void {
+  const revise = `update sources set revision = ${newRevision} where (kind, source_id)`;
+  database.exec(`
+    create trigger entry_added after insert on entries begin
+      ${revise} = (new.kind, new.source_id);
+      insert into unembedded select new.id, ${turnOf("new.audience")}
+        where not exists (select 1 from vectors where text_key = new.text_key);
+    end;
+    create trigger entry_deleted after delete on entries begin
+      ${revise} = (old.kind, old.source_id);
+      delete from unembedded where entry_id = old.id;
+      insert or ignore into released select text_key from vectors where text_key = old.text_key;
+    end;
+    create trigger if not exists vector_added after insert on vectors begin
+      ${revise} in (select kind, source_id from entries where text_key = new.text_key);
+      delete from unembedded where entry_id in (select id from entries where text_key = new.text_key);
+    end;
+  `);
 }

@@ -13,3 +13,13 @@ export function inTransaction<T>(database: DatabaseSync, work: () => T): T {
     throw error;
   }
 }
+
+/** Reads without seeing what is written in the meantime. */
+export function inSnapshot<T>(database: DatabaseSync, work: () => T): T {
+  database.exec("begin");
+  try {
+    return work();
+  } finally {
+    if (database.isTransaction) database.exec("rollback");
+  }
+}

@@ -6,7 +6,7 @@ import { withoutHidden, withPlainLetters } from "#base/folding.ts";
 import { optionalMarks } from "#base/whole-words.ts";
 
 /** Letters of scripts without spaces between words. */
-const unspaced =
+export const unspaced =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}\p{Script=Lao}\p{Script=Khmer}\p{Script=Myanmar}]/u;
 const unspacedRun = new RegExp(`(?<=${unspaced.source})(?=${unspaced.source})`, "gu");
 /** The zero-width space U+200B, which is invisible but ends a word. */

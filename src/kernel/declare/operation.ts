@@ -6,6 +6,7 @@
 import type { Kysely } from "kysely";
 import type { z } from "zod";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Embedder } from "#engines/embedder/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { UnderView } from "../access/view.ts";
 import type { UploadedBlob } from "../files/held-blobs.ts";
@@ -60,6 +61,7 @@ export interface ReadPrepareContext<Tables, Input, Found = unknown> extends Comm
   readonly slices: readonly Slice[];
   /** This node's search index. */
   readonly textIndex: TextIndex;
+  readonly embedder: Embedder;
   /** Uploads that aren't finished. */
   readonly uploads: Pick<BlobStore, "unfinishedUploads">;
 }

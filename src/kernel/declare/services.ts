@@ -1,6 +1,7 @@
 /** Slow or secret services that `prepare` and secret fields can use. */
 import type { JsonObject } from "#base/json.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Embedder } from "#engines/embedder/port.ts";
 import type { FileInspector } from "#engines/inspector/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
@@ -62,6 +63,8 @@ export interface Services {
   readonly mailer: Mailer;
   /** This node's search index. It's derived from the store and can be a moment behind. */
   readonly textIndex: TextIndex;
+  /** This node's embedding model. */
+  readonly embedder: Embedder;
   /** The address that people use to open the school, without a slash at the end: `https://school.example`. */
   readonly publicUrl: () => string;
   /** For changing the cluster. Null unless Lyceum replicates the store itself. */

@@ -52,7 +52,7 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
     command: TypedOperation<string, "command", CommandInput, Output>,
     input: z.input<CommandInput>,
   ) => Promise<z.output<Output>>;
-  readonly services: Pick<Services, "blobs" | "textIndex" | "slices">;
+  readonly services: Pick<Services, "blobs" | "textIndex" | "embedder" | "slices">;
 }
 
 /** The schema of an object with exactly one of `pieces`. */

@@ -5,6 +5,7 @@
 import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import { type Database, type ReadOptions, type Store, tablesOf } from "#engines/store/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
@@ -47,6 +48,7 @@ export interface ReadParts {
   readonly sight?: ClusterSight | null;
   /** Missing in a separate process. */
   readonly textIndex?: TextIndex | null;
+  readonly embedder?: Embedder | undefined;
   readonly blobs?: Pick<BlobStore, "unfinishedUploads"> | null;
   readonly slices: readonly Slice[];
   /** Missing in a separate process, which sends nothing. */
@@ -102,6 +104,7 @@ async function factsOf(
     now,
     slices: parts.slices,
     textIndex: present(textIndex ?? null, `${operation.name} runs where there is an index`),
+    embedder: parts.embedder ?? noEmbedder,
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
     read: async (work) => (await store.read((database) => work(tablesOf<never>(database)), options)).value,
   });

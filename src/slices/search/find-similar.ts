@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { courseIdField } from "#slices/courses/api.ts";
-import { find, placed, resultsOf } from "./find.ts";
+import { find, placed, resultsOf, scopeOf } from "./find.ts";
 import { kindNames } from "./kinds.ts";
 import { searches } from "./policy.ts";
 import { draftLengthMax, kindsField, SearchResult, similarMax } from "./schema.ts";
 import { operation } from "./tables.ts";
 
 /**
- * Finds questions, materials and other things that share words with a draft, most similar first. For people who are
+ * Finds questions, materials and other things that share words or meaning with a draft, most similar first. For people who are
  * about to ask.
  */
 export const findSimilar = operation({
@@ -22,11 +22,11 @@ export const findSimilar = operation({
   }),
   output: z.object({ items: z.array(SearchResult) }),
   policy: searches,
-  async prepare({ input, actor, now, read, textIndex, slices }) {
+  async prepare({ input, actor, now, read, textIndex, embedder, slices }) {
     const { text: words, courseId } = input;
-    const one = { read, textIndex, actor, now, slices };
+    const one = { read, textIndex, embedder, actor, now, slices };
     const kinds = input.kinds ?? kindNames(slices).filter((kind) => kind !== "course");
-    const { found } = await find(one, { words, manner: "similar", kinds, courseId });
+    const { found } = await find(one, await scopeOf(one, { kinds, courseId }), { words, manner: "similar" });
     return placed(one, found.slice(0, input.limit), words);
   },
   handle: async ({ input, actor, db, now, facts, slices }) => ({

@@ -1,35 +1,20 @@
 /** Finds what the person may see: the index suggests results, and each is checked again on the read's snapshot. */
 import type { Database } from "#engines/store/port.ts";
-import type { IndexHit, Marked, TextIndex, TextQuestion } from "#engines/text-index/port.ts";
-import type { Contributors } from "#kernel/contributions/point.ts";
-import type { Actor } from "#kernel/declare/actor.ts";
+import type { AllowedSource, Hits, IndexHit, Marked, TextQuestion } from "#engines/text-index/port.ts";
 import { type ReadableSource, searchable } from "#kernel/declare/indexed-source.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
-import {
-  audienceOfCourse,
-  audienceOfPerson,
-  audienceOfStaff,
-  courseNames,
-  coursesOf,
-  loadCourseAccess,
-  teaches,
-} from "#slices/courses/api.ts";
+import { courseNames } from "#slices/courses/api.ts";
+import { allowedOf, audiencesOf, type Readable, readableOf, type Search, versionsOf } from "./access.ts";
+import { fusedHits } from "./fused-hits.ts";
 import {
   type HitLocation,
   hitsMax,
   placesMax,
   type ResultKind,
   type SearchResult,
+  sourcesMax,
   waitMsMax,
 } from "./schema.ts";
-
-export interface Search {
-  readonly read: <Result>(work: (database: Database) => Promise<Result>) => Promise<Result>;
-  readonly textIndex: TextIndex;
-  readonly slices: Contributors;
-  readonly actor: Actor;
-  readonly now: number;
-}
 
 /** A result that the person may see, with the places where it matches, best first. */
 export interface Found {
@@ -50,63 +35,46 @@ export async function progressOf(
   return { isCurrent, isReading: queuedFiles > 0 };
 }
 
+/** Where a person searches. */
+export interface Scope extends Pick<TextQuestion, "audiences" | "kinds"> {
+  /** Null if there is too much to check in advance, as for an admin in a large school. Then only words count. */
+  readonly checked: { readonly readable: Readable; readonly sources: readonly AllowedSource[] } | null;
+}
+
+export async function scopeOf(
+  search: Search,
+  { courseId, kinds }: Pick<Scope, "kinds"> & { readonly courseId: string | undefined },
+): Promise<Scope> {
+  const audiences = await search.read((database) => audiencesOf(database, search.actor, courseId));
+  const limit = sourcesMax[courseId === undefined ? "school" : "course"];
+  const sources = await search.textIndex.sources({ audiences, kinds, limit });
+  if (sources.length === limit) return { audiences, kinds, checked: null };
+  const readable = await search.read((database) => readableOf(database, search, sources));
+  return { audiences, kinds, checked: { readable, sources: allowedOf(readable, courseId) } };
+}
+
 /** The results that the person may see, grouped by the thing they belong to, best first. */
 export async function find(
   search: Search,
-  question: Pick<TextQuestion, "words" | "manner" | "kinds"> & { readonly courseId: string | undefined },
-): Promise<{ readonly found: readonly Found[]; readonly match: "all" | "some" }> {
-  const audiences = await search.read((database) => audiencesOf(database, search.actor, question.courseId));
-  const { words, manner, kinds } = question;
-  const { hits, match } = await search.textIndex.search({ words, manner, kinds, audiences, limit: hitsMax });
+  { audiences, kinds, checked }: Scope,
+  { words, manner }: Pick<TextQuestion, "words" | "manner">,
+): Promise<Pick<Hits, "match"> & { readonly found: readonly Found[]; readonly corrected: string | null }> {
+  const question = { words, manner, kinds, audiences, limit: hitsMax };
+  const { hits, match, corrected } =
+    checked === null
+      ? { ...(await search.textIndex.search(question)), corrected: null }
+      : await fusedHits(search, { ...question, sources: checked.sources });
   const bySource = Map.groupBy(hits, ({ kind, sourceId }) => `${kind} ${sourceId}`);
-  const readable = await search.read((database) => readableOf(database, search, hits));
+  const readable = checked?.readable ?? (await search.read((database) => readableOf(database, search, hits)));
   const found: Found[] = [];
   for (const group of bySource.values()) {
     const [{ kind, sourceId }] = group as [IndexHit];
     const source = readable.get(kind)?.get(sourceId);
     if (source === undefined) continue;
-    // Text from a file or version that has been replaced isn't in what the person would open.
-    const current = group.filter(({ sha256 }) => ["", source.sha256, source.edition].includes(sha256));
+    const current = group.filter(({ sha256 }) => versionsOf(source).includes(sha256));
     if (current.length > 0) found.push({ kind, sourceId, source, hits: current });
   }
-  return { found, match };
-}
-
-/** The audiences whose texts are searched. This only narrows the search. The policies decide about each result. */
-async function audiencesOf(
-  database: Database,
-  actor: Actor,
-  courseId: string | undefined,
-): Promise<readonly string[] | null> {
-  const person = actor.kind === "person" ? [audienceOfPerson(actor.personId)] : [];
-  if (courseId !== undefined) {
-    const access = await loadCourseAccess(database, actor, courseId);
-    const staff = teaches(access) ? [audienceOfStaff(courseId)] : [];
-    return [audienceOfCourse(courseId), ...staff, ...person];
-  }
-  if (actor.kind === "system" || (actor.kind === "person" && actor.roles.includes("admin"))) return null;
-  const courses = await coursesOf(database, actor);
-  return [
-    ...courses.flatMap(({ courseId: id, role }) =>
-      role === "instructor" || role === "teaching_assistant"
-        ? [audienceOfCourse(id), audienceOfStaff(id)]
-        : [audienceOfCourse(id)],
-    ),
-    ...person,
-  ];
-}
-
-async function readableOf(
-  database: Database,
-  { actor, now, slices }: Pick<Search, "actor" | "now" | "slices">,
-  hits: readonly Pick<IndexHit, "kind" | "sourceId">[],
-): Promise<ReadonlyMap<string, ReadonlyMap<string, ReadableSource>>> {
-  const readable = new Map<string, ReadonlyMap<string, ReadableSource>>();
-  for (const { kind, readable: decide } of searchable.of(slices)) {
-    const ids = [...new Set(hits.filter((hit) => hit.kind === kind).map(({ sourceId }) => sourceId))];
-    if (ids.length > 0) readable.set(kind, await decide({ database, actor, now }, ids));
-  }
-  return readable;
+  return { found, match, corrected };
 }
 
 /** Adds the places to each result, with the lines around the words. */

@@ -9,6 +9,8 @@ export const textLengthMax = 300;
 export const draftLengthMax = 2_000;
 /** Results that one search checks. For more, people should use rarer words. */
 export const hitsMax = 400;
+/** Things whose access is checked before a search. Among more, it finds only words, and checks its hits. */
+export const sourcesMax = { school: 2_000, course: 10_000 } as const;
 /** Places shown per result. */
 export const placesMax = 3;
 export const similarMax = 8;
@@ -20,7 +22,7 @@ export type ResultKind = z.output<typeof ResultKind>;
 
 export const textField = z.string().max(textLengthMax).regex(/\S/, "Enter at least one word.").meta({
   description:
-    'The words to find, all of which must occur. Put a "phrase in quotation marks" to find it exactly.',
+    'Words or a question. Also finds texts that say it in other words. Put a "phrase in quotation marks" to find it exactly.',
 });
 export const kindsField = z
   .array(ResultKind)

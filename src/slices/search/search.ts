@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { find, placed, progressOf, resultsOf, type Search } from "./find.ts";
+import type { Search } from "./access.ts";
+import { find, placed, progressOf, resultsOf, type Scope, scopeOf } from "./find.ts";
 import { searches } from "./policy.ts";
 import { IndexProgress, inCourseField, kindsField, SearchResult, textField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
-/** Finds what contains the words, best first. Each result opens at the places that it names. */
+/** Finds what contains the words or means the same, best first. Each result opens at the places that it names. */
 export const search = operation({
   name: "search.search",
   summary: "Searches the courses, materials, assignments, announcements and questions that you can see.",
@@ -21,7 +22,8 @@ export const search = operation({
   }),
   output: pageOf(SearchResult).extend({
     match: z.enum(["all", "some"]).meta({
-      description: "`some` means that no result contains all the words, only some of them.",
+      description:
+        "`some` means that no result contains all the words. They have some of them, or a similar meaning.",
     }),
     suggestion: z.string().nullable().meta({
       description: "A correction for a search with few results. It always finds something.",
@@ -34,21 +36,22 @@ export const search = operation({
     { summary: "Everything about shadows", input: { text: "shadow" } },
     { summary: "A phrase, only in materials", input: { text: '"size of the Earth"', kinds: ["material"] } },
   ],
-  async prepare({ input, actor, now, read, textIndex, slices }) {
+  async prepare({ input, actor, now, read, textIndex, embedder, slices }) {
     const { text: words, courseId, limit } = input;
     const kinds = input.kinds ?? null;
-    const one: Search = { read, textIndex, actor, now, slices };
+    const one: Search = { read, textIndex, embedder, actor, now, slices };
     const index = await progressOf(one, input);
     const [skipped] = input.cursor === undefined ? [0] : decodeCursor(input.cursor, ["integer"]);
-    const { found, match } = await find(one, { words, manner: "search", kinds, courseId });
+    const scope = await scopeOf(one, { kinds, courseId });
+    const { found, match, corrected } = await find(one, scope, { words, manner: "search" });
     const isPoor = found.length === 0 || match === "some";
     // The number of shown results. The number of checked ones would reveal hidden ones.
     const from = Math.max(0, skipped);
     return {
-      placed: await placed(one, found.slice(from, from + limit), words),
+      placed: await placed(one, found.slice(from, from + limit), corrected ?? words),
       nextCursor: found.length > from + limit ? encodeCursor([from + limit]) : null,
       match: found.length === 0 ? ("all" as const) : match,
-      suggestion: isPoor ? await suggestionFor(one, { words, kinds, courseId }) : null,
+      suggestion: corrected ?? (isPoor ? await suggestionFor(one, scope, words) : null),
       index,
     };
   },
@@ -59,17 +62,10 @@ export const search = operation({
 });
 
 /** The index may know words from things the person can't see, so we only suggest words that find something for them. */
-async function suggestionFor(
-  one: Search,
-  {
-    words,
-    kinds,
-    courseId,
-  }: { words: string; kinds: readonly string[] | null; courseId: string | undefined },
-): Promise<string | null> {
+async function suggestionFor(one: Search, scope: Scope, words: string): Promise<string | null> {
   for (const correction of await one.textIndex.corrections(words)) {
-    const { found, match } = await find(one, { words: correction, manner: "search", kinds, courseId });
-    if (found.length > 0 && match === "all") return correction;
+    const { found } = await find(one, scope, { words: correction, manner: "all" });
+    if (found.length > 0) return correction;
   }
   return null;
 }

@@ -1,6 +1,7 @@
 /** Everything that belongs to the search slice. */
 import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { embedPassages } from "./embed-passages.ts";
 import { findSimilar } from "./find-similar.ts";
 import { getIndexState } from "./get-index-state.ts";
 import { indexEvents } from "./index-events.ts";
@@ -16,6 +17,6 @@ export const searchSlice = {
   migrations: [],
   tables: {},
   subscribers: [indexEvents],
-  nodeSchedules: [readFiles],
+  nodeSchedules: [readFiles, embedPassages],
   person: holdsNobody,
 } as const satisfies Slice;

@@ -6,6 +6,7 @@ import { openNode } from "#app/compose.ts";
 import { type PersonKey, people } from "#app/demo/school.ts";
 import { readConfig } from "#app/settings/config.ts";
 import { copyDemoSchool, demoPassword as password } from "#app/testing/demo-school.ts";
+import { withoutModel } from "#app/testing/environment.ts";
 import { idsIn, type KnownIds, rowsOf, type TableRows } from "#app/testing/known-ids.ts";
 import { type Author, type Marker, makeMarkedCourse, type Role } from "#app/testing/marked-course.ts";
 import { assert, present } from "#base/assert.ts";
@@ -56,7 +57,7 @@ export async function openFuzzedSchool(folder: string): Promise<FuzzedSchool> {
   const data = join(folder, "data");
   await copyDemoSchool(data);
   const flags = { data, "http-port": "0", "grpc-port": "0" };
-  const { config } = readConfig({ flags, environment: {}, file: null });
+  const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const node = await openNode({
     config,
     log: (level, message, facts) => {

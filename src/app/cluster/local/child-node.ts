@@ -74,11 +74,13 @@ export function startChildNode(folder: NodeFolder): ChildNode {
   };
 }
 
-/** The nodes don't get the settings of the shell, because their folders have their own. */
+/** The nodes don't get the settings of the shell, because their folders have their own. Only the model is passed on. */
 function environmentOfChild(): NodeJS.ProcessEnv {
-  const others = Object.entries(process.env).filter(([name]) => !name.startsWith("LYCEUM_"));
+  const others = Object.entries(process.env).filter(
+    ([name]) => !name.startsWith("LYCEUM_") || name.startsWith("LYCEUM_EMBEDDING_"),
+  );
   // The nodes share this machine.
-  return { ...Object.fromEntries(others), LYCEUM_PROCESSES: "1" };
+  return { ...Object.fromEntries(others), LYCEUM_PROCESSES: "1", LYCEUM_EMBEDDING_THREADS: "1" };
 }
 
 async function endOf(child: ChildProcess): Promise<string> {

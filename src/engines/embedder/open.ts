@@ -1,0 +1,159 @@
+/**
+ * Runs an embedding model in a process that starts when it's needed and ends when it's idle. Texts go there one by one,
+ * so a question waits for at most one passage. After a failure, it rests for a while and then tries again.
+ */
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { availableParallelism } from "node:os";
+import { basename } from "node:path";
+import { LRUCache } from "lru-cache";
+import { type Clock, systemClock } from "#base/clock.ts";
+import type { ModelFile } from "./built-in.ts";
+import type { ModelCall } from "./model-process.ts";
+import { type Embedder, type EmbeddingModel, type EmbeddingUse, embeddingUses } from "./port.ts";
+import { type Outcome, type RunningModel, startModel } from "./start-model.ts";
+
+export interface EmbedderOptions {
+  readonly clock?: Clock;
+  /** Default: half of the cores, up to 4. */
+  readonly threads?: number | null;
+  /** Called once for each new problem. */
+  readonly onProblem?: (problem: string) => void;
+}
+
+/** People who have asked once often ask again, and a start takes about a second. */
+export const idleMs = { question: 600_000, passage: 600_000, index: 10_000 } as const;
+export const restMs = 300_000;
+const waitingMax = 1_000;
+const cachedMax = 4_000;
+/** More than any text has, so that cutting a text before it's sent loses nothing. */
+const lettersPerToken = 12;
+
+interface Task {
+  readonly call: ModelCall;
+  readonly use: EmbeddingUse;
+  readonly resolve: (outcome: Outcome | null) => void;
+}
+
+/** Nothing is read or started before the first call. */
+export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Embedder {
+  const { clock = systemClock, onProblem } = options;
+  const threads = options.threads ?? Math.max(1, Math.min(4, Math.floor(availableParallelism() / 2)));
+  const name = basename(file.path, ".gguf");
+  const waiting: Record<EmbeddingUse, Task[]> = { question: [], passage: [], index: [] };
+  const cache = new LRUCache<string, Promise<Outcome | null>>({ max: cachedMax });
+  let identified: Promise<EmbeddingModel | null> | null = null;
+  let failure: { readonly problem: string; readonly retryAt: number } | null = null;
+  let running: RunningModel | null = null;
+  let isWorking = false;
+  let isClosed = false;
+  let neededUntil = 0;
+  let cancelEnd = () => {};
+
+  const isResting = () => isClosed || (failure !== null && clock.monotonic() < failure.retryAt);
+
+  function fail(problem: string): null {
+    if (problem !== failure?.problem) onProblem?.(problem);
+    failure = { problem, retryAt: clock.monotonic() + restMs };
+    // The admin may replace the file.
+    identified = null;
+    return null;
+  }
+
+  async function identify(): Promise<EmbeddingModel | null> {
+    const sha256 = await checksumOf(file.path).catch(() => null);
+    if (sha256 === null) return fail(`${file.path} can't be read. Check the setting embedding-model.`);
+    if (sha256 !== (file.sha256 ?? sha256)) return fail(`${file.path} is damaged. Install Lyceum again.`);
+    return { id: `${sha256}${file.passagePrefix}`, name, gate: file.gate, isEnglishOnly: file.isEnglishOnly };
+  }
+
+  async function model(): Promise<EmbeddingModel | null> {
+    if (isResting()) return null;
+    identified ??= identify();
+    return identified;
+  }
+
+  async function end(): Promise<void> {
+    const ending = running;
+    running = null;
+    cache.clear();
+    await ending?.end();
+  }
+
+  async function run(call: ModelCall, isRetry = false): Promise<Outcome | null> {
+    if (isResting()) return null;
+    running ??= startModel(file, { threads, clock });
+    const outcome = await running.call(call);
+    if (!("problem" in outcome)) {
+      failure = null;
+      return outcome;
+    }
+    await end();
+    return outcome.isCrash && !isRetry ? run(call, true) : fail(outcome.problem);
+  }
+
+  async function work(): Promise<void> {
+    const next = () =>
+      embeddingUses
+        .map((use) => waiting[use])
+        .find((tasks) => tasks.length > 0)
+        ?.shift();
+    isWorking = true;
+    cancelEnd();
+    for (let task = next(); task !== undefined; task = next()) {
+      task.resolve(await run(task.call).catch((error: unknown) => fail(`The model can't start (${error}).`)));
+      neededUntil = Math.max(neededUntil, clock.monotonic() + idleMs[task.use]);
+    }
+    cancelEnd = clock.after(neededUntil - clock.monotonic(), () => void end());
+    isWorking = false;
+  }
+
+  function ask(call: ModelCall, use: EmbeddingUse): Promise<Outcome | null> {
+    return new Promise((resolve) => {
+      waiting[use].push({ call, use, resolve });
+      if (!isWorking) void work();
+    });
+  }
+
+  async function vectorOf(given: string, use: EmbeddingUse): Promise<Float32Array | null> {
+    const prefix = use === "question" ? file.questionPrefix : file.passagePrefix;
+    const text = `${prefix.trim()} ${given.slice(0, file.tokensMax * lettersPerToken)}`.trim().toWellFormed();
+    const asked = cache.get(text) ?? ask({ text }, use);
+    if (use !== "index") cache.set(text, asked);
+    const outcome = await asked;
+    if (outcome !== null && "vector" in outcome) return outcome.vector;
+    cache.delete(text);
+    return null;
+  }
+
+  const accepts = async (use: EmbeddingUse) => (await model()) !== null && waiting[use].length < waitingMax;
+
+  return {
+    model,
+    async embed(texts, use) {
+      if (!(await accepts(use))) return null;
+      const vectors = await Promise.all(texts.map((text) => vectorOf(text, use)));
+      return vectors.every((vector) => vector !== null) ? vectors : null;
+    },
+    async knownWords(words) {
+      if (!(await accepts("question"))) return null;
+      const outcome = words.length === 0 ? { known: [] } : await ask({ words }, "question");
+      return outcome !== null && "known" in outcome ? outcome.known : null;
+    },
+    async status() {
+      await model();
+      return { model: name, problem: failure?.problem ?? null, processId: running?.processId ?? null };
+    },
+    async close() {
+      isClosed = true;
+      cancelEnd();
+      await end();
+    },
+  };
+}
+
+async function checksumOf(path: string): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
+  return hash.digest("hex");
+}

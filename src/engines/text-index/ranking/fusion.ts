@@ -1,0 +1,156 @@
+/**
+ * Scores entries by their words (BM25) and by their meaning (cosine). Both are scaled so that the best entry has 1,
+ * and then added. That works better than fusing ranks (Bruch, Gai and Ingber, TOIS 2023).
+ */
+import type { Ranking, RankQuestion, Scores } from "../port.ts";
+import { termCode } from "./analysis.ts";
+import { scanFor } from "./scan.ts";
+import { eachPosting, entriesWith, type Segment } from "./segments.ts";
+import { questionTerms } from "./terms.ts";
+
+/** The usual values (Robertson and Zaragoza, 2009). */
+const bm25 = { k1: 1.2, b: 0.75 };
+/** A model that doesn't know the language of the texts still recognizes names and parts of words. */
+const meaningShare = { understood: 0.6, foreign: 0.2 };
+const expansionWeight = 0.3;
+const termsMax = 64;
+/** With fewer vectors, the best passages may be among those that have none. */
+const embeddedShareMin = 0.9;
+
+type Fused = Omit<Ranking, "entries" | "isIndexing"> & {
+  readonly scored: readonly (Scores & { readonly entryId: number })[];
+  readonly lacksVectors: boolean;
+};
+
+/** The entries of all segments, numbered from 0. */
+interface Rows {
+  readonly segments: readonly Segment[];
+  /** The number of each segment's first entry. */
+  readonly starts: readonly number[];
+  readonly entryIds: Uint32Array;
+  /** 0 for entries that are left out. */
+  readonly weights: Float32Array;
+}
+
+export function fuse(segments: readonly Segment[], question: RankQuestion): Fused {
+  const rows = rowsOf(segments, question);
+  const { entryIds, weights } = rows;
+  const words = scoreWords(rows, question);
+  const { cosines, best, median, missing, embedded } = scoreMeaning(rows, question.meaning?.vector ?? null);
+  const isUnderstood = question.meaning?.isEnglishOnly !== true || isEnglish(segments);
+  const share = meaningShare[isUnderstood ? "understood" : "foreign"];
+  const range = Math.max((best[0] ?? 0) - median, 0.01);
+  const scores = new Float32Array(entryIds.length);
+  for (let at = 0; at < scores.length; at++) {
+    const byWords = (words.scores[at] ?? 0) / words.best;
+    const cosine = cosines[at] ?? Number.NaN;
+    const byMeaning = Number.isNaN(cosine) ? byWords : Math.max(0, cosine - median) / range;
+    scores[at] = ((1 - share) * byWords + share * byMeaning) * (weights[at] ?? 0);
+  }
+  const chosen = largest(scores, question.limit);
+  const isMeasured = isUnderstood && embedded > 0 && embedded >= embeddedShareMin * (embedded + missing);
+  const scored = chosen.map((at) => ({
+    entryId: entryIds[at] ?? 0,
+    score: scores[at] ?? 0,
+    hasWords: words.scores[at] !== 0,
+    cosine: isUnderstood && !Number.isNaN(cosines[at]) ? (cosines[at] ?? null) : null,
+  }));
+  return {
+    scored,
+    relevance: isMeasured && scored[0]?.cosine !== null ? sumOf(best) / Math.max(1, best.length) : null,
+    coverage: Math.max(0, ...chosen.slice(0, 5).map((at) => words.coverage[at] ?? 0)),
+    idf: words.idf,
+    unknownTerms: words.unknownTerms,
+    lacksVectors: missing > 0,
+  };
+}
+
+function rowsOf(segments: readonly Segment[], { withBareTitles }: RankQuestion): Rows {
+  const entryIds = new Uint32Array(sumOf(segments.map((segment) => segment.entryIds.length)));
+  const weights = new Float32Array(entryIds.length);
+  const starts: number[] = [];
+  let start = 0;
+  for (const segment of segments) {
+    starts.push(start);
+    entryIds.set(segment.entryIds, start);
+    weights.set(segment.weights, start);
+    start += segment.entryIds.length;
+  }
+  return { segments, starts, entryIds, weights: withBareTitles ? weights.map((each) => each || 1) : weights };
+}
+
+function scoreWords({ segments, starts, weights }: Rows, { words, expansion = "" }: RankQuestion) {
+  const count = weights.length;
+  const meanLength = sumOf(segments.map(({ length }) => length)) / count;
+  const own = questionTerms(words).slice(0, termsMax);
+  const terms = [...new Set([...own, ...questionTerms(expansion).slice(0, termsMax)])].map((term) => {
+    const code = termCode(term);
+    const entries = entriesWith(segments, code);
+    return { term, code, entries, idf: Math.log(1 + (count - entries + 0.5) / (entries + 0.5)) };
+  });
+  const asked = terms.slice(0, own.length);
+  const idfSum = sumOf(asked.map(({ idf }) => idf));
+  const scores = new Float32Array(count);
+  const coverage = new Float32Array(count);
+  let best = Number.MIN_VALUE;
+  for (const { term, code, idf } of terms) {
+    const [weight, covers] = own.includes(term) ? [idf, idf / idfSum] : [expansionWeight * idf, 0];
+    for (const [index, segment] of segments.entries())
+      eachPosting(segment, code, (row, times) => {
+        const at = (starts[index] ?? 0) + row;
+        if (weights[at] === 0) return;
+        const damping = bm25.k1 * (1 - bm25.b + (bm25.b * (segment.lengths[row] ?? 0)) / meanLength);
+        scores[at] = (scores[at] ?? 0) + (weight * times) / (times + damping);
+        coverage[at] = (coverage[at] ?? 0) + covers;
+        best = Math.max(best, scores[at] ?? 0);
+      });
+  }
+  return {
+    scores,
+    coverage,
+    best,
+    idf: new Map(asked.map(({ term, idf }) => [term, idf])),
+    unknownTerms: asked.filter(({ entries }) => entries === 0).map(({ term }) => term),
+  };
+}
+
+function scoreMeaning({ segments, starts, weights }: Rows, vector: Float32Array | null) {
+  const cosines = new Float32Array(weights.length).fill(Number.NaN);
+  const scan = vector === null ? null : scanFor(vector);
+  for (const [index, { vectors }] of segments.entries()) scan?.(vectors, cosines.subarray(starts[index]));
+  // A sample is enough for the median.
+  const step = Math.ceil(cosines.length / 2_000);
+  const sample: number[] = [];
+  let [embedded, missing] = [0, 0];
+  for (let at = 0; at < cosines.length; at++) {
+    if (weights[at] === 0) cosines[at] = Number.NaN;
+    else if (Number.isNaN(cosines[at])) missing++;
+    else if (embedded++ % step === 0) sample.push(cosines[at] ?? 0);
+  }
+  // In a small course, the middle passage may be a good one, and there aren't five about any topic.
+  const median = embedded < 20 ? 0 : (Float32Array.from(sample).sort()[sample.length >> 1] ?? 0);
+  const best = largest(cosines, Math.min(5, Math.ceil(embedded / 20))).map((at) => cosines[at] ?? 0);
+  return { cosines, best, median, missing, embedded };
+}
+
+/** English prose has ten times this share, and even slides and code have more. A few terms prove nothing. */
+function isEnglish(segments: readonly Segment[]): boolean {
+  return sumOf(segments.map(({ english, length }) => english - 0.015 * length)) > -1;
+}
+
+/** Where the `count` largest values above 0 are, the largest first. */
+export function largest(values: Float32Array, count: number): number[] {
+  const cut = (all: number[]) => all.sort((a, b) => (values[b] ?? 0) - (values[a] ?? 0)).slice(0, count);
+  let kept: number[] = [];
+  let floor = 0;
+  for (let at = 0; at < values.length; at++) {
+    if (!((values[at] ?? 0) > floor) || kept.push(at) < 2 * count) continue;
+    kept = cut(kept);
+    floor = values[kept.at(-1) ?? at] ?? 0;
+  }
+  return cut(kept);
+}
+
+function sumOf(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0);
+}

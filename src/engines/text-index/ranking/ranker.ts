@@ -1,0 +1,104 @@
+/** The calls of the searching thread that rank passages. Those that return null are still loading, and need another call. */
+import type { DatabaseSync } from "node:sqlite";
+import { present } from "#base/assert.ts";
+import { foldText } from "#base/folding.ts";
+import type { AllowedSource, EntryAddress, Neighbors, Ranking, RankQuestion, StoredEntry } from "../port.ts";
+import { hitOf, type Row, writtenEntry } from "../rows.ts";
+import { guessedLengthMin, slipsBetween } from "../spelling.ts";
+import { inSnapshot } from "../transaction.ts";
+import type { Vocabulary } from "../vocabulary.ts";
+import { termCode } from "./analysis.ts";
+import { fuse } from "./fusion.ts";
+import { createSegments, eachPosting, entriesWith, type Segment } from "./segments.ts";
+import { searchTerms, stopWords, tokensOf } from "./terms.ts";
+
+/** With more unknown words, a question is about something else or in another language. */
+const unknownWordsMax = 8;
+/** In a shorter word, two errors too often give another real word. */
+const twoSlipsLengthMin = 9;
+
+const fields = "id, kind, source_id, part, place, sha256, text_key, title, heading, body, written";
+
+export function createRanker(database: DatabaseSync, vocabulary: Vocabulary) {
+  const scopeOf = createSegments(database);
+  const hasModel = database.prepare("select 1 from vector_model where id = ?");
+  const byId = database.prepare(`select ${fields} from entries where id = ?`);
+  const byAddress = database.prepare(
+    "select id, part from entries indexed by entries_by_text where text_key = ? and kind = ? and source_id = ? and sha256 = ?",
+  );
+  const beside = (where: string) =>
+    database.prepare(
+      `select ${fields} from entries where kind = ? and source_id = ? and part = ? and body <> '' and ${where} limit 1`,
+    );
+  const [previous, next] = [beside("id < ? order by id desc"), beside("id > ? order by id")];
+  const occurs = database.prepare(
+    "select 1 from texts where texts match ? and rowid in (select value from json_each(?)) limit 1",
+  );
+
+  /** How many entries have a form of the word. 0 unless one has exactly this form, which could be from a draft. */
+  function usesOf(word: string, segments: readonly Segment[]): number {
+    const code = termCode(searchTerms(word)[0] ?? word);
+    const ids: number[] = [];
+    for (const segment of segments) eachPosting(segment, code, (row) => ids.push(segment.entryIds[row] ?? 0));
+    return ids.length > 0 && occurs.get(`"${word}"`, JSON.stringify(ids.slice(0, 200))) ? ids.length : 0;
+  }
+
+  function correctionOf(word: string, segments: readonly Segment[]): string | undefined {
+    const limit = word.length < twoSlipsLengthMin ? 1 : 2;
+    const guesses = vocabulary.near(word).flatMap(({ term }) => {
+      const slips = slipsBetween(word, term, limit);
+      if (slips === 0 || slips > limit) return [];
+      return [{ term, slips, uses: stopWords.has(term) ? 1 : usesOf(term, segments) }];
+    });
+    return guesses.filter(({ uses }) => uses > 0).sort((a, b) => a.slips - b.slips || b.uses - a.uses)[0]
+      ?.term;
+  }
+
+  return {
+    rank: (question: RankQuestion): Ranking | null =>
+      inSnapshot(database, () => {
+        const scope = scopeOf(question.sources);
+        if (scope === null) return null;
+        const { meaning } = question;
+        const isComparable = meaning !== null && hasModel.get(meaning.modelId) !== undefined;
+        const asked = isComparable ? question : { ...question, meaning: null };
+        const { scored, lacksVectors, ...figures } = fuse(scope.segments, asked);
+        return {
+          ...figures,
+          entries: scored.map((each) => ({
+            ...entryOf(present(byId.get(each.entryId), "a ranked entry")),
+            ...each,
+          })),
+          isIndexing: scope.isReading || (meaning !== null && lacksVectors),
+        };
+      }),
+    typos: (words: string, sources: readonly AllowedSource[]): Map<string, string> | null =>
+      inSnapshot(database, () => {
+        const segments = scopeOf(sources)?.segments;
+        if (segments === undefined) return null;
+        const unknown = [...new Set(tokensOf(words))].filter((word) => {
+          const [term] = word.length >= guessedLengthMin && /^\p{LC}+$/u.test(word) ? searchTerms(word) : [];
+          return term !== undefined && entriesWith(segments, termCode(term)) === 0;
+        });
+        const typos = new Map<string, string>();
+        for (const word of unknown.length > unknownWordsMax ? [] : unknown) {
+          const correction = correctionOf(foldText(word), segments);
+          if (correction !== undefined) typos.set(word, correction);
+        }
+        return typos;
+      }),
+    neighbors: ({ textKey, kind, sourceId, sha256 }: EntryAddress): Neighbors =>
+      inSnapshot(database, () => {
+        const entry = byAddress.get(textKey, kind, sourceId, sha256);
+        const [before = null, after = null] = [previous, next].map((side) => {
+          const row = entry && side.get(kind, sourceId, String(entry.part), Number(entry.id));
+          return row && entryOf(row);
+        });
+        return { before, after };
+      }),
+  };
+}
+
+function entryOf(row: Row): StoredEntry {
+  return { ...hitOf(row), ...writtenEntry(row), textKey: String(row.text_key) };
+}

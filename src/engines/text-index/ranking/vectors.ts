@@ -1,0 +1,28 @@
+/** Vectors as 8-bit integers with one scale each: a quarter of the size, with the same ranking. */
+
+export const scaleBytes = 4;
+/** The numbers that the processor takes at once. Vectors are padded with zeros. */
+export const lanes = 16;
+
+export const paddedLength = (vector: Float32Array) => Math.ceil(vector.length / lanes) * lanes;
+export const largestOf = (vector: Float32Array) =>
+  vector.reduce((most, each) => Math.max(most, Math.abs(each)), 1e-9);
+
+/** The stored form of a vector: its scale, then one byte for each number. */
+export function packVector(vector: Float32Array): Uint8Array {
+  const packed = new Int8Array(scaleBytes + paddedLength(vector));
+  const scale = largestOf(vector) / 127;
+  new DataView(packed.buffer).setFloat32(0, scale, true);
+  for (let at = 0; at < vector.length; at++) packed[scaleBytes + at] = Math.round((vector[at] ?? 0) / scale);
+  return new Uint8Array(packed.buffer);
+}
+
+/** Packed vectors, one after the other. The cosine of a missing one will be NaN. Empty if all are missing. */
+export function joinVectors(vectors: readonly (Uint8Array | null)[]): Uint8Array {
+  const bytes = vectors.find((vector) => vector !== null)?.length ?? 0;
+  // Four of these bytes are a scale that is not a number.
+  const joined = new Uint8Array(vectors.length * bytes).fill(0xff);
+  for (const [row, vector] of vectors.entries())
+    if (vector?.length === bytes) joined.set(vector, row * bytes);
+  return joined;
+}

@@ -1,0 +1,62 @@
+/** The calls of the writing thread that deal with vectors. Triggers in `schema.ts` note which are missing or unused. */
+import type { DatabaseSync } from "node:sqlite";
+import type { NewVector, TextToEmbed } from "./port.ts";
+import { packVector } from "./ranking/vectors.ts";
+import { embeddedText, writtenEntry } from "./rows.ts";
+import { newRevision, turnOf } from "./schema.ts";
+import type { Statements } from "./statements.ts";
+import { inTransaction } from "./transaction.ts";
+
+export function createVectorWriter(database: DatabaseSync, { run, all }: Statements) {
+  let lastTurn = "";
+  const isCurrent = (modelId: string) => all("select 1 from vector_model where id = ?", modelId).length > 0;
+  const turnAfter = (turn: string) =>
+    all("select min(turn) as turn from unembedded where turn > ?", turn)[0]?.turn;
+
+  function changeModel(modelId: string): void {
+    run("delete from vectors");
+    run("delete from vector_model");
+    run("insert into vector_model values (?)", modelId);
+    run(`insert or ignore into unembedded select id, ${turnOf("audience")} from entries`);
+    run(`update sources set revision = ${newRevision}`);
+  }
+
+  return {
+    textsToEmbed(modelId: string, limit: number): TextToEmbed[] {
+      if (!isCurrent(modelId)) inTransaction(database, () => changeModel(modelId));
+      lastTurn = String(turnAfter(lastTurn) ?? turnAfter("") ?? "");
+      // The newest first, so that a new page doesn't wait for a whole book.
+      const rows = all(
+        `select text_key, part, place, title, heading, body, written
+         from unembedded join entries on id = entry_id where turn = ? order by entry_id desc limit ?`,
+        lastTurn,
+        limit,
+      );
+      const texts = new Map(
+        rows.map((row) => [row.text_key, embeddedText(writtenEntry(row), String(row.part))]),
+      );
+      return Array.from(texts, ([key, text]) => ({ textKey: String(key), text }));
+    },
+    addVectors(modelId: string, vectors: readonly NewVector[]): void {
+      if (!isCurrent(modelId)) return;
+      inTransaction(database, () => {
+        // The text may have been deleted in the meantime.
+        for (const { textKey, vector } of vectors)
+          run(
+            "insert or ignore into vectors select text_key, ? from entries where text_key = ? limit 1",
+            packVector(vector),
+            textKey,
+          );
+      });
+    },
+  };
+}
+
+/** Much of a text can be guessed from its vector, so it must be deleted too. */
+export function deleteUnusedVectors({ run }: Statements): void {
+  run(
+    `delete from vectors where text_key in released
+     and not exists (select 1 from entries where text_key = vectors.text_key)`,
+  );
+  run("delete from released where true");
+}

@@ -1,0 +1,12 @@
+/** What other slices may use of search. */
+export { searchTerms, stopWords } from "#engines/text-index/ranking/terms.ts";
+export type { Search } from "./access.ts";
+export { embedNext } from "./embed-passages.ts";
+export {
+  neighborsOf,
+  type Passage,
+  type Retrieved,
+  rankPassages,
+  retrieve,
+  stillReadable,
+} from "./retrieve.ts";

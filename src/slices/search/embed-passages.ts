@@ -1,0 +1,28 @@
+/** Makes the vectors for this node's index. Until a text has one, it's found by its words. */
+import { present } from "#base/assert.ts";
+import type { NodeSchedule } from "#kernel/declare/node-schedule.ts";
+import type { SearchEngines } from "./rank.ts";
+
+/** Less than a second of work. Then it's the next course's turn, or the node can stop. */
+const textsAtOnce = 12;
+
+export const embedPassages: NodeSchedule = {
+  name: "search.embedPassages",
+  everyMs: 1_000,
+  run: ({ services }) => embedNext(services),
+};
+
+/** Embeds a few texts. Returns false if there were none, or the model doesn't work. */
+export async function embedNext({ textIndex, embedder }: SearchEngines): Promise<boolean> {
+  const model = await embedder.model();
+  if (model === null) return false;
+  const waiting = await textIndex.textsToEmbed(model.id, textsAtOnce);
+  const texts = waiting.map(({ text }) => text);
+  const vectors = texts.length === 0 ? null : await embedder.embed(texts, "index");
+  if (vectors === null) return false;
+  await textIndex.addVectors(
+    model.id,
+    waiting.map(({ textKey }, at) => ({ textKey, vector: present(vectors[at], "a vector for each text") })),
+  );
+  return true;
+}
