@@ -216,6 +216,8 @@ const sharedWithWeb = [
   "src/base/place-address.ts",
   "src/base/plain-text.ts",
   "src/base/stream-events.ts",
+  "src/base/subtitles.ts",
+  "src/base/text-kinds.ts",
   "src/base/typed-number.ts",
 ];
 

@@ -1,40 +1,61 @@
 /**
- * A process of the inspector that reads one Office document, passed as an open file, reports its content, and is
- * killed.
+ * A process of the inspector that reads one file other than a PDF, passed as an open file, reports its content, and is
+ * killed. It only loads the libraries for that kind of file.
  */
-import { fstatSync, readSync } from "node:fs";
-import { isDocumentFormat } from "./documents/formats.ts";
-import { htmlBytesMax, sectionsOfHtml } from "./documents/html.ts";
+import { createReadStream, fstatSync } from "node:fs";
+import { buffer } from "node:stream/consumers";
+import { type DocumentFormat, documentFormatOf } from "./documents/formats.ts";
 import { TooMuchInside } from "./documents/parts.ts";
-import { readDocumentBytes } from "./documents/read-document.ts";
-import { endInTime, fileDescriptor } from "./far-side.ts";
-import type { ReadDocument } from "./port.ts";
+import { endInTime, fileDescriptor, type Read, sendPassages } from "./far-side.ts";
+import { type ReadDocument, textBytesMax } from "./port.ts";
 
 export type DocumentFinding =
+  | Read
   | { readonly kind: "document"; readonly document: ReadDocument }
   | { readonly kind: "empty" }
   | { readonly kind: "broken" | "tooMuch"; readonly reason: string };
+
+const [, , , does, type = ""] = process.argv;
+const firstBytes = (count: number) =>
+  buffer(createReadStream("", { fd: fileDescriptor, start: 0, end: count - 1 }));
 
 async function inspect(): Promise<DocumentFinding> {
   const { size } = fstatSync(fileDescriptor);
   if (size === 0) return { kind: "empty" };
   try {
-    const archive = Buffer.alloc(size);
-    for (let at = 0; at < size; ) {
-      const count = readSync(fileDescriptor, archive, at, size - at, at);
-      if (count === 0) throw new Error("the file is incomplete");
-      at += count;
-    }
-    const format = process.argv[3] ?? "";
-    if (!isDocumentFormat(format)) throw new Error(`${format} is not a document format`);
-    const { html, isCut } = await readDocumentBytes(archive, format);
-    if (html.length > htmlBytesMax)
-      return { kind: "tooMuch", reason: "it contains more than a page can show" };
-    return { kind: "document", document: { html, isCut, sections: sectionsOfHtml(html) } };
+    const format = documentFormatOf(type);
+    if (format !== null) return await readDocument(await firstBytes(size), format);
+    if (type.startsWith("image/")) return await readPhoto(await firstBytes(size));
+    const { blocksOfText } = await import("./passages/texts.ts");
+    const blocks = await blocksOfText(await firstBytes(textBytesMax), type);
+    return await sendPassages(blocks, { hasScans: false, isCut: size > textBytesMax });
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     return { kind: error instanceof TooMuchInside ? "tooMuch" : "broken", reason };
   }
+}
+
+async function readDocument(bytes: Buffer, format: DocumentFormat): Promise<DocumentFinding> {
+  const { readDocumentBytes } = await import("./documents/read-document.ts");
+  const document = await readDocumentBytes(bytes, format);
+  if (does === "show") return { kind: "document", document };
+  const { blocksOfHtml } = await import("./passages/html.ts");
+  const blocks = blocksOfHtml(document.html, format === "pptx" || format === "odp");
+  // Sheets lose rows. Other documents only lose pictures.
+  return sendPassages(blocks, {
+    hasScans: false,
+    isCut: document.isCut && (format === "xlsx" || format === "ods"),
+  });
+}
+
+async function readPhoto(bytes: Buffer): Promise<Read> {
+  const { recognize } = await import("./pages/ocr.ts");
+  const { blocksOfPages } = await import("./pages/layout.ts");
+  const blocks = blocksOfPages([{ number: 1, lines: await recognize(bytes), outline: new Map() }]);
+  return sendPassages(
+    blocks.map((block) => ({ ...block, place: "" })),
+    { hasScans: false, isCut: false },
+  );
 }
 
 endInTime();

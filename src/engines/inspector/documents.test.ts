@@ -1,4 +1,5 @@
 /** What is read from Office documents. Malicious ones must neither run anything nor harm the node. */
+
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -6,6 +7,8 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { createFileInspector, type InspectorLimits } from "./inspector.ts";
+import { blocksOfHtml } from "./passages/html.ts";
+import { passagesOfBlocks } from "./passages/passages.ts";
 import { type DocumentFormat, UnreadableFile } from "./port.ts";
 import { archiveOf, openDocument, wordDocument, wordParagraph, workbook } from "./sample-documents.ts";
 
@@ -26,16 +29,20 @@ const isUnreadable = (code: UnreadableFile["code"]) => (error: unknown) =>
   error instanceof UnreadableFile && error.code === code;
 const demo = (name: string) => fileURLToPath(import.meta.resolve(`../../app/demo/content/sky/${name}`));
 
+const passagesIn = (html: string) => [...passagesOfBlocks(blocksOfHtml(html, false))];
+
 test("documents as real programs write them give headings, tables, images and slides", async () => {
   const inspector = createFileInspector();
   const report = await inspector.readDocument(demo("05-writing-your-report.docx"), "docx");
   assert.match(report.html, /<h1>What goes in<\/h1><ol><li>/);
   assert.match(report.html, /<td><p>Shadow \(cm\)<\/p><\/td>/);
   assert.match(report.html, /<img alt="The constellation of Orion[^"]*" src="data:image\/png;base64,/);
-  assert.deepEqual(report.sections.map(({ number, heading }) => `${number} ${heading}`).slice(0, 2), [
-    "1 Writing your report",
-    "2 What goes in",
-  ]);
+  assert.deepEqual(
+    passagesIn(report.html)
+      .map(({ place, heading }) => `${place} ${heading}`)
+      .slice(0, 2),
+    ["heading=1 Writing your report", "heading=2 What goes in"],
+  );
   const slides = await inspector.readDocument(demo("06-five-questions-to-a-star.pptx"), "pptx");
   assert.match(slides.html, /<h2>3\. How hot: colour<\/h2><ul><li>The hotter, the bluer<\/li>/);
   assert.doesNotMatch(slides.html, /both tonight/, "notes are the speaker's");
@@ -74,14 +81,15 @@ test("OpenDocument texts keep headings, emphasis, lists, tables and notes", asyn
     `<text:p>One<text:s text:c="2"/><text:span text:style-name="B">two</text:span><text:note><text:note-citation>1</text:note-citation><text:note-body><text:p>Three</text:p></text:note-body></text:note></text:p>` +
     `<text:list text:style-name="N"><text:list-item><text:p>First</text:p></text:list-item></text:list>` +
     `<table:table><table:table-row><table:table-cell table:number-columns-spanned="2"><text:p>Wide</text:p></table:table-cell></table:table-row></table:table>`;
-  const { html, sections } = await reading(t, await openDocument("text", inner, bold + numbers), "odt");
+  const { html } = await reading(t, await openDocument("text", inner, bold + numbers), "odt");
   assert.equal(
     html,
     `<h2>Light &amp; dark</h2><p>One  <strong>two</strong> (Three)</p><ol><li><p>First</p></li></ol><table><tbody><tr><td colspan="2"><p>Wide</p></td></tr></tbody></table>`,
   );
-  assert.deepEqual(sections, [
-    { number: 1, heading: "Light & dark", text: "One  two (Three)\nFirst\n\nWide" },
-  ]);
+  assert.deepEqual(
+    passagesIn(html).map(({ heading, body }) => [heading, body]),
+    [["Light & dark", "One two (Three)\n\n1. First\n\nWide"]],
+  );
 });
 
 test("sheets show values as their readers know them, and the beginning of long ones", async (t) => {

@@ -3,8 +3,8 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sectionsOfHtml } from "./documents/html.ts";
 import { readDocumentBytes } from "./documents/read-document.ts";
+import { blocksOfHtml } from "./passages/html.ts";
 import { openDocument, presentation, wordDocument, wordParagraph } from "./sample-documents.ts";
 
 const word = "http://schemas.openxmlformats.org/wordprocessingml/2006/main";
@@ -23,11 +23,14 @@ async function wordHtml(body: string, parts: Record<string, string> = {}): Promi
   return (await readDocumentBytes(await wordDocument(body, {}, parts), "docx")).html;
 }
 
-/** The formula as MathML, and as text for search. */
+/** The formula as MathML, and as its text alternative. */
 async function mathOf(inner: string): Promise<readonly [mathml: string, text: string]> {
   const html = await wordHtml(`<w:p>${formula(inner)}</w:p>`);
   const mathml = /<math[^>]*>(.*)<\/math>/.exec(html)?.[1] ?? html;
-  return [mathml.replaceAll(/<\/?mrow>/g, ""), sectionsOfHtml(html)[0]?.text ?? ""];
+  return [
+    mathml.replaceAll(/<\/?mrow>/g, ""),
+    /alttext="([^"]*)"/.exec(html)?.[1] ?? html.replace(/<[^>]*>/g, ""),
+  ];
 }
 
 test("a formula in Word appears in its sentence and is found by its text", async () => {
@@ -39,7 +42,10 @@ test("a formula in Word appears in its sentence and is found by its text", async
     html,
     `<p>Solve <math alttext="x^2=4"><msup><mrow><mi>x</mi></mrow><mrow><mn>2</mn></mrow></msup><mo>=</mo><mn>4</mn></math> for x.</p>`,
   );
-  assert.equal(sectionsOfHtml(html)[0]?.text, "Solve x^2=4 for x.");
+  assert.deepEqual(
+    [...blocksOfHtml(html, false)],
+    [{ kind: "text", place: "", markdown: "Solve $x^2=4$ for x." }],
+  );
 });
 
 test("the usual constructs of formulas become MathML", async () => {
@@ -112,7 +118,7 @@ test("the usual constructs of formulas become MathML", async () => {
     words: [
       `<m:r><m:rPr><m:nor/></m:rPr><m:t xml:space="preserve">if </m:t></m:r>${run("x&lt;0")}`,
       "<mtext>if&nbsp;</mtext><mi>x</mi><mo>&lt;</mo><mn>0</mn>",
-      "if x<0",
+      "if x&lt;0",
     ],
   };
   for (const [name, [omml, mathml, text]] of Object.entries(cases)) {

@@ -1,5 +1,10 @@
-/** What all inspector processes share: where the file is, and that they always end. */
+/** What all inspector processes share: where the file is, how they send passages, and that they always end. */
+import { once } from "node:events";
 import { Worker } from "node:worker_threads";
+import type { IndexEntry } from "#engines/text-index/port.ts";
+import type { Block } from "./passages/blocks.ts";
+import { deliverPassages } from "./passages/passages.ts";
+import type { ReadOutcome } from "./port.ts";
 
 /** The descriptor after the standard three and the channel to the parent. */
 export const fileDescriptor = 4;
@@ -12,4 +17,31 @@ export function endInTime(): void {
   const deadline = `setTimeout(() => process.kill(process.pid, "SIGKILL"), ${Number(process.argv[2])} + 1000)`;
   new Worker(deadline, { eval: true });
   process.once("disconnect", () => process.exit());
+}
+
+/** Whether to stop reading, so that there is time to send what has been read. */
+export function isTimeShort(): boolean {
+  return performance.now() > Number(process.argv[2]) / 2;
+}
+
+/** Some passages. The next ones follow when the parent asks for them. */
+export interface SomePassages {
+  readonly kind: "passages";
+  readonly passages: readonly IndexEntry[];
+}
+
+/** All passages have been sent. */
+export type Read = { readonly kind: "read" } & ReadOutcome;
+
+/** Sends passages, and waits until the parent wants more. */
+export async function handOver(passages: readonly IndexEntry[]): Promise<boolean> {
+  const wantsMore = once(process, "message");
+  process.send?.({ kind: "passages", passages } satisfies SomePassages);
+  await wantsMore;
+  return true;
+}
+
+export async function sendPassages(blocks: Iterable<Block>, { hasScans, isCut }: ReadOutcome): Promise<Read> {
+  const isWhole = await deliverPassages(blocks, handOver);
+  return { kind: "read", hasScans, isCut: isCut || !isWhole };
 }

@@ -1,4 +1,5 @@
 /** What the inspector says about good, broken, locked and malicious files. Each is opened by a real process. */
+
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -6,6 +7,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { Unavailable } from "#engines/errors.ts";
+import type { IndexEntry } from "#engines/text-index/port.ts";
 import { createFileInspector, type InspectorLimits } from "./inspector.ts";
 import { UnreadableFile } from "./port.ts";
 import { bombPdf, lockedPdf, samplePdf } from "./sample-pdfs.ts";
@@ -55,28 +57,26 @@ test("a small file that unpacks to gigabytes is stopped", async (t) => {
   );
 });
 
-test("the text of a PDF comes page by page, also of one with many, and stops when nobody wants it", async (t) => {
+test("the text of a PDF comes in passages with page and heading, and stops when nobody wants it", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-inspect-"));
   t.after(() => rm(folder, { recursive: true }));
-  const read = async (path: string, wanted = Number.POSITIVE_INFINITY) => {
-    const pages: { page: number; text: string }[] = [];
-    await createFileInspector().readPdf(path, async (some) => {
-      pages.push(...some);
-      return pages.length < wanted;
+  const passages: IndexEntry[] = [];
+  const read = (path: string, wantsMore = true) =>
+    createFileInspector().readPassages(path, "application/pdf", {
+      purpose: "text",
+      async onPassages(some) {
+        passages.push(...some);
+        return wantsMore;
+      },
     });
-    return pages;
-  };
   const real = fileURLToPath(import.meta.resolve("../../app/demo/content/sky/02-light-as-a-messenger.pdf"));
-  const pages = await read(real);
-  assert.deepEqual(
-    pages.map(({ page }) => page),
-    pages.map((_, index) => index + 1),
-  );
-  assert.match(pages.map(({ text }) => text).join(" "), /brightness/i);
+  assert.deepEqual(await read(real), { hasScans: false, isCut: false });
+  assert.deepEqual([...new Set(passages.map(({ place }) => place))].slice(0, 2), ["page=1", "page=2"]);
+  assert(passages.some(({ heading, body }) => /^Light.* › /.test(heading) && /brightness/i.test(body)));
   const locked = join(folder, "locked");
   await writeFile(locked, lockedPdf());
   await assert.rejects(read(locked), isUnreadable("file_locked"));
-  await assert.rejects(read(real, 1), /no one needs/);
+  assert.equal((await read(real, false)).isCut, true);
   assert.deepEqual(await childrenOf(process.pid), []);
 });
 

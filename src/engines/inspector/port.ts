@@ -1,4 +1,5 @@
 /** Looks into files that people send. This happens in a separate process, because a file may be malicious. */
+import type { IndexEntry } from "#engines/text-index/port.ts";
 import type { DocumentFormat } from "./documents/formats.ts";
 
 export {
@@ -8,6 +9,8 @@ export {
   documentFormats,
   documentMediaTypes,
   mediaTypeOfDocument,
+  readableKindOf,
+  readingTypeOf,
 } from "./documents/formats.ts";
 
 export interface FileInspector {
@@ -17,16 +20,11 @@ export interface FileInspector {
    */
   inspectPdf(localPath: string, sentBy: string): Promise<{ readonly pages: number }>;
   /**
-   * Reads the text of a PDF and delivers it page by page. A page that can't be read is empty. Reading has its own
-   * queue, so that uploads do not wait for it. Throws like `inspectPdf`, after the pages it could read. Stops when
-   * `signal` is aborted or `onPages` returns false.
+   * Reads a file into passages. `type` is from `readingTypeOf`. Kinds without text, such as videos, have none. Uploads
+   * don't wait for this. Throws like `inspectPdf`.
    */
-  readPdf(
-    localPath: string,
-    onPages: (pages: readonly PageText[]) => Promise<boolean>,
-    signal?: AbortSignal,
-  ): Promise<void>;
-  /** Reads an Office document of at most `documentBytesMax`. Waits and throws like `readPdf`. */
+  readPassages(localPath: string, type: string, options: ReadOptions): Promise<ReadOutcome>;
+  /** Reads an Office document of at most `documentBytesMax`. Waits and throws like `readPassages`. */
   readDocument(localPath: string, format: DocumentFormat, signal?: AbortSignal): Promise<ReadDocument>;
 }
 
@@ -35,22 +33,30 @@ export interface ReadDocument {
   readonly html: string;
   /** Whether something was left out: rows beyond a limit, or unsupported images. */
   readonly isCut: boolean;
-  readonly sections: readonly DocumentSection[];
 }
 
-/** The text under one heading of a document. */
-export interface DocumentSection {
-  /** The number of the heading, from 1. 0 for text before the first heading. */
-  readonly number: number;
-  readonly heading: string;
-  readonly text: string;
+export interface ReadOptions {
+  /**
+   * Each has its own queue and time limit. `text` is quick and skips scans. `scans` also reads those, by OCR.
+   * `attachment` does the same for a person who is waiting.
+   */
+  readonly purpose: "text" | "scans" | "attachment";
+  /** People take turns. */
+  readonly sentBy?: string;
+  /** Gets the passages in order, a few at a time or none. Return false to stop reading. */
+  readonly onPassages: (passages: readonly IndexEntry[]) => Promise<boolean>;
+  readonly signal?: AbortSignal | undefined;
 }
 
-export interface PageText {
-  /** Counts from 1. */
-  readonly page: number;
-  readonly text: string;
+export interface ReadOutcome {
+  /** Whether scanned pages or a photo were skipped. */
+  readonly hasScans: boolean;
+  /** Whether only the beginning was read. */
+  readonly isCut: boolean;
 }
+
+/** The rest of a longer text isn't read. */
+export const textBytesMax = 8 * 1024 ** 2;
 
 /** What is wrong with a file, for the person who sent it. */
 export class UnreadableFile extends Error {

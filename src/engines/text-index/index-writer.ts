@@ -2,7 +2,16 @@
 import type { DatabaseSync } from "node:sqlite";
 import { withPlainLetters } from "#base/folding.ts";
 import { inPieces } from "./pieces.ts";
-import type { Audiences, IndexEntry, IndexStatus, QueuedFile, Source, SourceChange } from "./port.ts";
+import type {
+  Audiences,
+  FileOutcome,
+  FileQueue,
+  IndexEntry,
+  IndexStatus,
+  QueuedFile,
+  Source,
+  SourceChange,
+} from "./port.ts";
 import { analyze } from "./ranking/analysis.ts";
 import { filePart, textColumns, textKeyOf, writtenEntry } from "./rows.ts";
 import { columns, openTables, startAgain } from "./schema.ts";
@@ -195,9 +204,10 @@ export function createIndexWriter(database: DatabaseSync) {
         tidyVectors();
       });
     },
-    nextFile(now: number): QueuedFile | null {
+    nextFile(now: number, queue: FileQueue): QueuedFile | null {
       const [row] = all(
-        "select * from files where state = 'waiting' and try_at <= ? order by try_at, attempts, bytes limit 1",
+        "select * from files where state = ? and try_at <= ? order by try_at, attempts, bytes limit 1",
+        queue,
         now,
       );
       if (row === undefined) return null;
@@ -213,7 +223,9 @@ export function createIndexWriter(database: DatabaseSync) {
       };
     },
     /** Counted before it is read, so that a file that stops the server comes last after the next start. */
-    beginFile({ kind, sourceId, sha256 }: QueuedFile): void {
+    beginFile(file: QueuedFile): void {
+      const { kind, sourceId, sha256 } = file;
+      if (stillWanted(file) === undefined) return;
       transaction(() => {
         forget(ofPart, kind, sourceId, filePart);
         run(
@@ -230,6 +242,7 @@ export function createIndexWriter(database: DatabaseSync) {
         );
         const wanted = stillWanted(file);
         if (read === undefined || wanted === undefined) return false;
+        forget(ofPart, file.kind, file.sourceId, filePart);
         addFromFile(file, fileEntries(String(read.kind), String(read.source_id)), wanted);
         return true;
       });
@@ -242,13 +255,13 @@ export function createIndexWriter(database: DatabaseSync) {
         return true;
       });
     },
-    settleFile(
-      file: QueuedFile,
-      { problem, retryAt }: { problem: string | null; retryAt: number | null },
-    ): void {
+    settleFile(file: QueuedFile, { problem, retryAt, hasScans }: FileOutcome): void {
       const key = [file.kind, file.sourceId, file.sha256];
       const ofFile = "where kind = ? and source_id = ? and sha256 = ?";
-      if (retryAt !== null) run(`update files set try_at = ? ${ofFile}`, retryAt, ...key);
+      // Scans begin without `beginFile`, so their attempts are counted here.
+      const later = "try_at = ?, attempts = attempts + (state = 'scanning')";
+      if (retryAt !== null) run(`update files set ${later} ${ofFile}`, retryAt, ...key);
+      else if (hasScans) run(`update files set state = 'scanning' ${ofFile}`, ...key);
       else
         run(
           `update files set state = ?, problem = ? ${ofFile}`,
@@ -259,7 +272,7 @@ export function createIndexWriter(database: DatabaseSync) {
     status(): IndexStatus {
       const [row] = all(
         `select (select count(*) from entries) as entries,
-                (select count(*) from files where state = 'waiting') as queued,
+                (select count(*) from files where state in ('waiting', 'scanning')) as queued,
                 (select count(*) from files where state = 'failed') as failed,
                 (select count(*) from unembedded) as unembedded,
                 (select page_count * page_size from pragma_page_count, pragma_page_size) as bytes`,

@@ -160,7 +160,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
     addVectors: (modelId, vectors) => write("addVectors", modelId, vectors),
     excerpts: (entryIds, words) => ask("excerpts", entryIds, words),
     corrections: (words) => ask("corrections", words),
-    nextFile: (now) => write("nextFile", now),
+    nextFile: (now, queue = "waiting") => write("nextFile", now, queue),
     beginFile: (queued) => write("beginFile", queued),
     copyFile: (queued) => write("copyFile", queued),
     addFileEntries: (queued, entries) => write("addFileEntries", queued, entries),

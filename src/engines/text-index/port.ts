@@ -61,6 +61,16 @@ export interface QueuedFile extends Source, IndexedFile {
   readonly attempts: number;
 }
 
+/** Every file is `waiting` first. It is `scanning` when its text is in the index and its scanned pages aren't yet. */
+export type FileQueue = "waiting" | "scanning";
+
+export interface FileOutcome {
+  readonly problem: string | null;
+  readonly retryAt: number | null;
+  /** Moves the file to the queue `scanning`. */
+  readonly hasScans?: boolean;
+}
+
 /** What someone typed. Texts must have `all` words, or many to be `similar`. A `search` tries one, then the other. */
 export interface TextQuestion {
   readonly words: string;
@@ -212,7 +222,7 @@ export interface TextIndex {
   /** The question with unknown words replaced by similar known ones, the most likely first. */
   corrections(words: string): Promise<readonly string[]>;
   /** The file that has waited longest and may be tried now. */
-  nextFile(now: number): Promise<QueuedFile | null>;
+  nextFile(now: number, queue?: FileQueue): Promise<QueuedFile | null>;
   /** Counts an attempt to read a file, and deletes what an earlier one has added. */
   beginFile(file: QueuedFile): Promise<void>;
   /** Copies the entries of another source's file with the same content. False if there is none. */
@@ -220,10 +230,7 @@ export interface TextIndex {
   /** Adds entries from a file. Returns false if the file is no longer needed, so that you can stop reading. */
   addFileEntries(file: QueuedFile, entries: readonly IndexEntry[]): Promise<boolean>;
   /** Removes a file from the queue: because it was read, postponed until `retryAt`, or failed for a reason. */
-  settleFile(
-    file: QueuedFile,
-    outcome: { readonly problem: string | null; readonly retryAt: number | null },
-  ): Promise<void>;
+  settleFile(file: QueuedFile, outcome: FileOutcome): Promise<void>;
   status(): Promise<IndexStatus>;
   close(): Promise<void>;
 }

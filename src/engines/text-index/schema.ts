@@ -91,7 +91,7 @@ function makeTables(database: DatabaseSync): void {
       primary key (kind, source_id)
     ) strict;
     create index files_by_content on files (sha256) where state = 'read';
-    create index files_by_turn on files (try_at) where state = 'waiting';
+    create index files_by_turn on files (state, try_at);
     create virtual table texts using fts5 (
       ${columns.join(", ")}, content = entries, content_rowid = id, prefix = '2 3', tokenize = '${tokenizer}'
     );

@@ -1,6 +1,8 @@
 /** What search can find of materials: titles, descriptions, and the text of pages and files. */
-import { mediaTypeOfDocument } from "#engines/inspector/port.ts";
-import { tablesOf } from "#engines/store/port.ts";
+
+import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { readingTypeOf } from "#engines/inspector/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import {
   editionOf,
@@ -10,8 +12,8 @@ import {
   searchable,
 } from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse } from "#slices/courses/api.ts";
+import { isRecording } from "./captions/captions.ts";
 import { openMaterials } from "./contents/open-materials.ts";
-import { formatOf } from "./documents/documents.ts";
 import {
   materialAdded,
   materialPublished,
@@ -21,9 +23,11 @@ import {
   materialUpdated,
 } from "./events.ts";
 import { materialSubject } from "./subjects.ts";
-import type { MaterialsTable, MaterialsTables } from "./tables.ts";
+import type { CaptionsTable, MaterialsTable, MaterialsTables } from "./tables.ts";
 
 const kind = "material";
+/** Only a page of nothing but headings has more. */
+const pagePassagesMax = 2_000;
 
 export const indexedMaterials = searchable({
   kind,
@@ -50,37 +54,70 @@ export const indexedMaterials = searchable({
       .where("id", "in", sourceIds)
       .where("removed_at", "is", null)
       .execute();
+    const captions = await firstCaptions(
+      database,
+      rows.filter((row) => isRecording(row.media_type)).map(({ id }) => id),
+    );
     const found = new Map(rows.map((row) => [row.id, row]));
     return sourceIds.flatMap((sourceId): SourceChange[] => {
       const row = found.get(sourceId);
-      return row === undefined ? [{ kind, sourceId, change: "remove" }] : changesOf(row);
+      return row === undefined
+        ? [{ kind, sourceId, change: "remove" }]
+        : changesOf(row, captions.get(sourceId));
     });
   },
   idsAfter: idsOf<MaterialsTables>()("materials", { kept: true }),
   async readable({ database, actor, now }, sourceIds) {
     const open = await openMaterials(database, actor, { materialIds: sourceIds, now });
+    const captions = await firstCaptions(
+      database,
+      [...open.values()]
+        .filter((each) => isRecording(each.file?.mediaType ?? ""))
+        .map(({ materialId }) => materialId),
+    );
     return new Map(
       [...open].map(([id, { courseId, title, description, revision, file }]) => [
         id,
-        { courseId, title, sha256: file?.sha256 ?? "", edition: editionOf(title, description, revision) },
+        {
+          courseId,
+          title,
+          sha256: (captions.get(id) ?? file)?.sha256 ?? "",
+          edition: editionOf(title, description, revision),
+        },
       ]),
     );
   },
 });
 
+/** A recording is found by the captions that its player shows first. They take the place of its file. */
+async function firstCaptions(
+  database: Database,
+  materialIds: readonly string[],
+): Promise<ReadonlyMap<string, CaptionsTable>> {
+  if (materialIds.length === 0) return new Map();
+  const rows = await tablesOf<MaterialsTables>(database)
+    .selectFrom("material_captions")
+    .selectAll()
+    .where("material_id", "in", materialIds)
+    .orderBy("id", "desc")
+    .execute();
+  return new Map(rows.map((row) => [row.material_id, row]));
+}
+
 /** Drafts are indexed for everyone too, because they can be published automatically. */
-function changesOf(row: MaterialsTable & { readonly page_text: string | null }): SourceChange[] {
+function changesOf(
+  row: MaterialsTable & { readonly page_text: string | null },
+  captions: CaptionsTable | undefined,
+): SourceChange[] {
   const source = { kind, sourceId: row.id, audiences: [audienceOfCourse(row.course_id)] };
-  const { title, sha256, bytes } = row;
+  const { title } = row;
+  const { sha256, bytes } = captions ?? row;
   const edition = editionOf(title, row.description, row.revision);
-  // Markdown files can't be recognized by their bytes.
-  const isMarkdown = row.media_type === "text/plain" && /\.(md|markdown)$/i.test(row.file_name);
-  const format = formatOf(row);
-  const known = format === null ? row.media_type : mediaTypeOfDocument(format);
-  const mediaType = isMarkdown ? "text/markdown" : known;
+  const mediaType = captions ? "text/vtt" : readingTypeOf(row.media_type, row.file_name);
   const about = [{ place: "", title, heading: "", body: plainText(row.description) }];
-  const page = plainText(row.page_text ?? "");
-  const text = page === "" ? [] : [{ place: "", title: "", heading: "", body: page }];
+  const text = passagesOf(row.page_text ?? "")
+    .slice(0, pagePassagesMax)
+    .map((passage) => ({ ...passage, title }));
   const changes: SourceChange[] = [
     { ...source, change: "replace", part: "about", entries: about, edition },
     // A part of its own, so that a search shows what matches in the description and in the text.

@@ -152,6 +152,7 @@ function placeOf(
 ): HitLocation {
   const [name = "", value = ""] = place.split("=");
   return {
+    place,
     page: name === "page" ? Number(value) : null,
     heading: heading === "" ? null : heading,
     headingNumber: name === "heading" ? Number(value) : null,

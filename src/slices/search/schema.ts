@@ -37,6 +37,9 @@ export const inCourseField = courseIdField
 /** Where the words are in a result, with the lines around them. */
 export const HitLocation = z
   .object({
+    place: z.string().meta({
+      description: "Where to open the result, such as page=3, slide=2, time=95 or line=40. Can be empty.",
+    }),
     page: z.int().nullable().meta({ description: "The page of a PDF, starting at 1. Otherwise null." }),
     heading: z.string().nullable().meta({ description: "The heading above the text, if there is one." }),
     headingNumber: z

@@ -204,9 +204,28 @@ eachCourse("search", slices, (built) => {
     assert.deepEqual(index, { isCurrent: true, isReading: false });
     const [camel] = (await ask(built(), "student", "camel")).items.filter(({ title }) => title === "Camels");
     const place = camel?.places.find(({ headingNumber }) => headingNumber === 2);
-    assert.equal(place?.heading, "Two sticks");
+    assert.equal(place?.heading, "One › Two sticks");
     assert.equal(place?.excerpt.map(({ text }) => text).join(""), "A camel walks.");
     assert.deepEqual(await found(built(), "student", "影で測る"), ["material: 地"]);
+  });
+
+  test("a recording is found by its captions at their time, until they are removed", async () => {
+    const { test: kernel, people } = built();
+    const { id, token } = people.instructor;
+    const video = new URL("../../app/demo/content/sky/08-a-shadow-through-the-day.webm", import.meta.url);
+    const { materialId } = await addFile(built(), "talk.webm", await readFile(video));
+    const cues = Buffer.from("WEBVTT\n\n01:35.000 --> 01:40.000\nThis curve is the analemma.\n");
+    const uploadId = await kernel.upload(`person:${id}`, "talk.vtt", cues);
+    const { captionId } = await kernel.must<{ captionId: string }>(token, "materials.addCaptions", {
+      materialId,
+      language: "en",
+      label: "English",
+      uploadId,
+    });
+    await settle(built());
+    assert.equal((await ask(built(), "student", "analemma")).items[0]?.places[0]?.place, "time=95");
+    await kernel.must(token, "materials.removeCaptions", { materialId, captionId });
+    assert.deepEqual(await found(built(), "student", "analemma"), []);
   });
 
   test("a search can wait for the index, and says where it is behind", async () => {

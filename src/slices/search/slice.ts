@@ -5,7 +5,7 @@ import { embedPassages } from "./embed-passages.ts";
 import { findSimilar } from "./find-similar.ts";
 import { getIndexState } from "./get-index-state.ts";
 import { indexEvents } from "./index-events.ts";
-import { readFiles } from "./read-files.ts";
+import { readFiles, readScans } from "./read-files.ts";
 import { rebuildIndex } from "./rebuild-index.ts";
 import { search } from "./search.ts";
 
@@ -17,6 +17,6 @@ export const searchSlice = {
   migrations: [],
   tables: {},
   subscribers: [indexEvents],
-  nodeSchedules: [readFiles, embedPassages],
+  nodeSchedules: [readFiles, readScans, embedPassages],
   person: holdsNobody,
 } as const satisfies Slice;

@@ -11,7 +11,7 @@ const headBytesMax = 256 * 1024;
 const pieceBytes = 1024 * 1024;
 
 /** The media type of the first `bytes` bytes of `file`. */
-export async function mediaTypeOf(file: PortFile, bytes: number): Promise<string> {
+export async function mediaTypeOf(file: Pick<PortFile, "read">, bytes: number): Promise<string> {
   const head = new Uint8Array(Math.min(bytes, headBytesMax));
   await file.read(head, 0);
   const { fileTypeFromBuffer } = await import("file-type");
@@ -22,7 +22,7 @@ export async function mediaTypeOf(file: PortFile, bytes: number): Promise<string
 }
 
 /** Whether all of it is UTF-8 without control characters that never occur in text. */
-async function isText(file: PortFile, bytes: number): Promise<boolean> {
+async function isText(file: Pick<PortFile, "read">, bytes: number): Promise<boolean> {
   const decoder = new TextDecoder("utf-8", { fatal: true });
   const buffer = new Uint8Array(Math.min(bytes, pieceBytes));
   for (let position = 0; position < bytes; ) {

@@ -1,6 +1,7 @@
-/** The Office documents that we can read, by media type. */
+/** The Office documents and web pages that we can read, by media type. */
+import { textTypeOf } from "#base/text-kinds.ts";
 
-export const documentFormats = ["docx", "pptx", "xlsx", "odt", "odp", "ods"] as const;
+export const documentFormats = ["docx", "pptx", "xlsx", "odt", "odp", "ods", "html"] as const;
 export type DocumentFormat = (typeof documentFormats)[number];
 
 const office = "application/vnd.openxmlformats-officedocument";
@@ -13,6 +14,7 @@ const mediaTypes: Readonly<Record<DocumentFormat, string>> = {
   odt: `${openDocument}.text`,
   odp: `${openDocument}.presentation`,
   ods: `${openDocument}.spreadsheet`,
+  html: "text/html",
 };
 export const documentMediaTypes: readonly string[] = Object.values(mediaTypes);
 
@@ -26,11 +28,30 @@ export function mediaTypeOfDocument(format: DocumentFormat): string {
  */
 export function documentFormatOf(mediaType: string, fileName = ""): DocumentFormat | null {
   const ending = /\.(\w+)$/.exec(fileName)?.[1]?.toLowerCase() ?? "";
-  if (mediaType === "application/zip") return isDocumentFormat(ending) ? ending : null;
-  return documentFormats.find((format) => mediaTypes[format] === mediaType) ?? null;
+  if (mediaType === "application/zip") return isDocumentFormat(ending) && ending !== "html" ? ending : null;
+  const type = textTypeOf(mediaType, fileName) ?? mediaType;
+  return documentFormats.find((format) => mediaTypes[format] === type) ?? null;
 }
 
-export function isDocumentFormat(name: string): name is DocumentFormat {
+/** The type that decides how a file is read. Its name counts where its bytes don't say enough. */
+export function readingTypeOf(mediaType: string, fileName: string): string {
+  const format = documentFormatOf(mediaType, fileName);
+  return format === null ? (textTypeOf(mediaType, fileName) ?? mediaType) : mediaTypes[format];
+}
+
+/** What a file of this type is to the reader. Null if it has no text, like a video. */
+export function readableKindOf(
+  type: string,
+): "PDF" | "document" | "closed document" | "image" | "text" | null {
+  if (type === "application/pdf") return "PDF";
+  if (documentFormatOf(type) !== null) return "document";
+  // Office documents with a password, and those from before 2007.
+  if (type === "application/x-cfb") return "closed document";
+  if (/^image\/(png|jpeg|webp|gif)$/.test(type)) return "image";
+  return type.startsWith("text/") ? "text" : null;
+}
+
+function isDocumentFormat(name: string): name is DocumentFormat {
   return documentFormats.some((format) => format === name);
 }
 

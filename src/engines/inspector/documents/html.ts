@@ -1,17 +1,13 @@
-/**
- * Writes the HTML of a document with everything escaped, cleans it with a list of allowed elements, and splits it into
- * sections.
- */
-import { Parser } from "htmlparser2";
+/** Writes the HTML of a document with everything escaped, and cleans it with a list of allowed elements. */
 import sanitizeHtml from "sanitize-html";
-import type { DocumentSection } from "../port.ts";
 
 /** Maximum size of all images of a document. After that, their descriptions appear instead. */
 export const imageBytesMax = 16 * 1024 ** 2;
 /** Maximum size of the HTML. Readers download larger documents instead. */
 export const htmlBytesMax = 32 * 1024 ** 2;
 const imageTypes = ["image/png", "image/jpeg", "image/gif", "image/webp"];
-const sectionsLettersMax = 8_000_000;
+/** Elements of web pages that start a new line. */
+const paragraphLike = ["div", "section", "article", "header", "footer", "dt", "dd", "figcaption", "summary"];
 
 export function escaped(text: string): string {
   return text
@@ -86,7 +82,22 @@ export function cleaned(html: string): string {
     // Other images, and those from elsewhere, don't belong to the document.
     exclusiveFilter: ({ tag, attribs }) =>
       tag === "img" && !imageTypes.some((type) => attribs.src?.startsWith(`data:${type};base64,`)),
+    nonTextTags: [
+      "script",
+      "style",
+      "textarea",
+      "option",
+      "xmp",
+      "title",
+      "nav",
+      "template",
+      "svg",
+      "annotation",
+    ],
     transformTags: {
+      ...Object.fromEntries(paragraphLike.map((name) => [name, "p"])),
+      b: "strong",
+      i: "em",
       // Ids inside the document get a prefix, so that they can't match ids of the page.
       "*": (tagName, attribs) => {
         const { id, ...rest } = attribs;
@@ -98,51 +109,3 @@ export function cleaned(html: string): string {
 
 /** The prefix of ids inside a document. */
 export const idPrefix = "document-";
-
-const isHeading = (name: string) => /^h[1-6]$/.test(name);
-const endsLine = new Set(["p", "br", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6", "pre", "blockquote"]);
-
-/** The text of cleaned HTML under each of its headings. Text before the first heading comes first. */
-export function sectionsOfHtml(html: string): DocumentSection[] {
-  const sections: { heading: string; text: string }[] = [{ heading: "", text: "" }];
-  let inHeading = 0;
-  let letters = 0;
-  let inFormula = false;
-  const add = (text: string) => {
-    const section = sections.at(-1);
-    if (section === undefined || letters > sectionsLettersMax) return;
-    letters += text.length;
-    if (inHeading > 0) section.heading += text;
-    else section.text += text;
-  };
-  const parser = new Parser({
-    onopentag(name, { alttext }) {
-      if (name !== "math") return;
-      // People search for a formula as they would type it, not in the order of its parts.
-      add(alttext ?? "");
-      inFormula = true;
-    },
-    onopentagname(name) {
-      if (isHeading(name) && inHeading++ === 0) sections.push({ heading: "", text: "" });
-    },
-    ontext(text) {
-      if (!inFormula) add(text);
-    },
-    onclosetag(name) {
-      if (name === "math") inFormula = false;
-      const section = sections.at(-1);
-      if (isHeading(name)) inHeading = Math.max(0, inHeading - 1);
-      else if (section !== undefined && inHeading === 0)
-        section.text += endsLine.has(name) ? "\n" : name === "td" || name === "th" ? " " : "";
-    },
-  });
-  parser.write(html);
-  parser.end();
-  return sections
-    .map(({ heading, text }, number) => ({
-      number,
-      heading: heading.replace(/\s+/g, " ").trim(),
-      text: text.trim(),
-    }))
-    .filter(({ heading, text }) => heading !== "" || text !== "");
-}

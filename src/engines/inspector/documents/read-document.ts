@@ -1,7 +1,9 @@
-/** Converts an Office document to HTML that runs nothing and loads nothing. */
+/** Converts an Office document or a web page to HTML that runs nothing and loads nothing. */
+import { decodeText } from "#base/text-kinds.ts";
 import type { DocumentFormat } from "./formats.ts";
+import { cleaned, htmlBytesMax } from "./html.ts";
 import { readOpenPresentation, readOpenSheets, readOpenText } from "./open-document.ts";
-import { type DocumentParts, openParts } from "./parts.ts";
+import { type DocumentParts, openParts, TooMuchInside } from "./parts.ts";
 import { readSheets } from "./sheets.ts";
 import { readSlides } from "./slides.ts";
 import { readWord } from "./word.ts";
@@ -17,7 +19,7 @@ export type ReadFormat = (document: {
   readonly parts: DocumentParts;
 }) => Promise<ReadHtml>;
 
-const readers: Readonly<Record<DocumentFormat, ReadFormat>> = {
+const readers: Readonly<Record<Exclude<DocumentFormat, "html">, ReadFormat>> = {
   docx: readWord,
   pptx: readSlides,
   xlsx: readSheets,
@@ -28,7 +30,11 @@ const readers: Readonly<Record<DocumentFormat, ReadFormat>> = {
 
 /** Throws if the document does not have this format. */
 export async function readDocumentBytes(archive: Buffer, format: DocumentFormat): Promise<ReadHtml> {
-  // Opened first for every format, to find an archive that is too large before anything is unpacked.
-  const parts = await openParts(archive);
-  return readers[format]({ archive, parts });
+  const read =
+    format === "html"
+      ? { html: cleaned(decodeText(archive)), isCut: false }
+      : // Opened first for every format, to find an archive that is too large before anything is unpacked.
+        await readers[format]({ archive, parts: await openParts(archive) });
+  if (read.html.length > htmlBytesMax) throw new TooMuchInside("it contains more than a page can show");
+  return read;
 }

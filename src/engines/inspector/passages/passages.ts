@@ -13,6 +13,10 @@ const lettersPerWordMax = 10;
 /** Only longer code is split, between its lines. */
 const codeLettersMax = 4_000;
 const titleLettersMax = 200;
+const titlesMax = 6;
+const passagesAtOnce = 64;
+/** The rest of a longer file isn't read. */
+const passagesMax = 20_000;
 
 /** A block, or a part of a long one. */
 interface Piece {
@@ -44,7 +48,10 @@ export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry
       yield* takeDownTo(0);
       if (isBare && block.level <= (path.at(-1)?.level ?? 0)) yield passageOf([], path);
       const title = block.title.slice(0, titleLettersMax);
-      path = [...path.filter(({ level }) => level < block.level), { ...block, title }];
+      path = [
+        ...path.filter(({ level }) => level < block.level).slice(0, titlesMax - 1),
+        { ...block, title },
+      ];
       isBare = title !== "";
       continue;
     }
@@ -59,6 +66,22 @@ export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry
   }
   yield* takeDownTo(0);
   if (isBare) yield passageOf([], path);
+}
+
+/** Hands over the passages a few at a time, while `take` returns true. Returns whether it got all of them. */
+export async function deliverPassages(
+  blocks: Iterable<Block>,
+  take: (passages: readonly IndexEntry[]) => Promise<boolean>,
+): Promise<boolean> {
+  let some: IndexEntry[] = [];
+  let count = 0;
+  for (const passage of passagesOfBlocks(blocks)) {
+    if (++count > passagesMax) break;
+    if (some.push(passage) < passagesAtOnce) continue;
+    if (!(await take(some))) return false;
+    some = [];
+  }
+  return (await take(some)) && count <= passagesMax;
 }
 
 /** How many pieces the next passage gets. Passages have about the same size, so that the last is no scrap. */

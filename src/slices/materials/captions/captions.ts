@@ -19,6 +19,10 @@ export async function captionsOf(
   return found;
 }
 
+export function isRecording(mediaType: string): boolean {
+  return /^(audio|video)\//.test(mediaType);
+}
+
 export function captionOf(row: CaptionsTable): Caption {
   return { captionId: row.id, language: row.language, label: row.label, bytes: row.bytes };
 }

@@ -11,7 +11,7 @@ import { changesMaterial, opensMaterial } from "../policy.ts";
 import { blobsOf } from "../revisions/revise-material.ts";
 import { Caption, captionBytesMax, captionsMax, materialIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { captionOf } from "./captions.ts";
+import { captionOf, isRecording } from "./captions.ts";
 import { readWebVtt } from "./webvtt.ts";
 
 const captionIdField = idField("the captions");
@@ -54,7 +54,7 @@ export const addCaptions = operation({
   async handle({ input, found: { row }, actor, tx, now, newId, blob, blobs, emit, slices }) {
     const file = uploadOf({ blob });
     requireThere(row);
-    if (!/^(audio|video)\//.test(row.media_type))
+    if (!isRecording(row.media_type))
       throw new Refusal("not_a_recording", "You can only add captions to audio and video files.");
     const known = await tx
       .selectFrom("material_captions")

@@ -1,0 +1,81 @@
+/** Recognizes printed English in a picture with Tesseract. Its language data is installed, so it needs no network. */
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import type Tesseract from "tesseract.js";
+import { asMarkdown } from "../passages/blocks.ts";
+import type { Line } from "./layout.ts";
+
+/** Out of 100. Below this, "text" is usually leaves, stars or handwriting. */
+const confidenceMin = 55;
+/** With so many doubtful letters, the page may be sideways or upside down. */
+const turnedLettersMin = 30;
+
+let started: Promise<Tesseract.Worker> | undefined;
+
+async function start(): Promise<Tesseract.Worker> {
+  const { createWorker, OEM, PSM } = (await import("tesseract.js")).default;
+  const worker = await createWorker("eng", OEM.LSTM_ONLY, {
+    langPath: join(dirname(fileURLToPath(import.meta.resolve("@tesseract.js-data/eng"))), "4.0.0_best_int"),
+    cacheMethod: "none",
+    // The failed call rejects too. Without a handler, the library would end the process.
+    errorHandler() {},
+  });
+  await worker.setParameters({ tessedit_pageseg_mode: PSM.AUTO });
+  return worker;
+}
+
+/** The lines in a picture file, scaled so that its usual font has `bodySize`. Throws if it is no picture. */
+export async function recognize(picture: Buffer, bodySize = 11): Promise<Line[]> {
+  started ??= start();
+  const worker = await started;
+  const read = async (file: Buffer) =>
+    (await worker.recognize(file, { rotateAuto: true }, { blocks: true })).data;
+  let best = await read(picture);
+  for (const file of turnsOf(picture)) {
+    if (!isTurned(best)) break;
+    const turned = await read(file);
+    if (worthOf(turned) > worthOf(best)) best = turned;
+  }
+  const lines = sureLines(best);
+  const usual = lines.map(heightOf).sort((a, b) => a - b)[(lines.length - 1) >> 1] || 1;
+  const scale = bodySize / usual;
+  return lines.map((line) => ({
+    text: line.text.trim(),
+    markdown: asMarkdown(line.text.trim()),
+    left: line.bbox.x0 * scale,
+    right: line.bbox.x1 * scale,
+    baseline: line.baseline.y0 * scale,
+    // Measured heights vary, so only a clear difference counts.
+    size: heightOf(line) > 1.3 * usual ? 1.5 * bodySize : bodySize,
+    isMonospace: false,
+  }));
+}
+
+/**
+ * A JPEG or PGM file turned in the three other ways. The library's own rotation cuts off the ends of a page, but it
+ * follows an EXIF orientation anywhere in the first bytes, so we put one in a comment.
+ */
+function* turnsOf(picture: Buffer): Generator<Buffer> {
+  for (const orientation of [6, 8, 3]) {
+    const tag = [0x01, 0x12, 0, 3, 0, 0, 0, 1, 0, orientation];
+    const inserted = (at: number, bytes: number[]) =>
+      Buffer.concat([picture.subarray(0, at), Buffer.from(bytes), picture.subarray(at)]);
+    if (picture[0] === 0xff) yield inserted(2, [0xff, 0xfe, 0, tag.length + 2, ...tag]);
+    if (picture.toString("latin1", 0, 3) === "P5\n") yield inserted(3, [0x23, ...tag, 0x0a]);
+  }
+}
+
+const heightOf = (line: Tesseract.Line) => line.rowAttributes.rowHeight;
+const isUpright = ({ bbox }: Tesseract.Line) => bbox.x1 - bbox.x0 > bbox.y1 - bbox.y0;
+const isTurned = (page: Tesseract.Page) =>
+  page.text.length >= turnedLettersMin && worthOf(page) < 0.4 * page.text.length;
+
+function worthOf(page: Tesseract.Page): number {
+  return sureLines(page).reduce((sum, line) => sum + (isUpright(line) ? line.text.length : 0), 0);
+}
+
+function sureLines({ blocks }: Tesseract.Page): Tesseract.Line[] {
+  return (blocks ?? [])
+    .flatMap(({ paragraphs }) => paragraphs.flatMap(({ lines }) => lines))
+    .filter(({ confidence, text }) => confidence >= confidenceMin && /\w.*\w/.test(text));
+}

@@ -1,0 +1,138 @@
+/**
+ * Starts a process for each file, and stops it if it takes too long or too much memory. The process
+ * can only read its own program and that one file.
+ */
+import { type ChildProcess, fork } from "node:child_process";
+import { open, readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { Clock } from "#base/clock.ts";
+import { Unavailable } from "#engines/errors.ts";
+import type { DocumentFinding } from "./document-process.ts";
+import type { SomePassages } from "./far-side.ts";
+import type { InspectorLimits } from "./inspector.ts";
+import type { Finding as PdfFinding } from "./pdf-process.ts";
+import type { ReadOptions } from "./port.ts";
+
+const watchEveryMs = 50;
+const programOf = {
+  pdf: fileURLToPath(import.meta.resolve("./pdf-process.ts")),
+  document: fileURLToPath(import.meta.resolve("./document-process.ts")),
+} as const;
+/** What a process may read: the programs, their libraries, and the files that declare the module type. */
+const readable = [
+  dirname(programOf.pdf),
+  dirname(fileURLToPath(import.meta.resolve("#base/plain-text.ts"))),
+  librariesAround(fileURLToPath(import.meta.resolve("mammoth"))),
+  librariesAround(fileURLToPath(import.meta.resolve("pdfjs-dist/legacy/build/pdf.mjs"))),
+  fileURLToPath(import.meta.resolve("../../../package.json")),
+  fileURLToPath(import.meta.resolve("../../../bin")),
+];
+
+/** The `node_modules` folder that contains this file. */
+function librariesAround(file: string): string {
+  const folder = join("/", "node_modules", "/");
+  return file.slice(0, file.lastIndexOf(folder) + folder.length - 1);
+}
+
+export interface Task extends Partial<Pick<ReadOptions, "onPassages" | "signal">> {
+  /** `look` counts the pages of a PDF, `show` makes HTML of a document, `read` sends passages, `scan` adds OCR. */
+  readonly does: "look" | "show" | "read" | "scan";
+  readonly type: string;
+  readonly durationMsMax: number;
+}
+
+type Finding = PdfFinding | DocumentFinding;
+/** What the process found, or why it was stopped. */
+export type Outcome = Finding | { readonly kind: "stopped"; readonly because: string };
+
+/** Resolves when the process has ended. */
+export async function runProcess(
+  localPath: string,
+  task: Task,
+  limits: InspectorLimits,
+  clock: Clock,
+): Promise<Outcome> {
+  const file = await open(localPath, "r");
+  try {
+    const program = task.type === "application/pdf" ? programOf.pdf : programOf.document;
+    const child = fork(program, [String(task.durationMsMax), task.does, task.type], {
+      // The process gets the open file, so it needs no right to open it.
+      stdio: ["ignore", "ignore", "ignore", "ipc", file.fd],
+      env: {},
+      execArgv: [
+        ...process.execArgv.filter((each) => each.startsWith("--import=")),
+        `--max-old-space-size=${limits.heapMebibytesMax}`,
+        "--permission",
+        "--allow-worker",
+        ...readable.map((path) => `--allow-fs-read=${path}`),
+      ],
+    });
+    return await outcomeOf(child, task, limits, clock);
+  } finally {
+    await file.close();
+  }
+}
+
+function outcomeOf(child: ChildProcess, task: Task, limits: InspectorLimits, clock: Clock): Promise<Outcome> {
+  const stop = (because: string, found: (outcome: Outcome) => void) => {
+    found({ kind: "stopped", because });
+    child.kill("SIGKILL");
+  };
+  const began = clock.monotonic();
+  return new Promise<Outcome>((resolve, reject) => {
+    let outcome: Outcome | null = null;
+    let unwatch = () => {};
+    const found = (next: Outcome) => {
+      outcome ??= next;
+    };
+    const watch = async () => {
+      if (clock.monotonic() - began >= task.durationMsMax) return stop("it took too long to open", found);
+      const resident = child.pid === undefined ? 0 : await residentBytes(child.pid);
+      if (resident > limits.residentBytesMax) return stop("opening it needed too much memory", found);
+      if (outcome === null && child.exitCode === null)
+        unwatch = clock.after(watchEveryMs, () => void watch());
+    };
+    unwatch = clock.after(watchEveryMs, () => void watch());
+    const handOver = async ({ passages }: SomePassages) => {
+      // If the process was stopped meanwhile, its exit says why.
+      if (await task.onPassages?.(passages)) child.send("more", () => {});
+      else {
+        found({ kind: "read", hasScans: false, isCut: true });
+        child.kill("SIGKILL");
+      }
+    };
+    child.on("message", (message: Finding | SomePassages) => {
+      if (message.kind === "passages") {
+        handOver(message).catch((error: unknown) => {
+          reject(error);
+          child.kill("SIGKILL");
+        });
+        return;
+      }
+      found(message);
+      child.kill("SIGKILL");
+    });
+    const onAbort = () => stop("this node is stopping", found);
+    const { signal } = task;
+    if (signal?.aborted) onAbort();
+    signal?.addEventListener("abort", onAbort, { once: true });
+    child.on("error", (cause) => {
+      unwatch();
+      reject(new Unavailable("Files can't be checked right now. Try again in a moment.", { cause }));
+    });
+    // Its place is free only when the process has ended.
+    child.on("exit", () => {
+      unwatch();
+      signal?.removeEventListener("abort", onAbort);
+      resolve(outcome ?? { kind: "stopped", because: "the program that opened it stopped" });
+    });
+  });
+}
+
+/** The memory that a process uses now. 0 if the system does not say. */
+async function residentBytes(pid: number): Promise<number> {
+  if (process.platform !== "linux") return 0;
+  const status = await readFile(`/proc/${pid}/status`, "utf8").catch(() => "");
+  return Number(/^VmRSS:\s*(\d+) kB$/m.exec(status)?.[1] ?? 0) * 1024;
+}
