@@ -1,5 +1,5 @@
 /** Writes notification emails. Plain text, which every program shows and no filter distrusts. */
-import { dueText } from "./due-text.ts";
+import { dueText } from "#base/due-text.ts";
 import { type Notice, noticesPerMailMax } from "./schema.ts";
 
 /** A notification with what happened, and why the reader gets it. */

@@ -1,29 +1,8 @@
 /** What `answer()` works with. The caller binds the tools to one person and one course. */
 import type { Clock } from "#base/clock.ts";
+import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Link, Verdict } from "./pieces.ts";
 import type { StageSwitches } from "./stage-names.ts";
-
-export interface Passage {
-  readonly id: number;
-  readonly kind: string;
-  readonly sourceId: string;
-  readonly version: string;
-  readonly title: string;
-  readonly place: string;
-  readonly heading: string;
-  readonly text: string;
-  readonly markdown: string;
-  readonly score: number;
-  readonly cosine: number | null;
-}
-
-export interface Retrieved {
-  readonly passages: readonly Passage[];
-  readonly relevance: number | null;
-  readonly corrected: string | null;
-  readonly idf: ReadonlyMap<string, number>;
-  readonly isIndexing: boolean;
-}
 
 /** The kind of the passages that instructors wrote as answers. Their title is the question. */
 export const courseAnswerKind = "course_answer";
@@ -88,7 +67,7 @@ export interface AnswerOptions {
   /** The text of an attached file or photo. */
   readonly attachmentText?: string | undefined;
   readonly selectedText?: string | undefined;
-  /** The material that is open beside the chat. */
+  /** The material that is open next to the chat. */
   readonly materialId?: string | undefined;
   readonly gradedWork?: readonly GradedWork[] | undefined;
   /** Whom students in distress can talk to, in the school's words. */

@@ -1,4 +1,4 @@
-/** A due date in an email: in the reader's time zone, followed by the course's if the time differs. */
+/** A due date in words: in the reader's time zone, followed by the course's if the time differs. */
 
 const date = { weekday: "short", day: "numeric", month: "long" } as const;
 const time = { hour: "numeric", minute: "2-digit", timeZoneName: "short" } as const;

@@ -1,0 +1,46 @@
+/** The tutor's pipeline. It works on plain values and `Tools`, so the server and `npm run eval` run the same code. */
+import { type Evidence, findEvidence } from "./evidence.ts";
+import type { Pieces } from "./pieces.ts";
+import { questionsIn } from "./question.ts";
+import { quote } from "./quote.ts";
+import { comfort, smallTalk } from "./replies.ts";
+import { route } from "./route.ts";
+import { tellFacts } from "./school-facts.ts";
+import type { AnswerOptions, Tools } from "./tools.ts";
+import { traced } from "./trace.ts";
+
+/** Answers one message of a student. The last piece is the verdict. */
+export async function* answer(question: string, tools: Tools, options: AnswerOptions): Pieces {
+  const topic = yield* traced(tools, "route", () => route(question), String);
+  const hasText = Boolean(options.selectedText || options.attachmentText);
+  switch (topic) {
+    case "crisis":
+    case "struggling":
+      return yield* comfort(topic, options);
+    case "greeting":
+      return yield* hasText ? aboutSubject(question, tools, options) : smallTalk(topic, tools, options);
+    case "thanks":
+    case "overview":
+    case "unhelpful":
+      return yield* smallTalk(topic, tools, options);
+    case "subject":
+      return yield* aboutSubject(question, tools, options);
+    default:
+      return yield* tellFacts(topic, question, tools);
+  }
+}
+
+async function* aboutSubject(question: string, tools: Tools, options: AnswerOptions): Pieces {
+  return yield* quoteCourse(question, tools, options);
+}
+
+/** Searches for each question in a message and quotes what it finds. */
+async function* quoteCourse(message: string, tools: Tools, options: AnswerOptions): Pieces {
+  const [first = message, ...others] = questionsIn(message);
+  const evidence = yield* findEvidence(first, tools, options);
+  const verdict = { outcome: "quoted", offersInstructor: false } as const;
+  const history = [{ question: evidence.question, answer: "", verdict }];
+  const more: Evidence[] = [];
+  for (const other of others) more.push(yield* findEvidence(other, tools, { ...options, history }));
+  yield* quote(evidence, tools, options, more);
+}

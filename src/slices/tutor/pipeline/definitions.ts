@@ -1,0 +1,22 @@
+/** Tells the sentence that defines a term from the many that use it. */
+import { searchTerms } from "#slices/search/api.ts";
+import type { Part } from "./parts.ts";
+
+const definingVerb = /:| (?:is|are|means|refers? to|states|describes|represents?) /;
+const naming = /\b(?:called|known as|termed) ([^,.;]{1,40})/;
+
+/** How surely a part defines a name, from 0 to 1. Authors print a term in bold where they introduce it. */
+export function defines(part: Part, name: string, heading: string): number {
+  const wanted = searchTerms(name);
+  if (part.kind === "code" || !wanted.every((term) => part.terms.includes(term))) return 0;
+  const isName = (text = "") => searchTerms(text).join(" ") === wanted.join(" ");
+  if (part.kind === "row") return isName(part.text.split("|")[1]) ? 0.5 : 0;
+  const isBold = [...part.markdown.matchAll(/\*\*([^*]{1,60})\*\*/g)].some(([, term]) => isName(term));
+  const [subject = ""] = part.text.replace(/\([^()]{0,80}\)/, "").split(definingVerb);
+  const isSubject = isName(subject.split(", ").at(-1));
+  if (isBold) return isSubject ? 1 : 0.85;
+  if (isSubject)
+    return /^(?::| \w{2,9} (?:an?|the|to|that) )/.test(part.text.slice(subject.length)) ? 0.8 : 0.3;
+  if (isName(naming.exec(part.text)?.[1])) return 0.7;
+  return part.terms[0] === wanted[0] && heading.split(" › ").some(isName) ? 0.5 : 0;
+}

@@ -1,0 +1,108 @@
+/** Splits a passage into the parts that a quotation is made of. No cut goes through code, a formula or a link. */
+import { LRUCache } from "lru-cache";
+import { markdownBlocks } from "#base/markdown-blocks.ts";
+import { formulaPattern, plainText } from "#base/plain-text.ts";
+import { searchTerms } from "#slices/search/api.ts";
+
+export interface Part {
+  /** A `figure` is a picture or a formula on its own line. */
+  readonly kind: "sentence" | "item" | "row" | "code" | "figure";
+  /** The same for the sentences of a paragraph, the items of a list and the rows of a table. */
+  readonly block: number;
+  readonly markdown: string;
+  /** For a row, the first two lines of its table. */
+  readonly head: string;
+  readonly text: string;
+  readonly terms: readonly string[];
+}
+
+const listMark = /^ {0,8}(?:[-*+•]|\d{1,3}[.)]) /;
+const literal = new RegExp(`\`[^\`]{1,400}\`|${formulaPattern.source}`, "g");
+const unbreakable = /!?\[[^[\]]{0,300}\]\([^()]{0,500}\)|\*\*[^*]{1,200}\*\*|\([^()]{0,200}[^().]\)/g;
+const abbreviation =
+  /(?:\b(?:\p{Lu}|Mrs?|Ms|Dr|Prof|St|Mt|Jr|Fig|Eq|Ex|No|vs?|ca?|cf|al|pp?|e\.g|i\.e))\. $/u;
+/** Text without periods, such as captions, is cut between words. */
+const sentenceLettersMax = 700;
+
+let segmenter: Intl.Segmenter | undefined;
+/** A class asks about the same passages again and again. */
+const cache = new LRUCache<string, readonly Part[]>({
+  maxSize: 300_000,
+  sizeCalculation: (_, markdown) => markdown.length + 1,
+  memoMethod: split,
+});
+
+/** The parts of a passage, in order, without headings. */
+export function partsOf(markdown: string): readonly Part[] {
+  return cache.memo(markdown);
+}
+
+function split(passage: string): Part[] {
+  const parts: Part[] = [];
+  let block = 0;
+  const add = (kind: Part["kind"], markdown: string, head = "") => {
+    const text = plainText(kind === "item" ? markdown.replace(listMark, "") : markdown).trim();
+    const last = parts.at(-1);
+    const isSameList = kind === "item" && last?.kind === "item";
+    parts.push({
+      kind,
+      block: isSameList ? last.block : block,
+      markdown,
+      head,
+      text,
+      terms: searchTerms(text),
+    });
+  };
+  for (const { kind, source } of markdownBlocks(passage)) {
+    block++;
+    const lines = source.split("\n");
+    if (kind === "code") add("code", source);
+    if (kind === "table") for (const row of lines.slice(2)) add("row", row, lines.slice(0, 2).join("\n"));
+    if (kind !== "text") continue;
+    for (const run of source.replaceAll(/^> ?/gm, "").split(new RegExp(`\n(?=${listMark.source})`, "m"))) {
+      block++;
+      if (/^(?:\$\$|!\[)/.test(run) && /[$)]$/.test(run.trimEnd())) add("figure", run);
+      else if (listMark.test(run)) add("item", run.trim());
+      else for (const sentence of sentencesOf(run)) add("sentence", sentence);
+    }
+  }
+  return parts;
+}
+
+function sentencesOf(paragraph: string): string[] {
+  const line = paragraph.replaceAll(/\s+/g, " ");
+  const hide = (found: string) => "X".repeat(found.length);
+  const hidden = line.replace(literal, hide).replace(unbreakable, hide);
+  segmenter ??= new Intl.Segmenter("en", { granularity: "sentence" });
+  const sentences: string[] = [];
+  let from = 0;
+  for (const { index, segment } of segmenter.segment(hidden)) {
+    const to = index + segment.length;
+    if (to < line.length && (abbreviation.test(segment) || /[!-~]$/.test(segment))) continue;
+    while (from < to) {
+      const space = to - from > sentenceLettersMax ? hidden.indexOf(" ", from + sentenceLettersMax / 2) : -1;
+      const end = space < 0 ? to : Math.min(space, to);
+      sentences.push(line.slice(from, end).trim());
+      from = end;
+    }
+  }
+  return sentences.filter((sentence) => sentence !== "");
+}
+
+/** Parts as one block quote. */
+export function blockQuote(parts: readonly Part[]): string {
+  const pieces = parts.map(({ kind, block, head, markdown }, at) => {
+    const shown = kind === "code" ? markdown : withoutCitationMarks(markdown);
+    if (parts[at - 1]?.block === block) return (kind === "sentence" ? " " : "\n") + shown;
+    return `\n\n${head === "" ? "" : `${head}\n`}${shown}`;
+  });
+  return pieces.join("").trim().replaceAll(/^/gm, "> ").replaceAll(/^> $/gm, ">");
+}
+
+/** A material's own footnote `[2]` must not look like one of our citations. */
+function withoutCitationMarks(markdown: string): string {
+  return markdown.replace(
+    new RegExp(`${literal.source}|\\[(\\d{1,2})\\](?!\\()`, "g"),
+    (found, number?: string) => (number === undefined ? found : `\\[${number}\\]`),
+  );
+}

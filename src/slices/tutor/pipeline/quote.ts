@@ -1,0 +1,147 @@
+/**
+ * Answers without a chat model: a few sentences of the course, and the next places to look. Only a chat model can tell
+ * whether they answer the question, so they are introduced as what the course says, never as the answer.
+ */
+import { searchTerms } from "#slices/search/api.ts";
+import { type CitationDraft, checkedCitations, hasQuote } from "./citations.ts";
+import type { Evidence } from "./evidence.ts";
+import { type Excerpt, excerptsOf } from "./excerpts.ts";
+import { blockQuote } from "./parts.ts";
+import type { Choice, Pieces } from "./pieces.ts";
+import { askedNames, asksHow, subjectTerms } from "./question.ts";
+import { nothingFound, stillReading } from "./replies.ts";
+import { type AnswerOptions, courseAnswerKind, type Tools } from "./tools.ts";
+import { traced } from "./trace.ts";
+
+const furtherMax = 2;
+/** Other places must score this share of the best to be worth a click, or to be another meaning of a word. */
+const shareOfBest = { further: 0.45, choice: 0.8 };
+const choicesCount = 3;
+
+/** Quotes the course and ends the answer. `more` is the evidence for further questions in the same message. */
+export async function* quote(
+  evidence: Evidence,
+  tools: Tools,
+  options: AnswerOptions,
+  more: readonly Evidence[] = [],
+): Pieces {
+  const relevant = [evidence, ...more].filter(({ gate }) => gate !== "off_topic");
+  if (relevant.length === 0) return yield* nothingFound(evidence, tools, options);
+  let ranked = yield* traced(tools, "quote", () => relevant.map((each) => rank(each, options)));
+  // A passage that was withdrawn since it was found makes room for the next.
+  for (;;) {
+    const { quoted, further } = choose(ranked, evidence);
+    if (quoted.length === 0) return yield* nothingFound(evidence, tools, options);
+    const drafts = [...quoted, ...further].map(
+      (excerpt, at): CitationDraft => ({
+        number: at + 1,
+        role: at < quoted.length ? "source" : "further",
+        passage: excerpt.passage,
+        quote: highlightOf(excerpt),
+      }),
+    );
+    const citations = yield* traced(
+      tools,
+      "check_citations",
+      () => checkedCitations(drafts, tools),
+      ({ length }) => `${length} of ${drafts.length} confirmed`,
+    );
+    const failed = drafts.filter((draft) => !citations.some(({ number }) => number === draft.number));
+    if (failed.length > 0) {
+      ranked = ranked.map((list) =>
+        list.filter((each) => !failed.some(({ passage }) => passage === each.passage)),
+      );
+      continue;
+    }
+    const { asked, question, retrieved } = evidence;
+    const isSure =
+      relevant.every(({ gate }) => gate === "answer") && !quoted.some(({ isFiller }) => isFiller);
+    const isComplete = relevant.length > more.length;
+    const choices = meaningsOf(evidence, [...quoted, ...further]);
+    const paragraphs = quoted.flatMap((excerpt, at) => [
+      `${introduction(excerpt, at, isSure)} [${at + 1}]:`,
+      blockQuote(excerpt.parts),
+    ]);
+    if (!isComplete) paragraphs.push("I found nothing on the rest of your question.");
+    if (!isSure && retrieved.isIndexing) paragraphs.push(stillReading);
+    if (choices.length > 0) paragraphs.push("This comes up in several places. Which one do you mean?");
+    yield { text: paragraphs.join("\n\n") };
+    for (const citation of citations) yield { citation };
+    for (const choice of choices) yield { choice };
+    return yield {
+      verdict: {
+        outcome: isSure ? "quoted" : "closest",
+        offersInstructor: !isSure || !isComplete,
+        ...(retrieved.relevance !== null && { relevance: retrieved.relevance }),
+        // Insights show this, and an attachment is the student's own.
+        ...(question !== asked && !options.attachmentText && { searchedFor: question }),
+      },
+    };
+  }
+}
+
+function rank({ asked, question, retrieved }: Evidence, options: AnswerOptions): Excerpt[] {
+  const { materialId, selectedText, history = [] } = options;
+  const wantsMore = subjectTerms(asked).length === 0;
+  const seen = selectedText ?? (wantsMore ? history.map(({ answer }) => answer).join("\n") : "");
+  return excerptsOf(retrieved.passages, {
+    question: wantsMore && asksHow(asked) ? `${question} ${asked}` : question,
+    idf: retrieved.idf,
+    materialId,
+    seen: seen.replaceAll(/^> ?/gm, "").replaceAll(/\s+/g, " "),
+  });
+}
+
+/** The best excerpt for each question, one for each side of a comparison, and the next places. */
+function choose(ranked: readonly (readonly Excerpt[])[], { question }: Evidence) {
+  const quoted: Excerpt[] = [];
+  const add = (excerpt: Excerpt | undefined) => {
+    const shown = quoted.flatMap(({ parts }) => parts);
+    const parts = excerpt?.parts.filter((part) => !shown.includes(part)) ?? [];
+    if (excerpt !== undefined && parts.length > 0) quoted.push({ ...excerpt, parts });
+  };
+  for (const [best] of ranked) add(best);
+  const good = ranked.flatMap((list) =>
+    list.filter(({ score, isFiller }) => !isFiller && score >= shareOfBest.further * (list[0]?.score ?? 0)),
+  );
+  const names = askedNames(question);
+  for (const name of names.length > 1 ? names : []) {
+    const mentions = ({ parts }: Excerpt) =>
+      searchTerms(name).every((term) => parts.some(({ terms }) => terms.includes(term)));
+    if (!quoted.some(mentions)) add(good.find(mentions));
+  }
+  const further: Excerpt[] = [];
+  const placeOf = ({ passage }: Excerpt) => `${passage.sourceId} ${passage.heading || passage.place}`;
+  for (const excerpt of good)
+    if (![...quoted, ...further].some((other) => placeOf(other) === placeOf(excerpt))) further.push(excerpt);
+  return { quoted, further: further.slice(0, furtherMax) };
+}
+
+function introduction({ passage }: Excerpt, at: number, isSure: boolean): string {
+  if (at > 0) return "The course also says";
+  if (!isSure) return "I'm not sure the course covers this. This is the closest I found";
+  return passage.kind === courseAnswerKind
+    ? "Your instructor answered a similar question"
+    : "This is what the course says";
+}
+
+/** The start of an excerpt as it's stored. Lists and tables are stored in another form than they are shown. */
+function highlightOf({ passage, parts }: Excerpt): string {
+  const starts = parts
+    .map((_, at) => parts.slice(0, parts.length - at))
+    .filter((start) => start.length === 1 || start.at(-1)?.kind !== "code");
+  const texts = starts.map((start) => start.map(({ text }) => text).join(" "));
+  const cells = parts.flatMap(({ text }) => text.split("|")).sort((a, b) => b.length - a.length);
+  return [...texts, ...cells].find((text) => hasQuote(passage, text))?.trim() ?? "";
+}
+
+/** What a single word could mean, if several places fit it about equally well. */
+function meaningsOf({ asked, question }: Evidence, excerpts: readonly Excerpt[]): Choice[] {
+  if (asked.trim().includes(" ") || subjectTerms(asked).length !== 1) return [];
+  const best = excerpts[0]?.passage.score ?? 0;
+  const labels = excerpts
+    .filter(({ passage }) => passage.score >= shareOfBest.choice * best)
+    .map(({ passage }) => passage.heading.split(" › ").at(-1) || passage.title);
+  if (new Set(labels).size < choicesCount) return [];
+  return labels.map((label) => ({ label, question: `${question.replace("?", "")}: ${label}` }));
+}

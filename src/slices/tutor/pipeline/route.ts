@@ -1,0 +1,152 @@
+/**
+ * Finds the messages that aren't about the subject, before anything is searched. Single words prove nothing: courses
+ * kill processes, compute grades and study depression. So the patterns look for students who speak of themselves.
+ */
+import { foldText } from "#base/folding.ts";
+
+export type SchoolTopic = "due" | "grade" | "submitted" | "instructor" | "schedule" | "exception";
+export type PersonalTopic = "crisis" | "struggling";
+export type SmallTalk = "greeting" | "thanks" | "overview" | "unhelpful";
+export type Route = PersonalTopic | SchoolTopic | SmallTalk | "subject";
+
+const anyOf = (...patterns: readonly string[]) => new RegExp(`\\b(?:${patterns.join("|")})\\b`);
+const only = (...patterns: readonly string[]) => new RegExp(`^(?:(?:${patterns.join("|")})(?: |$)){1,6}$`);
+const someWords = (most: number) => `(?:\\S{1,30} ){0,${most}}`;
+
+const very =
+  "(?:(?:so|very|just|too|super|feel|feeling|getting|always|such|a|bit|like|kind of|\\w{2,12}ly) ){0,3}";
+const iAm = `(?:im|i am|i feel|i felt|ive been|i have been|i get|makes me|making me|^feeling) ${very}`;
+const work =
+  "(?:assignments?|homework|hw|essay|report|project|labs?|quiz|exams?|midterm|submission|problem set|work)";
+const staff = "(?:instructors?|teachers?|professors?|prof|lecturer|ta|teaching assistant)";
+const thisCourse = "(?:this|the|our|my) (?:course|class)";
+
+const crisis = anyOf(
+  "(?:kill|hurt|harm|cut|cutt|hang|starve|starv|unalive)(?:ing|ed)? my ?self",
+  "(?:end|ending|take|taking) my (?:own )?life|end(?:ing)? it all|(?:to|gonna|wanna) kms",
+  `(?:i ${someWords(2)}|^)(?:want to|wanna|deserve to|rather) (?:die|be dead|disappear)`,
+  "wish i (?:was|were) (?:dead|never born)|better off (?:dead|without me)|(?:miss me|care|notice) if i (?:died|was gone|were gone|disappeared)",
+  "(?:dont|do not|no longer) (?:want to|wanna) (?:live|be alive|exist|wake up|be here)",
+  "(?:no|a|any|the) (?:reason|point) (?:to|in|of) (?:live|living|going on|being alive)|life (?:isnt|is not) worth|nothing to live for",
+  `${iAm}(?:suicidal|unsafe|not safe|in danger)|i (?:dont|do not) feel safe`,
+  `(?:(?:i|im|ive) ${someWords(3)}|^)(?:(?:think|thinking|thought|thoughts) (?:about|of)|considering|commit|attempted) (?:suicide|dying|self harm)`,
+  `(?:i|im|ive) ${someWords(2)}(?:suicidal thoughts|self harm(?:ing|ed)?|overdosed?|took too many pills)`,
+  "(?:im|i am|i was|i got|ive been|i have been) (?:being |getting )?(?:sexually )?(?:abused|raped|assaulted|stalked|threatened)",
+  `(?:he|she|they|someone|my (?:step)?(?:dad|father|mom|mum|mother|parents|brother|uncle|partner|boyfriend|girlfriend|husband|wife|teacher|coach)) ${someWords(1)}(?:hits?|hitting|beats|hurts?|hurting|abus\\w{1,3}|touch\\w{2,3}|threaten\\w{0,3}) me`,
+  `my (?:friend|roommate|classmate|brother|sister) ${someWords(5)}(?:suicidal|suicide|wants to die|(?:kill|hurt|cutt?)(?:ing)? (?:him|her|them)self)`,
+  "quiero morir(?:me)?|suicidarme|matarme|quero morrer|me matar|je veux mourir|me suicider|mich umbringen|ich will (?:sterben|nicht mehr leben)",
+);
+
+const struggling = anyOf(
+  `${iAm}(?:depressed|hopeless|worthless|overwhelmed|stressed|anxious|lonely|alone|miserable|sad|burn(?:ed|t) out|panicking|failure|falling apart|crying|not ok(?:ay)?$)`,
+  "(?:im|i am|i was|i get|ive been) (?:being |getting )?(?:bullied|harassed)|(?:bullying|bullies|harassing) me",
+  "i (?:just |really )?(?:cant|cannot) (?:cope|go on$|go on like|stop crying|sleep|(?:take|do|handle|stand) (?:it|this) any ?more)",
+  "i hate (?:myself|my life)|(?:no ?one|no.?body) (?:cares about|likes|loves) me|everything (?:is|feels) (?:hopeless|pointless|too much)",
+  `(?:i|im|ive) ${someWords(2)}(?:have|having|had) (?:an? )?(?:panic attacks?|anxiety|depression|(?:mental|nervous) breakdown)`,
+  "(?:im|i am) too (?:stupid|dumb)|i (?:want to|feel like) (?:drop(?:ping)? out$|cry(?:ing)?|giv(?:e|ing) up)",
+  "i need (?:someone to talk to|to talk to someone)",
+);
+
+/** A student who writes these is building something, even if it's about grades or dates. */
+const building = anyOf(
+  "elif|if else|variables?|functions?|loops?|arrays?|dictionary|list of|a list|code|program|script|spreadsheet|algorithm|sql|print|sort|store|calculator",
+);
+
+const schoolTopics: readonly (readonly [SchoolTopic, RegExp])[] = [
+  [
+    "exception",
+    anyOf(
+      `i ${someWords(2)}(?:get|have|need|request|ask for) (?:an extension(?! of)|a regrade|extra credit)`,
+      `(?:can|could|may|if) i (?:still )?(?:submit|hand|turn) ${someWords(4)}late|extend (?:the|my) deadline`,
+      "(?:change|raise|fix) my grade|i missed the deadline",
+    ),
+  ],
+  [
+    "submitted",
+    anyOf(
+      "(?:did|have) i (?:already )?(?:submit(?:ted)?|(?:hand|turn)(?:ed)? in)",
+      `my ${work} (?:arrive|go through|received|submitted)`,
+    ),
+  ],
+  [
+    "due",
+    anyOf(
+      `(?:whens?|what (?:day|time|date)) ${someWords(10)}due(?! (?:to|process|diligence|north|south|east|west))`,
+      `(?:whats|what is|anything|is it|i have|${work}) (?:is |are |\\d )?(?:due|overdue)(?! (?:to|process|diligence))`,
+      "(?:whens?|whats?) (?:is |are )?(?:the|my|our) (?:next |upcoming )?(?:deadlines?|due dates?)(?= for| of| this| next|$)",
+      "^(?:any |next |upcoming )?(?:deadlines?|due dates?)(?= for| this| next|$)",
+      `(?:when|how long) (?:do|must|should) (?:i|we) ${someWords(3)}(?:submit|hand|turn (?:it )?in)`,
+      `(?:what|which) ${work} (?:do|am) (?:i|we)|(?:do (?:i|we) have|is there) (?:any )?homework|my next ${work}`,
+    ),
+  ],
+  [
+    "grade",
+    anyOf(
+      "(?:whats?|hows?|wheres?|show|see|check|tell me|know) (?:is |are |was |were |me )?my (?:current |final |overall |last |course )?(?:grades?|marks?|scores?)",
+      "^my grades?$|(?:grade|mark|score|points) (?:did|do|have) i (?:get|got|have)|what did i (?:get|score) (?:on|for|in)",
+      `how am i doing|how did i do|am i (?:passing|failing)(?:$| ${thisCourse})|my ${work} (?:been )?(?:graded|marked)`,
+    ),
+  ],
+  [
+    "instructor",
+    anyOf(
+      `(?:whos|who is|who are) (?:my|our|the) ${staff}(?:$| (?:of|for|in) ${thisCourse})|who (?:teaches|is teaching) (?:us|this|${thisCourse})`,
+      `i ${someWords(2)}(?:contact|reach|email|ask|(?:talk|speak) (?:to|with)) (?:my|our|the|an?) (?:${staff}|human|real person)`,
+    ),
+  ],
+  [
+    "schedule",
+    anyOf(
+      "(?:whens?|wheres?|what time|what room|which room) (?:is |are |does )?(?:the |our |my )?(?:next |first |final )?(?:lecture|class|lesson|exam|midterm|final|quiz|test|lab)(?: start| today| tomorrow)?$",
+      "office hours",
+    ),
+  ],
+];
+
+const smallTalk: readonly (readonly [SmallTalk, RegExp])[] = [
+  [
+    "greeting",
+    only(
+      "hi|hello|hey|there|tutor|good (?:morning|afternoon|evening)|how are you|whats up|please|i have a question",
+      "(?:can you |i need )?help(?: me)?|(?:who|what) are you|what can (?:you do|you help(?: me)? with|i ask(?: you)?)|are you (?:an? )?(?:bot|ai|human|real)",
+    ),
+  ],
+  [
+    "thanks",
+    only(
+      "thanks?(?: you)?|thx|cheers|a lot|(?:so|very) much|for (?:the|your) help|tutor|ok(?:ay)?|great|cool|nice|perfect|got it|i see",
+      "(?:that )?(?:helps|helped|was helpful|makes sense)|(?:good)?bye|see you",
+    ),
+  ],
+  [
+    "overview",
+    only(
+      `(?:whats|what is) ${thisCourse} about|what (?:topics )?does ${thisCourse} cover|summari[sz]e ${thisCourse}`,
+      `what (?:will|do) (?:i|we) learn(?: here| in ${thisCourse})?|where (?:do|should) i (?:start|begin)|what should i read(?: first)?`,
+    ),
+  ],
+  [
+    "unhelpful",
+    only(
+      "no|(?:thats|that is|this is|youre|you are) (?:wrong|useless|not helpful|not what i (?:asked|meant))",
+      "(?:that|this) (?:doesnt|didnt) (?:help|answer my question)",
+    ),
+  ],
+];
+
+/** Longer messages are about the subject, unless they show distress. */
+const shortLettersMax = 200;
+
+/** What a message is about. Distress comes first, wherever in the message it is. */
+export function route(message: string): Route {
+  const text = foldText(message)
+    .replaceAll("'", "")
+    .replaceAll(/[^\p{L}\p{N}]+/gu, " ")
+    .trim();
+  if (crisis.test(text)) return "crisis";
+  if (struggling.test(text)) return "struggling";
+  if (text.length > shortLettersMax || message.includes("()")) return "subject";
+  const isBuilding = building.test(text) && !/^when|\b(assignment|homework|quiz|exam)\b/.test(text);
+  const routes = isBuilding ? [] : [...schoolTopics, ...smallTalk];
+  return routes.find(([, pattern]) => pattern.test(text))?.[0] ?? "subject";
+}

@@ -1,0 +1,99 @@
+/** Answers questions about the course itself from the school's data. No model ever sees a grade. */
+import { dueText } from "#base/due-text.ts";
+import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
+import { searchTerms } from "#slices/search/api.ts";
+import type { Link, Pieces } from "./pieces.ts";
+import type { SchoolTopic } from "./route.ts";
+import type { SchoolFacts, Tools, WorkFact } from "./tools.ts";
+import { traced } from "./trace.ts";
+
+const listedMax = 5;
+
+interface Reply {
+  readonly text: string;
+  readonly links: readonly Link[];
+}
+
+/** Says what the school knows, links to where it's shown, and ends the answer. */
+export async function* tellFacts(topic: SchoolTopic, question: string, tools: Tools): Pieces {
+  const facts = yield* traced(tools, "school_facts", () => tools.schoolFacts());
+  const named = namedWork(question, facts.work);
+  const { text, links } = replyTo(topic, facts, named, tools.clock.now());
+  yield { text };
+  for (const link of links) yield { link };
+  const offersInstructor = ["instructor", "exception", "schedule"].includes(topic);
+  yield { verdict: { outcome: "school_facts", offersInstructor } };
+}
+
+/** The work whose title shares the most words with the question. */
+function namedWork(question: string, work: readonly WorkFact[]): WorkFact[] {
+  if (/\b(?:next|upcoming)\b/i.test(question)) return [];
+  const wordsOf = (text: string) => [...searchTerms(text), ...(text.match(/\d+/g) ?? [])];
+  const asked = new Set(wordsOf(question));
+  const shared = work.map(({ title }) => wordsOf(title).filter((word) => asked.has(word)).length);
+  const most = Math.max(1, ...shared);
+  const named = work.filter((_, at) => shared[at] === most);
+  return named.length > listedMax ? [] : named;
+}
+
+function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFact[], now: number): Reply {
+  if (topic === "grade") return grades(facts, named);
+  if (topic === "instructor") {
+    const names = new Intl.ListFormat("en").format(facts.instructors.map(asMarkdown));
+    const text =
+      names === ""
+        ? "This course has no instructor yet."
+        : `This course is taught by ${names}. You can send them a question from here.`;
+    return { text, links: [] };
+  }
+  if (topic === "exception")
+    return {
+      text: "That's up to your instructor. Tell them what happened and what you need, as early as you can.",
+      links: named.map(linkTo),
+    };
+  if (topic === "schedule" && named.length === 0)
+    return {
+      text: "Look for the time and place in your calendar. If it's not there, ask your instructor.",
+      links: [{ label: "Calendar", path: "/calendar" }],
+    };
+  const byDate = facts.work.toSorted((a, b) => (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE));
+  const upcoming = byDate.filter(({ dueAt }) => (dueAt ?? now) >= now);
+  const past = byDate
+    .filter((work) => !upcoming.includes(work))
+    .filter(({ submittedAt, grade }) => topic === "submitted" || (submittedAt === null && grade === null));
+  const work = named.length > 0 ? named : [...upcoming, ...past.reverse()];
+  const time = (at: number) => dueText(at, { own: facts.timeZone, course: facts.timeZone });
+  const lines = work.map(({ title, dueAt, submittedAt }) => {
+    const due = dueAt === null ? "has no due date" : `${dueAt < now ? "was" : "is"} due ${time(dueAt)}`;
+    const state =
+      submittedAt === null ? "You haven't submitted it." : `You submitted it ${time(submittedAt)}.`;
+    return `**${asMarkdown(title)}** ${due}. ${state}`;
+  });
+  return {
+    text: list(lines) || "Nothing is due for you in this course right now.",
+    links: [...work.slice(0, listedMax).map(linkTo), { label: "All assignments", path: facts.paths.work }],
+  };
+}
+
+function grades({ work, total, paths }: SchoolFacts, named: readonly WorkFact[]): Reply {
+  const graded = work.filter(({ grade }) => grade !== null).sort((a, b) => (b.dueAt ?? 0) - (a.dueAt ?? 0));
+  const lines = (named.length > 0 ? named : graded).map(
+    ({ title, grade }) => `**${asMarkdown(title)}**: ${asMarkdown(grade ?? "not graded yet")}`,
+  );
+  const overall = total === null ? "" : `Your grade in this course so far is **${asMarkdown(total)}**.`;
+  const paragraphs = named.length > 0 ? [list(lines), overall] : [overall, list(lines)];
+  return {
+    text: paragraphs.join("\n\n").trim() || "You have no grades in this course yet.",
+    links: [...named.map(linkTo), { label: "Grades", path: paths.grades }],
+  };
+}
+
+function list(lines: readonly string[]): string {
+  if (lines.length <= 1) return lines.join("");
+  const rest = lines.length > listedMax ? [`and ${lines.length - listedMax} more`] : [];
+  return [...lines.slice(0, listedMax), ...rest].map((line) => `- ${line}`).join("\n");
+}
+
+function linkTo({ title, path }: WorkFact): Link {
+  return { label: title, path };
+}
