@@ -41,7 +41,7 @@ const browser = await launchBrowser();
 const page = await browser.newPage();
 for (const folder of ["sky", "data", "work"]) {
   for (const file of await readdir(join(content, folder))) {
-    if (!file.endsWith(".md") || file.includes("log") || file.includes("words")) continue;
+    if (!file.endsWith(".md") || /log|words|first-look/.test(file)) continue;
     const markdown = await readFile(join(content, folder, file), "utf8");
     const title = /^# (.*)$/m.exec(markdown)?.[1] ?? file;
     await page.setContent(

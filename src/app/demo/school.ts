@@ -228,6 +228,13 @@ export const courses: readonly DemoCourse[] = [
         published: true,
         module: "Light from the stars",
       },
+      {
+        file: "sky/09-a-first-look-at-the-sky.md",
+        title: "A first look at the sky",
+        description: "Short answers to the questions that come up every year.",
+        published: true,
+        module: "Light from the stars",
+      },
     ],
     modules: [
       { title: "Measuring with a stick", published: true, assignments: ["Measure the Earth"] },
