@@ -41,6 +41,7 @@ import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
 import { openDoors } from "./open-doors.ts";
 import { embedderOf } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
+import { modelsOn, openModelHost } from "./open-models.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
 import { type Helpers, startHelpers } from "./processes/supervisor.ts";
 import { daysLeft, openServedCertificate, type ServedCertificate } from "./served-certificate.ts";
@@ -159,6 +160,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       log,
     });
     opened.push(() => heavyReaders.close());
+    const modelHost = await openModelHost(config, clock);
+    opened.push(() => modelHost.close());
     const mailer = openMailer(config);
     opened.push(() => mailer.close());
     const textIndex = openTextIndex({ folder: paths.textIndex, clock });
@@ -183,6 +186,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       random,
       publicUrl,
       log,
+      models: modelsOn(modelHost, { config, clock, log }),
       heavyReader: heavyReaders.read,
       group,
       diskSpace: () => diskSpaceOf(paths.data),

@@ -49,7 +49,10 @@ const nodeCommands: readonly NodeCommand[] = [
   {
     name: "serve",
     summary: "Runs the school in the data folder.",
-    run: async (config) => (await import("./lifecycle/serve.ts")).serve(config),
+    run: async (config) =>
+      config.roles.includes("tutor")
+        ? (await import("./lifecycle/serve-tutor.ts")).serveTutor(config)
+        : (await import("./lifecycle/serve.ts")).serve(config),
   },
   {
     name: "start",

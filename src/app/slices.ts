@@ -10,6 +10,7 @@ import { coursesSlice } from "#slices/courses/slice.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
+import { modelsSlice } from "#slices/models/slice.ts";
 import { noticesSlice } from "#slices/notices/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import { progressSlice } from "#slices/progress/slice.ts";
@@ -33,6 +34,7 @@ const owners = [
   searchSlice,
   calendarSlice,
   progressSlice,
+  modelsSlice,
   tutorSlice,
 ] as const satisfies readonly Slice[];
 

@@ -8,6 +8,8 @@ import { createIdSource } from "#base/ids.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Random } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import { localHost } from "#engines/chat/host.ts";
+import { createModels, type Models } from "#engines/chat/models.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import type { Store } from "#engines/store/port.ts";
@@ -72,6 +74,8 @@ export interface KernelParts {
   readonly heavyReader: HeavyReader | null;
   /** What a node of a cluster adds. Missing for a single node and with PostgreSQL. */
   readonly group?: Group | null;
+  /** Default: called from this process, with no default model. */
+  readonly models?: Models;
   /** Free disk space, to show to people. */
   readonly diskSpace?: DiskSpace | null;
   /** When the TLS certificate expires, in milliseconds UTC. Null without one. */
@@ -155,6 +159,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     hasOnlyCopies:
       group === null ? null : (nodeId) => hasOnlyCopies({ store, replicas: group.blobs }, nodeId),
     lastUse,
+    models: parts.models ?? createModels(localHost({ clock }), { clock }),
     leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
     logArchive: parts.logArchive ?? null,
     restoredCopy: { closedSince: restoredCopy.closedSince, history: store.history },

@@ -35,6 +35,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   notices: ["identity", "courses"],
   search: ["courses"],
   progress: ["identity", "courses", "observers", "materials", "queries", "grades"],
+  models: ["identity", "courses"],
   tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models"],
   access: ["identity", "courses"],
 };
@@ -247,8 +248,8 @@ test("only engines name a driver, and only doors and app a protocol's library", 
     "node:sqlite": ["src/engines/"],
     pg: ["src/engines/"],
     fastify: ["src/api/http/"],
-    "@connectrpc/connect": ["src/api/grpc/", "src/engines/peer/"],
-    "@connectrpc/connect-node": ["src/api/grpc/", "src/engines/peer/"],
+    "@connectrpc/connect": ["src/api/grpc/", "src/engines/peer/", "src/engines/chat/remote/"],
+    "@connectrpc/connect-node": ["src/api/grpc/", "src/engines/peer/", "src/engines/chat/remote/"],
     "@peculiar/x509": ["src/engines/peer/"],
     commander: ["src/api/cli/", "src/app/"],
   };

@@ -230,9 +230,12 @@ function optionsOf(flag: Flag): Option[] {
 
 /** The operation's examples as command lines, and help on times and passwords if it has any. */
 function examplesOf(operation: RegisteredOperation, flags: readonly Flag[], words: string): string {
-  const secret = flags.some(({ kind }) => kind === "secret")
+  const secrets = flags.filter(({ kind }) => kind === "secret");
+  const secret = secrets.some(({ required }) => required)
     ? "\nYou're asked for passwords, or they're read from standard input, one per line. They can't be given as options.\n"
-    : "";
+    : secrets
+        .map(({ field }) => `\nAdd ${field} to an --input document. Secrets can't be given as options.\n`)
+        .join("");
   const times = flags.some(({ kind }) => kind === "instant")
     ? "\nEnter times as 2026-12-01T22:59Z, or as 2026-12-01T22:59 in the course's time zone. A day without a time means its start when something opens, and its end when something closes.\n"
     : "";

@@ -24,7 +24,10 @@ export async function goLive(
 }
 
 /** Resolves with an exit status once the node has stopped. A second signal stops it immediately. */
-function untilStopped(node: Node, log: Log): Promise<number> {
+export function untilStopped(
+  node: Pick<Node, "close" | "reload"> & Partial<Pick<Node, "left">>,
+  log: Log,
+): Promise<number> {
   return new Promise((resolve) => {
     let stopping = false;
     const stop = (why: string) => {
@@ -58,7 +61,7 @@ function untilStopped(node: Node, log: Log): Promise<number> {
     });
     // A closed terminal ends its programs. For a service, the same signal means that a file has changed.
     process.on("SIGHUP", () => (process.stdout.isTTY ? stop("SIGHUP") : void node.reload()));
-    node.left.then(
+    node.left?.then(
       () => stop("this node is no longer a member of its cluster"),
       (error: unknown) => {
         log("error", "this node was removed from its cluster, but couldn't save that", {

@@ -15,11 +15,13 @@ import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { createLog } from "../log.ts";
 import { openDoors } from "../open-doors.ts";
 import { openMailer } from "../open-mailer.ts";
+import { modelsOn } from "../open-models.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { slices } from "../slices.ts";
 import { version } from "../version.ts";
 import { openChannel } from "./channel.ts";
 import { helperBlobs } from "./helper-blobs.ts";
+import { helperModels } from "./helper-models.ts";
 import { helperStore } from "./helper-store.ts";
 import type { HelperParts, MainParts, PortMessage } from "./protocol.ts";
 
@@ -45,6 +47,7 @@ const reader = await openStoreToRead(
 );
 const { store, commits, state, update } = helperStore({ main, reader, state: first, clock });
 const { blobs, uploads } = helperBlobs(main, log);
+const { modelHost, answers } = helperModels(node);
 const tokens = createTokenSealer({ keyring: createKeyring({ store, masterKey, clock, random }), random });
 const kernel = await openKernel({
   store,
@@ -65,6 +68,7 @@ const kernel = await openKernel({
   random,
   publicUrl: () => config.publicUrl ?? "",
   log,
+  models: modelsOn(modelHost, { config, clock, log }),
   heavyReader: node.heavyRead,
   mainProcess: {
     command: ({ request: { signal, ...request }, ...call }) => node.command({ ...call, request }, signal),
@@ -86,6 +90,7 @@ const doors = await openDoors({
 
 const parts: HelperParts = {
   commits,
+  answers,
   uploads,
   helper: {
     async sync(latest, requests) {

@@ -1,5 +1,6 @@
 /** What the main process does for a helper. */
 
+import { relayed } from "#engines/chat/relay.ts";
 import { checkBlob } from "#kernel/files/scrub.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { HeavyReader } from "#kernel/run/read.ts";
@@ -32,7 +33,7 @@ export function stateOf({ kernel, tls }: MainOptions): NodeState {
 /** The objects that one helper can call. */
 export function mainParts(
   options: MainOptions,
-  { uploads, ready }: Pick<HelperParts, "uploads"> & Pick<MainParts["node"], "ready">,
+  { uploads, answers, ready }: Pick<HelperParts, "uploads" | "answers"> & Pick<MainParts["node"], "ready">,
 ): MainParts {
   const { kernel, doors, heavyRead } = options;
   const { store } = kernel;
@@ -63,6 +64,11 @@ export function mainParts(
       reach: async (wanted) => (await store.read(async () => null, wanted)).position,
       append: (id, offset, source) => blobs.appendToUpload(id, offset, chunksOf(source)),
       checkBlob: (blob) => checkBlob(blobs, blob),
+      async complete({ id, server, completion }, signal) {
+        for await (const piece of relayed(kernel.services.models.host.complete(server, completion, signal)))
+          answers.deliver(id, piece);
+      },
+      findModelServers: kernel.services.models.find,
       metricsText: doors.http.metricsText,
     },
   };

@@ -3,6 +3,10 @@ import type { RequestSeries } from "#api/http/metrics.ts";
 import type { RateLimits } from "#api/http/rate-limits.ts";
 import type { Counted } from "#api/http/request-counts.ts";
 import type { BlobStat, BlobStore, Upload } from "#engines/blobs/port.ts";
+import type { ModelHost } from "#engines/chat/host.ts";
+import type { OpenAiServer } from "#engines/chat/openai.ts";
+import type { Completion } from "#engines/chat/port.ts";
+import type { Inbox } from "#engines/chat/relay.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { Changes } from "#engines/store/changes.ts";
 import type { ReadOptions, Store, StoreStatus } from "#engines/store/port.ts";
@@ -58,6 +62,12 @@ export interface MainParts {
     append(id: string, offset: number, source: number): Promise<Upload>;
     /** Reports and repairs a file that a helper found damaged. */
     checkBlob(blob: BlobStat): Promise<unknown>;
+    /** Calls a chat model. The pieces arrive with `answers.deliver(id)`. */
+    complete(
+      call: { id: number; server: OpenAiServer | null; completion: Completion },
+      signal: AbortSignal,
+    ): Promise<void>;
+    readonly findModelServers: ModelHost["find"];
     metricsText(): Promise<string>;
   };
   readonly store: Store;
@@ -74,6 +84,7 @@ export interface HelperParts {
     /** Finishes its requests and closes its doors. */
     close(): Promise<void>;
   };
+  readonly answers: Pick<Inbox, "deliver">;
   readonly commits: {
     committed(position: number): void;
     changed(changes: Changes): void;

@@ -84,7 +84,11 @@ export function startHelpers(options: HelpersOptions): Helpers {
       silentRounds: 0,
       figures: {},
     };
-    const parts = mainParts(options, { uploads: channel.remote("uploads"), ready: () => sharePorts(helper) });
+    const parts = mainParts(options, {
+      uploads: channel.remote("uploads"),
+      answers: channel.oneWay("answers"),
+      ready: () => sharePorts(helper),
+    });
     helpers.add(helper);
     const how = await ended;
     helpers.delete(helper);

@@ -5,6 +5,7 @@
  * because people might rely on a setting that is silently ignored.
  */
 import { isIP } from "node:net";
+import { chatUrl, isPrivateUrl, looksHosted } from "#engines/chat/addresses.ts";
 
 export type Source = "flag" | "environment" | "file" | "data folder" | "installed service" | "default";
 
@@ -121,6 +122,44 @@ export const settings = {
     parse: (text) =>
       /^([^<>@\p{Cc}]+ <[^\s<>@]+@[^\s<>@]+>|[^\s<>@]+@[^\s<>@]+)$/u.test(text) ? text : null,
   }),
+  modelUrl: setting<string | null>({
+    name: "model-url",
+    summary:
+      "An OpenAI-compatible server of the school. The tutor uses it until an admin chooses a model. Add hosted models under School > Language models.",
+    takes: "an address on this machine or in a private network, such as http://localhost:11434/v1",
+    fallback: null,
+    parse: (text) => (chatUrl(text) !== null && isPrivateUrl(text) ? chatUrl(text) : null),
+  }),
+  modelName: setting<string | null>({
+    name: "model-name",
+    summary: "The model to use at model-url. Default: the first chat model that the server lists.",
+    takes: "a name",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  modelFile: setting<string | null>({
+    name: "model-file",
+    summary: "A chat model that Lyceum runs itself, instead of model-url.",
+    takes: "the path of a GGUF file",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  tutorUrl: setting<string | null>({
+    name: "tutor-url",
+    summary: "The gRPC address of a tutoring server, which then makes all calls to chat models.",
+    takes: "https://host:port, or http:// on this machine",
+    fallback: null,
+    parse: (text) =>
+      /^(https:|http:\/\/(localhost|127\.0\.0\.1|\[::1\]):)/.test(text) ? webOrigin(text) : null,
+  }),
+  tutorToken: setting<string | null>({
+    name: "tutor-token",
+    summary: "The secret that a school and its tutoring server share.",
+    takes: "at least 32 characters without spaces",
+    fallback: null,
+    parse: (text) => (/^[!-~]{32,}$/.test(text) ? text : null),
+    secret: true,
+  }),
   nodeName: setting<string | null>({
     name: "node-name",
     summary: "The name of this node in a cluster. Default: the machine's name.",
@@ -199,8 +238,9 @@ export const settings = {
   }),
   roles: setting<readonly Role[]>({
     name: "roles",
-    summary: "What this node does: web serves people and programs, worker runs background jobs.",
-    takes: "web, worker or both, separated by a comma",
+    summary:
+      "What this node does: web serves people and programs, worker runs background jobs, tutor only runs language models for a school.",
+    takes: "web, worker or both, separated by a comma, or tutor alone",
     fallback: ["web", "worker"],
     parse: rolesOf,
   }),
@@ -269,7 +309,7 @@ export const settings = {
   }),
 } as const;
 
-export const roles = ["web", "worker"] as const;
+export const roles = ["web", "worker", "tutor"] as const;
 export type Role = (typeof roles)[number];
 
 export const logLevels = ["info", "warn", "error"] as const;
@@ -325,8 +365,17 @@ export function readConfig(sources: ConfigSources): { config: Config; provenance
     faults.push(
       `LYCEUM_ELECTION_MS (${config.electionMs}) must be at least five times LYCEUM_HEARTBEAT_MS (${config.heartbeatMs}). Otherwise, a single late heartbeat could replace a working leader.`,
     );
+  if (faults.length === 0) faults.push(...modelFaults(config as Config));
   if (faults.length > 0) throw new ConfigError(faults.join("\n"));
   return { config: config as Config, provenance: provenance as Provenance };
+}
+
+function* modelFaults({ modelUrl, modelName, modelFile, tutorUrl, tutorToken }: Config): Iterable<string> {
+  if ([modelUrl, modelFile, tutorUrl].filter((each) => each !== null).length > 1)
+    yield "Set only one of LYCEUM_MODEL_URL, LYCEUM_MODEL_FILE and LYCEUM_TUTOR_URL.";
+  if (tutorUrl !== null && tutorToken === null) yield "LYCEUM_TUTOR_URL also needs LYCEUM_TUTOR_TOKEN.";
+  if (modelName !== null && (modelUrl === null || looksHosted(modelUrl, modelName)))
+    yield "LYCEUM_MODEL_NAME must be a model that runs at LYCEUM_MODEL_URL.";
 }
 
 /** The name of the settings file in a data folder. */
@@ -528,5 +577,6 @@ function isNetwork(text: string): boolean {
 function rolesOf(text: string): readonly Role[] | null {
   const parts = text.split(",").map((part) => part.trim());
   const known = roles.filter((role) => parts.includes(role));
+  if (known.includes("tutor") && known.length > 1) return null;
   return known.length > 0 && parts.every((part) => known.some((role) => role === part)) ? known : null;
 }

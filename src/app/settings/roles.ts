@@ -11,6 +11,8 @@ export interface Needs {
 const needsOf: Readonly<Record<Role, Needs>> = {
   web: { doors: true, background: false },
   worker: { doors: false, background: true },
+  // It has no school: see `lifecycle/serve-tutor.ts`.
+  tutor: { doors: false, background: false },
 };
 
 /** Everything that a node with these roles must open. */

@@ -5,16 +5,22 @@ import { type FailureKind, ModelFailure } from "./port.ts";
 /** How long calls are refused before one of them tries again. */
 export const pauseMs = 15_000;
 
-/** Failures of the server. The others can be caused by one request, which must not lock out everyone else. */
 const outages: readonly FailureKind[] = ["down", "slow", "rate_limited", "unauthorized"];
 
+/** Whether the server is at fault. Other failures can be caused by one request, which must not lock out everyone. */
+export function isOutage({ kind }: ModelFailure): boolean {
+  return outages.includes(kind);
+}
+
 export class Breaker {
+  readonly #onOutage: (failure: ModelFailure) => void;
   readonly #clock: Clock;
   #outage: { readonly failure: ModelFailure; readonly until: number } | null = null;
   #isTrying = false;
   #successes = 0;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, onOutage = (_failure: ModelFailure) => {}) {
+    this.#onOutage = onOutage;
     this.#clock = clock;
   }
 
@@ -32,9 +38,10 @@ export class Breaker {
     const successes = this.#successes;
     return (error) => {
       if (isTrial) this.#isTrying = false;
-      if (!(error instanceof ModelFailure) || !outages.includes(error.kind)) return;
+      if (!(error instanceof ModelFailure) || !isOutage(error)) return;
       // A server that answered others in the meantime is only busy.
       if (error.kind === "slow" && this.#successes > successes) return;
+      if (this.#outage === null) this.#onOutage(error);
       this.#outage = { failure: error, until: this.#clock.monotonic() + pauseMs };
     };
   }

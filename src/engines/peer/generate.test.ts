@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { generatedFile, generatedText } from "./generate.ts";
+import { generatedFiles } from "./generate.ts";
 
 test("the generated code is up to date; npm run write mends it", () => {
-  assert.equal(readFileSync(generatedFile, "utf8"), generatedText());
+  for (const { file, text } of generatedFiles()) assert.equal(readFileSync(file, "utf8"), text);
 });

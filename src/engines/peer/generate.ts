@@ -11,12 +11,9 @@ const root = join(import.meta.dirname, "../../..");
 /** These are scripts for Node. Windows can't start the commands that npm creates for them. */
 const buf = join(root, "node_modules/@bufbuild/buf/bin/buf");
 const biome = join(root, "node_modules/@biomejs/biome/bin/biome");
-const made = "lyceum/peer/v1/raft_pb.ts";
 
-export const generatedFile = join(import.meta.dirname, "generated/raft.ts");
-
-/** The generated code in our format. */
-export function generatedText(): string {
+/** The generated code in our format, with the path of each file. */
+export function generatedFiles(): { file: string; text: string }[] {
   const folder = mkdtempSync(join(tmpdir(), "lyceum-peer-proto-"));
   try {
     const template = join(root, "proto/lyceum/peer/buf.gen.yaml");
@@ -35,23 +32,27 @@ export function generatedText(): string {
       ],
       { cwd: root },
     );
-    return execFileSync(process.execPath, [biome, "check", "--write", `--stdin-file-path=${generatedFile}`], {
-      cwd: root,
-      input: readFileSync(join(folder, made)),
-      encoding: "utf8",
+    return ["raft", "tutor"].map((name) => {
+      const file = join(import.meta.dirname, `generated/${name}.ts`);
+      const text = execFileSync(process.execPath, [biome, "check", "--write", `--stdin-file-path=${file}`], {
+        cwd: root,
+        input: readFileSync(join(folder, `lyceum/peer/v1/${name}_pb.ts`)),
+        encoding: "utf8",
+      });
+      return { file, text };
     });
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-if (import.meta.main) {
-  const text = generatedText();
-  if (!process.argv.includes("--check")) {
-    mkdirSync(dirname(generatedFile), { recursive: true });
-    writeFileSync(generatedFile, text);
-  } else if (readFileSync(generatedFile, "utf8") !== text) {
-    process.stderr.write(`${generatedFile} is stale; run npm run write\n`);
-    process.exitCode = 1;
+if (import.meta.main)
+  for (const { file, text } of generatedFiles()) {
+    if (!process.argv.includes("--check")) {
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, text);
+    } else if (readFileSync(file, "utf8") !== text) {
+      process.stderr.write(`${file} is stale; run npm run write\n`);
+      process.exitCode = 1;
+    }
   }
-}

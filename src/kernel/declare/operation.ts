@@ -64,6 +64,8 @@ export interface ReadPrepareContext<Tables, Input, Found = unknown> extends Comm
   readonly embedder: Embedder;
   /** Uploads that aren't finished. */
   readonly uploads: Pick<BlobStore, "unfinishedUploads">;
+  /** The name of the chat model in this node's settings, or null. */
+  readonly defaultModel: string | null;
 }
 
 export interface PrepareContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {

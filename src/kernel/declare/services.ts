@@ -1,6 +1,7 @@
 /** Slow or secret services that `prepare` and secret fields can use. */
 import type { JsonObject } from "#base/json.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Models } from "#engines/chat/models.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { FileInspector } from "#engines/inspector/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
@@ -59,6 +60,8 @@ export interface Services {
   readonly blobs: BlobStore;
   readonly tokens: TokenSealer;
   readonly limiter: AttemptLimiter;
+  /** Language models and web search, without consent or limits. Features get them from the slice that adds those. */
+  readonly models: Models;
   readonly inspector: FileInspector;
   readonly mailer: Mailer;
   /** This node's search index. It's derived from the store and can be a moment behind. */

@@ -46,13 +46,15 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
   readonly read: <Result>(work: (db: Kysely<Tables>, actor: Actor) => Promise<Result>) => Promise<Result>;
   /**
    * Checks the policy again, then runs one of `commands` on the leader, as Lyceum itself. It also works after `signal`,
-   * to store half an answer. If the client retries the stream with the same key, the command isn't done twice.
+   * to store half an answer. If the client retries the stream with the same key, the command isn't done twice,
+   * unless it `repeatsOnRetry`.
    */
   readonly command: <CommandInput extends z.ZodObject, Output extends z.ZodType>(
     command: TypedOperation<string, "command", CommandInput, Output>,
     input: z.input<CommandInput>,
+    options?: { readonly repeatsOnRetry: boolean },
   ) => Promise<z.output<Output>>;
-  readonly services: Pick<Services, "blobs" | "textIndex" | "embedder" | "slices">;
+  readonly services: Pick<Services, "blobs" | "textIndex" | "embedder" | "models" | "tokens" | "slices">;
 }
 
 /** The schema of an object with exactly one of `pieces`. */

@@ -5,6 +5,7 @@
 import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Models } from "#engines/chat/models.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import { type Database, type ReadOptions, type Store, tablesOf } from "#engines/store/port.ts";
@@ -51,6 +52,7 @@ export interface ReadParts {
   readonly embedder?: Embedder | undefined;
   readonly blobs?: Pick<BlobStore, "unfinishedUploads"> | null;
   readonly slices: readonly Slice[];
+  readonly models?: Pick<Models, "defaultName">;
   /** Missing in a separate process, which sends nothing. */
   readonly mailer?: Pick<Mailer, "kind">;
   /** Missing in a separate process. The caller has already checked. */
@@ -106,6 +108,7 @@ async function factsOf(
     textIndex: present(textIndex ?? null, `${operation.name} runs where there is an index`),
     embedder: parts.embedder ?? noEmbedder,
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
+    defaultModel: parts.models?.defaultName ?? null,
     read: async (work) => (await store.read((database) => work(tablesOf<never>(database)), options)).value,
   });
 }

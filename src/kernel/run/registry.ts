@@ -57,6 +57,12 @@ export function createRegistry(slices: readonly Slice[]): Registry {
     }
   }
   const operations = [...byName.values()];
+  for (const { name, stream } of operations)
+    for (const command of stream?.commands ?? [])
+      assert(
+        byName.get(command)?.policy === systemOnly,
+        `${name} runs ${command} as Lyceum itself, so that must be systemOnly and registered`,
+      );
   return { slices, operations, byName: (name) => byName.get(name) };
 }
 
@@ -73,11 +79,6 @@ function register(slice: Slice, operation: Operation): RegisteredOperation {
     operation.accepts === null || "uploadId" in operation.input.shape,
     `operation ${operation.name} accepts a blob, so its input needs an uploadId`,
   );
-  for (const name of operation.stream?.commands ?? [])
-    assert(
-      slice.operations.some((each) => each.name === name && each.policy === systemOnly),
-      `${operation.name} runs ${name} as Lyceum itself, so that must be systemOnly and in the same slice`,
-    );
   const words = verbNoun.replaceAll(/([A-Z])/g, "-$1").toLowerCase();
   return {
     ...operation,

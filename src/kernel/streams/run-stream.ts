@@ -62,16 +62,17 @@ export async function runStream(
   };
   const decideAgain = () => read(async () => null);
 
-  const command: Context["command"] = async ({ name }, input) => {
+  const command: Context["command"] = async ({ name }, input, options) => {
     assert(commands.includes(name), `${operation.name} must list ${name} in its commands`);
-    const key = JSON.stringify([caller, request.idempotencyKey, ++commandCount]);
+    const isOnce = request.idempotencyKey !== null && options?.repeatsOnRetry !== true;
+    const key = isOnce ? JSON.stringify([caller, request.idempotencyKey, ++commandCount]) : null;
     await decideAgain();
     const system = { kind: "system", name: operation.name } as const;
     const answer = await callAs(kernel, parts, system, {
       operation: name,
       input: input as JsonValue,
       token: null,
-      idempotencyKey: request.idempotencyKey === null ? null : parts.tokens.fingerprint(key),
+      idempotencyKey: key === null ? null : parts.tokens.fingerprint(key),
       atLeast: null,
       requestId,
       // Erasing a person doesn't look for their address in what Lyceum itself did.

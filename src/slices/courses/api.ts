@@ -266,6 +266,14 @@ export async function courseStaff(database: Database, courseId: string): Promise
   return rows.map((row) => row.person_id);
 }
 
+/** The ids of everyone who is or was in the course, in any role, as a subquery. */
+export function everEnrolledQuery(database: Database, courseId: string) {
+  return tablesOf<CoursesTables>(database)
+    .selectFrom("enrolments")
+    .select("person_id")
+    .where("course_id", "=", courseId);
+}
+
 /** Everyone who has ever taken the course, and whether they still do. */
 export async function courseStudents(
   database: Database,

@@ -1,0 +1,29 @@
+/** Chooses where a node's language model work runs. */
+import { basename } from "node:path";
+import type { Clock } from "#base/clock.ts";
+import { localHost, type ModelHost } from "#engines/chat/host.ts";
+import { createModels, type Models } from "#engines/chat/models.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { Config } from "./settings/config.ts";
+
+/** The tutoring server if there is one, otherwise this process. */
+export async function openModelHost(config: Config, clock: Clock): Promise<ModelHost> {
+  const { tutorUrl: url, tutorToken: token } = config;
+  if (url === null || token === null) return localHost({ ...config, clock });
+  return (await import("#engines/chat/remote/client.ts")).remoteHost({ url, token });
+}
+
+/** The kernel's service on top of a host. */
+export function modelsOn(
+  host: ModelHost,
+  { config, clock, log }: { config: Config; clock: Clock; log: Log },
+): Models {
+  const { tutorUrl, modelFile, modelName, modelUrl } = config;
+  // Students can see the name, so it isn't an address.
+  const unnamed = tutorUrl !== null ? "Tutoring server" : modelUrl !== null ? "Local model" : null;
+  return createModels(host, {
+    clock,
+    defaultName: modelFile === null ? (modelName ?? unnamed) : basename(modelFile, ".gguf"),
+    onOutage: (server, problem) => log("warn", "the tutor can't use a server", { server, problem }),
+  });
+}

@@ -1,0 +1,111 @@
+/** The program that runs a GGUF chat model, one call after the other. */
+import { type ChatHistoryItem, type GbnfJsonObjectSchema, LlamaChat } from "node-llama-cpp";
+import type { JsonObject } from "#base/json.ts";
+import { loadRuntime } from "../../llama/runtime.ts";
+import type { Completion } from "../port.ts";
+import type { Relayed } from "../relay.ts";
+
+export interface ChatCall {
+  readonly id: number;
+  /** Null stops the call. */
+  readonly completion: Completion | null;
+}
+
+export interface ChatAnswer {
+  readonly id: number;
+  readonly piece: Relayed;
+}
+
+const [modelPath = "", threadsText] = process.argv.slice(2);
+const threads = Number(threadsText);
+/** Enough for the passages and a conversation. A model's full context can take many gigabytes. */
+const contextTokensMax = 8_192;
+
+const open = new Map<number, AbortController>();
+let loaded: LlamaChat | null = null;
+let queue = Promise.resolve();
+
+process.on("message", ({ id, completion }: ChatCall) => {
+  if (completion === null) return open.get(id)?.abort();
+  const controller = new AbortController();
+  open.set(id, controller);
+  const send = (piece: Relayed) => void process.send?.({ id, piece } satisfies ChatAnswer);
+  queue = queue.then(async () => {
+    try {
+      loaded ??= await load();
+      await answer(loaded, completion, controller.signal, send);
+    } catch (error) {
+      send({ type: "failure", kind: loaded === null ? "down" : "rejected", detail: String(error) });
+    }
+    open.delete(id);
+  });
+});
+
+async function load(): Promise<LlamaChat> {
+  const llama = await loadRuntime(threads);
+  try {
+    const model = await llama.loadModel({ modelPath });
+    const contextSize = Math.min(contextTokensMax, model.trainContextSize);
+    const context = await model.createContext({ contextSize, threads });
+    return new LlamaChat({ contextSequence: context.getSequence() });
+  } catch (error) {
+    await llama.dispose();
+    throw error;
+  }
+}
+
+async function answer(
+  chat: LlamaChat,
+  completion: Completion,
+  signal: AbortSignal,
+  send: (piece: Relayed) => void,
+) {
+  signal.throwIfAborted();
+  const { tokensMax, temperature = 0, tools = [], jsonSchema } = completion;
+  const functions = Object.fromEntries(
+    tools.map(({ name, description, input }) => [name, { description, params: gbnf(input) }]),
+  );
+  const grammar = jsonSchema && (await chat.model.llama.createGrammarForJsonSchema(gbnf(jsonSchema)));
+  const before = chat.sequence.tokenMeter.getState();
+  const { functionCalls = [], metadata } = await chat.generateResponse<typeof functions>(
+    historyOf(completion),
+    {
+      ...(grammar === undefined ? { functions } : { grammar }),
+      maxTokens: tokensMax,
+      temperature,
+      signal,
+      // Without a graphics card, thinking first takes minutes.
+      budgets: { thoughtTokens: 0 },
+      onResponseChunk: ({ type, text }) => send({ type: type === "segment" ? "thought" : "text", text }),
+    },
+  );
+  for (const [at, { functionName: name, params }] of functionCalls.entries()) {
+    const id = `call-${completion.messages.length}-${at}`;
+    send({ type: "toolCall", call: { id, name, input: JSON.stringify(params) } });
+  }
+  const used = chat.sequence.tokenMeter.diff(before);
+  const usage = { inputTokens: used.usedInputTokens, outputTokens: used.usedOutputTokens };
+  send({ type: "end", isTruncated: metadata.stopReason === "maxTokens", usage });
+}
+
+/** The library's grammars know `oneOf`, where Zod writes `anyOf`. */
+function gbnf(schema: JsonObject): GbnfJsonObjectSchema {
+  return JSON.parse(JSON.stringify(schema).replaceAll('"anyOf":', '"oneOf":'));
+}
+
+/** The library keeps a tool's result with its call. */
+function historyOf({ system, messages }: Completion): ChatHistoryItem[] {
+  const turns = messages.flatMap((message): ChatHistoryItem[] => {
+    if (message.role === "tool") return [];
+    if (message.role === "user") return [{ type: "user", text: message.text }];
+    const calls = (message.toolCalls ?? []).map(({ id, name, input }) => ({
+      type: "functionCall" as const,
+      name,
+      params: JSON.parse(input),
+      result: messages.find((each) => each.role === "tool" && each.callId === id)?.text,
+    }));
+    return [{ type: "model", response: [message.text, ...calls] }];
+  });
+  if (turns.at(-1)?.type !== "model") turns.push({ type: "model", response: [] });
+  return [{ type: "system", text: system }, ...turns];
+}

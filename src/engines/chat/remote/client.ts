@@ -1,0 +1,36 @@
+/** The school's side of a tutoring server. */
+import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
+import { TutoringService } from "../../peer/generated/tutor.ts";
+import type { ModelHost } from "../host.ts";
+import { ModelFailure } from "../port.ts";
+import { decodePiece, encodeRequest, messageBytesMax } from "./codec.ts";
+
+/** Connects with the first call, and again after a failure. */
+export function remoteHost({ url, token }: { readonly url: string; readonly token: string }): ModelHost {
+  // Pings find a machine that vanished without closing the connection.
+  const sessionManager = new Http2SessionManager(url, { pingIntervalMs: 5_000, pingTimeoutMs: 5_000 });
+  const transport = createGrpcTransport({ baseUrl: url, sessionManager, readMaxBytes: messageBytesMax });
+  const client = createClient(TutoringService, transport);
+  const headers = { authorization: `Bearer ${token}` };
+  return {
+    async *complete(server, completion, signal) {
+      try {
+        for await (const piece of client.complete(encodeRequest(server, completion), { headers, signal }))
+          yield decodePiece(piece);
+      } catch (error) {
+        if (error instanceof ModelFailure) throw error;
+        const { code, rawMessage } = ConnectError.from(error);
+        const detail = `Tutoring server: ${rawMessage}`;
+        if (code === Code.Unauthenticated) throw new ModelFailure("unauthorized", detail);
+        throw new ModelFailure(code === Code.ResourceExhausted ? "rejected" : "down", detail);
+      }
+    },
+    find: (signal) =>
+      client.findServers({}, { headers, signal, timeoutMs: 10_000 }).then(
+        ({ servers }) => servers,
+        () => null,
+      ),
+    close: async () => sessionManager.abort(),
+  };
+}

@@ -1,0 +1,81 @@
+/** Converts between the port's values and the messages of `tutor.proto`. */
+import type { MessageInitShape } from "@bufbuild/protobuf";
+import type {
+  CompleteRequest,
+  CompleteRequestSchema,
+  CompleteResponse,
+  CompleteResponseSchema,
+} from "../../peer/generated/tutor.ts";
+import type { OpenAiServer } from "../openai.ts";
+import { type ChatMessage, type ChatPiece, type Completion, failureKinds, ModelFailure } from "../port.ts";
+import type { Relayed } from "../relay.ts";
+
+/** Enough for a few photos. */
+export const messageBytesMax = 32 * 1024 * 1024;
+
+export function encodeRequest(
+  server: OpenAiServer | null,
+  { system, messages, tokensMax, temperature = 0, tools = [], jsonSchema }: Completion,
+): MessageInitShape<typeof CompleteRequestSchema> {
+  return {
+    server: server === null ? undefined : { ...server, key: server.key ?? undefined },
+    system,
+    messages: messages.map((message) => ({
+      ...message,
+      images: message.role === "user" ? [...(message.images ?? [])] : [],
+      toolCalls: message.role === "assistant" ? [...(message.toolCalls ?? [])] : [],
+    })),
+    tokensMax,
+    temperature,
+    tools: tools.map((tool) => ({ ...tool, input: JSON.stringify(tool.input) })),
+    jsonSchema: jsonSchema === undefined ? "" : JSON.stringify(jsonSchema),
+  };
+}
+
+export function decodeRequest(request: CompleteRequest): [OpenAiServer | null, Completion] {
+  const { server, system, tokensMax, temperature, jsonSchema } = request;
+  const messages = request.messages.map(({ role, text, images, toolCalls, callId }): ChatMessage => {
+    if (role === "tool") return { role, text, callId };
+    return role === "assistant" ? { role, text, toolCalls } : { role: "user", text, images };
+  });
+  const tools = request.tools.map((tool) => ({ ...tool, input: JSON.parse(tool.input) }));
+  const completion = { system, messages, tokensMax, temperature, tools };
+  return [
+    server === undefined ? null : { url: server.url, model: server.model, key: server.key ?? null },
+    jsonSchema === "" ? completion : { ...completion, jsonSchema: JSON.parse(jsonSchema) },
+  ];
+}
+
+export function encodePiece(piece: Relayed): MessageInitShape<typeof CompleteResponseSchema> {
+  switch (piece.type) {
+    case "text":
+    case "thought":
+      return { piece: { case: piece.type, value: piece.text } };
+    case "toolCall":
+      return { piece: { case: "toolCall", value: piece.call } };
+    case "end":
+      return {
+        piece: { case: "end", value: { isTruncated: piece.isTruncated, usage: piece.usage ?? undefined } },
+      };
+    case "failure":
+      return { piece: { case: "failure", value: piece } };
+  }
+}
+
+/** Throws if the piece is a failure. */
+export function decodePiece({ piece }: CompleteResponse): ChatPiece {
+  switch (piece.case) {
+    case "text":
+    case "thought":
+      return { type: piece.case, text: piece.value };
+    case "toolCall":
+      return { type: "toolCall", call: piece.value };
+    case "end":
+      return { type: "end", isTruncated: piece.value.isTruncated, usage: piece.value.usage ?? null };
+    default:
+      throw new ModelFailure(
+        failureKinds.find((kind) => kind === piece.value?.kind) ?? "malformed",
+        piece.value?.detail,
+      );
+  }
+}

@@ -1,0 +1,73 @@
+/** The tutoring server's door. It stores nothing, and only answers callers that have its token. */
+import { hash, timingSafeEqual } from "node:crypto";
+import { once } from "node:events";
+import { createSecureServer, createServer, type Http2Session } from "node:http2";
+import type { AddressInfo } from "node:net";
+import { Code } from "@connectrpc/connect";
+import { connectNodeAdapter } from "@connectrpc/connect-node";
+import { TutoringService } from "../../peer/generated/tutor.ts";
+import type { ModelHost } from "../host.ts";
+import { relayed } from "../relay.ts";
+import { decodeRequest, encodePiece, messageBytesMax } from "./codec.ts";
+
+type Tls = { readonly cert: string; readonly key: string };
+
+export interface TutoringServer {
+  readonly port: number;
+  setCertificate(tls: Tls): void;
+  /** Ends running answers too. The school then quotes instead. */
+  close(): Promise<void>;
+}
+
+/** Longer than a school waits for a first word. */
+const silentMsMax = 180_000;
+
+/** Offers the models of `models` over gRPC. */
+export async function startTutoringServer(
+  models: ModelHost,
+  { host, port, token, tls }: { host: string; port: number; token: string; tls: Tls | null },
+): Promise<TutoringServer> {
+  const answer = connectNodeAdapter({
+    connect: false,
+    grpcWeb: false,
+    readMaxBytes: messageBytesMax,
+    routes: (router) =>
+      router.service(TutoringService, {
+        async *complete(request, { signal }) {
+          for await (const piece of relayed(models.complete(...decodeRequest(request), signal)))
+            yield encodePiece(piece);
+        },
+        findServers: async (_request, { signal }) => ({ servers: (await models.find(signal)) ?? [] }),
+      }),
+  });
+  const digest = (text: string) => hash("sha256", text, "buffer");
+  // Before the body is read, so that strangers can't fill the memory.
+  const admit: typeof answer = (request, response) => {
+    if (timingSafeEqual(digest(request.headers.authorization ?? ""), digest(`Bearer ${token}`)))
+      return answer(request, response);
+    response.writeHead(200, {
+      "content-type": "application/grpc",
+      "grpc-status": Code.Unauthenticated,
+      "grpc-message": "Use the same tutor-token on both servers.",
+    });
+    response.end();
+  };
+  const secure = tls === null ? null : createSecureServer(tls, admit);
+  const server = secure ?? createServer(admit);
+  const sessions = new Set<Http2Session>();
+  server.setTimeout(silentMsMax);
+  server.on("session", (session: Http2Session) => {
+    sessions.add(session);
+    session.on("close", () => sessions.delete(session));
+  });
+  await once(server.listen(port, host), "listening");
+  return {
+    port: (server.address() as AddressInfo).port,
+    setCertificate: (next) => secure?.setSecureContext(next),
+    close: () =>
+      new Promise((resolve) => {
+        server.close(() => resolve());
+        for (const session of sessions) session.destroy();
+      }),
+  };
+}

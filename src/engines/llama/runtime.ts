@@ -1,0 +1,12 @@
+/** llama.cpp inside a process that `start-process.ts` has started. Only such a process may import this. */
+import { getLlama, type Llama, LlamaLogLevel } from "node-llama-cpp";
+
+// The model works in other threads, so this runs even if it hangs.
+process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
+// Ctrl+C reaches the whole group. The parent ends this process when it has answered its last requests.
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
+
+/** The library ignores a container's limit, and too many threads make it a hundred times slower. */
+export function loadRuntime(threads: number): Promise<Llama> {
+  return getLlama({ gpu: false, build: "never", logLevel: LlamaLogLevel.error, maxThreads: threads });
+}

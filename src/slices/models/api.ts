@@ -1,0 +1,8 @@
+/** What other slices may use from models. */
+import { beginCall } from "./calls/begin-call.ts";
+import { settleCall } from "./calls/settle-call.ts";
+
+export { modelsFor, type NoModelReason } from "./calls/models-for.ts";
+
+/** A stream that calls `modelsFor` lists these in its `commands`. */
+export const modelCommands = [beginCall, settleCall] as const;

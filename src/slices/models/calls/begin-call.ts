@@ -1,0 +1,31 @@
+import { z } from "zod";
+import { systemOnly } from "#kernel/declare/policy.ts";
+import { sentFields } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { addUsage, Charge, obstacleTo } from "./usage.ts";
+
+/** Checks and charges in one transaction, before anything is sent, so that parallel and canceled calls count too. */
+export const beginCall = operation({
+  name: "models.beginCall",
+  summary:
+    "Reserves the cost of a call to a model, and records what leaves the school. Only for Lyceum itself.",
+  kind: "command",
+  input: Charge.extend({
+    sent: z
+      .strictObject(sentFields)
+      .optional()
+      .meta({ description: "Only for calls that leave the school." }),
+  }),
+  output: z.object({ isAllowed: z.boolean() }),
+  policy: systemOnly,
+  async handle({ tx, now, newId, input: { sent, ...charge } }) {
+    if ((await obstacleTo(tx, charge, sent !== undefined)) !== null) return { isAllowed: false };
+    await addUsage(tx, charge);
+    if (sent !== undefined)
+      await tx
+        .insertInto("model_requests")
+        .values({ ...sent, id: newId(), person_id: charge.person, course_id: charge.course, sent_at: now })
+        .execute();
+    return { isAllowed: true };
+  },
+});

@@ -1,0 +1,97 @@
+/** The only way to a model or a web search. Consent, limits, redaction and the record are inside what it returns. */
+import type { Kysely } from "kysely";
+import { chatModel } from "#engines/chat/chat-model.ts";
+import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { WebSearch } from "#engines/web-search/port.ts";
+import type { StreamContext } from "#kernel/declare/stream.ts";
+import { everEnrolledQuery } from "#slices/courses/api.ts";
+import { namesQuery } from "#slices/identity/api.ts";
+import { hasTables, rulesOf } from "../rules/rules.ts";
+import { chatServerOf, costOf, type Server, searchServerOf, serverInUse } from "../servers/servers.ts";
+import type { ModelsTables } from "../tables.ts";
+import { createMeter } from "./meter.ts";
+import { redacted } from "./redacted.ts";
+import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
+import { dayOf, type Obstacle, obstacleTo } from "./usage.ts";
+
+export interface ModelUse {
+  readonly personId: string;
+  readonly courseId: string;
+  /** The feature, for the record of what was sent: `tutor`. */
+  readonly purpose: string;
+}
+
+export type NoModelReason = Obstacle | "not_set_up" | "down";
+
+export interface ModelsInUse {
+  readonly chat: ChatModel | null;
+  readonly webSearch: WebSearch | null;
+  /** Why there is no chat model. Then there is no web search either. */
+  readonly reason: NoModelReason | null;
+}
+
+interface Context extends Pick<StreamContext<never, unknown>, "command" | "services" | "now"> {
+  read<Result>(work: (database: Database) => Promise<Result>): Promise<Result>;
+}
+
+/** With less than this left in a budget, it isn't worth starting an answer. */
+const smallCall = { inputTokens: 1_000, outputTokens: 100 };
+
+/** The models for one answer. Nothing is counted until one is called. The stream must list `modelCommands`. */
+export async function modelsFor(context: Context, use: ModelUse): Promise<ModelsInUse> {
+  const plan = await context.read((database) => planFor(tablesOf<ModelsTables>(database), context, use));
+  if (typeof plan === "string") return { chat: null, webSearch: null, reason: plan };
+  const { chat, search, account, keepsText } = plan;
+  const { models } = context.services;
+  const meter = createMeter({ command: context.command, account, purpose: use.purpose, keepsText });
+  let redactor: Promise<Redactor> | null = null;
+  const loadRedactor = () => {
+    redactor ??= context.read((database) => namesAround(database, use)).then((names) => new Redactor(names));
+    return redactor;
+  };
+  const searchOn =
+    (server: Server): WebSearch =>
+    async (query, signal) => {
+      if (models.isDown(searchServerOf(server))) throw new ModelFailure("down");
+      const hidden = (await loadRedactor()).redact(query);
+      const text = withoutPlaceholders(hidden);
+      if (text === "") return [];
+      await meter.begin(server, { prompt: "", text, removed: countPlaceholders(hidden), cost: 0 });
+      return models.search(searchServerOf(server))(text, signal);
+    };
+  const complete = meter.metered(chat, models.chat(chatServerOf(chat), chat.waitSeconds * 1_000));
+  return {
+    chat: chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, chat),
+    webSearch: search === null ? null : searchOn(search),
+    reason: null,
+  };
+}
+
+/** A first look, to say why there is no model. `beginCall` decides for each call. */
+async function planFor(
+  db: Kysely<ModelsTables>,
+  { services, now }: Context,
+  { personId, courseId }: ModelUse,
+) {
+  const chat = (await hasTables(db)) ? await serverInUse(db, services, "chat") : null;
+  if (chat === null) return "not_set_up";
+  const account = { person: personId, course: courseId, day: await dayOf(db, now) };
+  const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };
+  const obstacle = await obstacleTo(db, charge, chat.isHosted);
+  if (obstacle !== null) return obstacle;
+  if (services.models.isDown(chatServerOf(chat))) return "down";
+  const search = await serverInUse(db, services, "search");
+  const maySearch = search !== null && (await obstacleTo(db, charge, search.isHosted)) === null;
+  return { chat, search: maySearch ? search : null, account, keepsText: (await rulesOf(db)).keepsText };
+}
+
+/** The names of the person and of everyone who is or was in the course. */
+async function namesAround(database: Database, { personId, courseId }: ModelUse): Promise<string[]> {
+  const people = namesQuery(database).clearSelect().select("name");
+  const rows = await people
+    .where("id", "in", everEnrolledQuery(database, courseId))
+    .unionAll(people.where("id", "=", personId))
+    .execute();
+  return rows.map(({ name }) => name);
+}

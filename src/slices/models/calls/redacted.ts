@@ -1,0 +1,37 @@
+/** Removes names and addresses from everything that goes to a hosted model, and restores them in its answer. */
+import type { ChatMessage, Complete } from "#engines/chat/port.ts";
+import { countPlaceholders, type Redactor, splitUnfinished } from "./redactor.ts";
+
+const explanation =
+  "\n\nCapitals in square brackets replace names and addresses. Copy them unchanged where you need them.";
+
+/** `complete` only ever sees placeholders. */
+export function redacted(complete: Complete, loadRedactor: () => Promise<Redactor>): Complete {
+  return async function* (completion, signal) {
+    const redactor = await loadRedactor();
+    const messages = completion.messages.map((message) => redactMessage(redactor, message));
+    let system = redactor.redact(completion.system);
+    if (countPlaceholders(JSON.stringify([system, messages])) > 0) system += explanation;
+    let held = "";
+    for await (const piece of complete({ ...completion, system, messages }, signal)) {
+      const [finished, rest] = piece.type === "text" ? splitUnfinished(held + piece.text) : [held, ""];
+      held = rest;
+      if (finished !== "") yield { type: "text", text: redactor.restore(finished) };
+      if (piece.type === "toolCall")
+        yield { ...piece, call: { ...piece.call, input: redactor.restore(piece.call.input) } };
+      else if (piece.type !== "text") yield piece;
+    }
+  };
+}
+
+function redactMessage(redactor: Redactor, message: ChatMessage): ChatMessage {
+  const text = redactor.redact(message.text);
+  if (message.role !== "assistant") return { ...message, text };
+  const inStrings = (_key: string, value: unknown) =>
+    typeof value === "string" ? redactor.redact(value) : value;
+  const toolCalls = (message.toolCalls ?? []).map((call) => ({
+    ...call,
+    input: JSON.stringify(JSON.parse(call.input), inStrings),
+  }));
+  return { ...message, text, toolCalls };
+}

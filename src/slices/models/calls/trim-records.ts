@@ -1,0 +1,36 @@
+/** Deletes old requests and usage, a limited number at a time. */
+import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { hasTables } from "../rules/rules.ts";
+import { requestRetentionMs, usageRetentionMs } from "../schema.ts";
+import type { ModelsTables } from "../tables.ts";
+import { monthOf } from "./usage.ts";
+
+const chunkMax = 100;
+
+export const trimRecords = scheduleFor<ModelsTables>()({
+  name: "models.trimRecords",
+  everyMs: 3_600_000,
+  async run({ read, write, now }) {
+    if (!(await read(hasTables))) return false;
+    const firstMonth = monthOf(new Date(now - usageRetentionMs).toISOString());
+    const old = await read(async (db) => ({
+      model_requests: await db
+        .selectFrom("model_requests")
+        .select("id")
+        .where("sent_at", "<", now - requestRetentionMs)
+        .limit(chunkMax)
+        .execute(),
+      model_usage: await db
+        .selectFrom("model_usage")
+        .select("id")
+        .where("month", "<", firstMonth)
+        .limit(chunkMax)
+        .execute(),
+    }));
+    for (const table of ["model_requests", "model_usage"] as const) {
+      const ids = old[table].map(({ id }) => id);
+      if (ids.length > 0) await write(({ tx }) => tx.deleteFrom(table).where("id", "in", ids).execute());
+    }
+    return Object.values(old).some((rows) => rows.length === chunkMax);
+  },
+});

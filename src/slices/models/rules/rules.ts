@@ -1,0 +1,39 @@
+/** What the school and each person allow. */
+import type { Kysely } from "kysely";
+import { Unavailable } from "#kernel/declare/errors.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { models } from "../migrations/0001-models.ts";
+import { type Consent, defaultRules, type ModelRules } from "../schema.ts";
+import type { ModelsTables } from "../tables.ts";
+
+/** False during an upgrade, until every voter has this version. */
+export function hasTables(db: Kysely<ModelsTables>): Promise<boolean> {
+  return hasMigration(db, models.name);
+}
+
+/** Asks people to come back when the upgrade is done. */
+export async function requireTables(db: Kysely<ModelsTables>): Promise<void> {
+  if (!(await hasTables(db)))
+    throw new Unavailable("The school is being updated. Try again when that's done.");
+}
+
+/** The school's rules, or the defaults. */
+export async function rulesOf(db: Kysely<ModelsTables>): Promise<ModelRules> {
+  const row = await db.selectFrom("model_rules").select("rules").executeTakeFirst();
+  return { ...defaultRules, ...JSON.parse(row?.rules ?? "{}") };
+}
+
+/** What a person has chosen on their account page. */
+export async function consentOf(db: Kysely<ModelsTables>, personId: string): Promise<Consent> {
+  const row = await db
+    .selectFrom("model_consents")
+    .select("consent")
+    .where("person_id", "=", personId)
+    .executeTakeFirst();
+  return row?.consent ?? "any";
+}
+
+/** Whether the consent covers a server. */
+export function covers(consent: Consent, isHosted: boolean): boolean {
+  return consent === "any" || (consent === "school" && !isHosted);
+}

@@ -1,0 +1,20 @@
+import { z } from "zod";
+import { managesModels } from "../policy.ts";
+import { requireTables } from "../rules/rules.ts";
+import { serverKindField } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/** It's safe to repeat. */
+export const removeServer = operation({
+  name: "models.removeServer",
+  summary: "Stops using the school's chat model or web search, and deletes its key.",
+  kind: "command",
+  input: z.strictObject({ kind: serverKindField }),
+  output: z.object({}),
+  policy: managesModels,
+  async handle({ tx, input }) {
+    await requireTables(tx);
+    await tx.deleteFrom("model_servers").where("kind", "=", input.kind).execute();
+    return {};
+  },
+});

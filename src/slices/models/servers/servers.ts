@@ -1,0 +1,106 @@
+/** The school's servers: checked as an admin enters them, and opened for use. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { chatUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
+import { firstPieceMsDefault } from "#engines/chat/guard.ts";
+import type { OpenAiServer } from "#engines/chat/openai.ts";
+import type { Usage } from "#engines/chat/port.ts";
+import { type SearchServer, searchProviders } from "#engines/web-search/search.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import type { Services, TokenSealer } from "#kernel/declare/services.ts";
+import type { ModelServer, ServerInput, ServerKind } from "../schema.ts";
+import type { ModelServersTable, ModelsTables } from "../tables.ts";
+import { openKey } from "./sealed-key.ts";
+
+/** A server with its key. The default model from the node's settings has an empty `url`. */
+export interface Server extends Omit<ModelServer, "hasKey"> {
+  readonly key: string | null;
+}
+
+const providerField = z.enum(searchProviders);
+
+/** The saved row of this kind. */
+export function savedServer(
+  db: Kysely<ModelsTables>,
+  kind: ServerKind,
+): Promise<ModelServersTable | undefined> {
+  return db.selectFrom("model_servers").selectAll().where("kind", "=", kind).executeTakeFirst();
+}
+
+/** What admins see of a row. */
+export function shownServer(row: ModelServersTable): ModelServer {
+  return {
+    kind: row.kind,
+    url: row.url,
+    name: row.name,
+    hasKey: row.sealed_key !== null,
+    isHosted: row.is_hosted === 1,
+    seesImages: row.sees_images === 1,
+    waitSeconds: row.wait_seconds,
+    inputPrice: row.input_price,
+    outputPrice: row.output_price,
+  };
+}
+
+/** The saved server, or else the default model, or null. */
+export async function serverInUse(
+  db: Kysely<ModelsTables>,
+  { tokens, models }: Pick<Services, "tokens" | "models">,
+  kind: ServerKind,
+): Promise<Server | null> {
+  const row = await savedServer(db, kind);
+  if (row !== undefined) return { ...shownServer(row), key: openKey(tokens, row.url, row.sealed_key) };
+  if (kind === "search" || models.defaultName === null) return null;
+  return {
+    kind,
+    url: "",
+    name: models.defaultName,
+    key: null,
+    isHosted: false,
+    seesImages: false,
+    // The first call loads the model, and many such machines have no graphics card.
+    waitSeconds: (2 * firstPieceMsDefault) / 1_000,
+    inputPrice: 0,
+    outputPrice: 0,
+  };
+}
+
+/** Checks what an admin has entered, and fills in what they left out. */
+export async function enteredServer(
+  db: Kysely<ModelsTables>,
+  tokens: TokenSealer,
+  { apiKey, ...input }: ServerInput,
+): Promise<Server> {
+  const isSearch = input.kind === "search";
+  const url = (isSearch ? serverUrl : chatUrl)(input.url);
+  if (url === null)
+    throw invalidField(
+      "url",
+      "Enter an address that starts with https:// or http://, without a password, ? or #.",
+    );
+  if (url.startsWith("http:") && !isPrivateUrl(url))
+    throw invalidField("url", "Use https:// for a server outside your private network.");
+  if (isSearch && !providerField.safeParse(input.name).success)
+    throw invalidField("name", `Choose ${searchProviders.join(" or ")}.`);
+  const sealed = (await savedServer(db, input.kind))?.sealed_key ?? null;
+  const key = apiKey === undefined ? openKey(tokens, url, sealed) : apiKey || null;
+  // Even the school's own SearXNG passes questions on.
+  const isHosted = isSearch || (input.isHosted ?? looksHosted(url, input.name));
+  // A name or a face can't be removed from a photo.
+  return { ...input, url, key, isHosted, seesImages: input.seesImages && !isHosted };
+}
+
+/** The server as the chat engine takes it. */
+export function chatServerOf({ url, name, key }: Server): OpenAiServer | null {
+  return url === "" ? null : { url, model: name, key };
+}
+
+/** The server as the search engine takes it. */
+export function searchServerOf({ url, name, key }: Server): SearchServer {
+  return { provider: providerField.parse(name), url, key };
+}
+
+/** In millionths. */
+export function costOf({ inputPrice, outputPrice }: Server, { inputTokens, outputTokens }: Usage): number {
+  return Math.ceil(inputTokens * inputPrice + outputTokens * outputPrice);
+}

@@ -1,0 +1,45 @@
+import { managesModels } from "../policy.ts";
+import { requireTables } from "../rules/rules.ts";
+import { ModelServer, ServerInput } from "../schema.ts";
+import { type ModelServersTable, operation } from "../tables.ts";
+import { sealKey } from "./sealed-key.ts";
+import { enteredServer, shownServer } from "./servers.ts";
+
+/** Replaces the server of its kind. The next question uses it, on every node. */
+export const setServer = operation({
+  name: "models.setServer",
+  summary: "Chooses the school's chat model or web search.",
+  kind: "command",
+  input: ServerInput,
+  output: ModelServer,
+  policy: managesModels,
+  examples: [
+    {
+      summary: "A model in Ollama",
+      input: { kind: "chat", url: "http://localhost:11434/v1", name: "qwen3:8b" },
+    },
+  ],
+  async prepare({ input, read, random, services: { tokens } }): Promise<ModelServersTable> {
+    await read(requireTables);
+    const { url, key, ...server } = await read((db) => enteredServer(db, tokens, input));
+    return {
+      kind: server.kind,
+      url,
+      name: server.name,
+      sealed_key: key === null ? null : sealKey(tokens, { url, key }, random),
+      is_hosted: Number(server.isHosted),
+      sees_images: Number(server.seesImages),
+      wait_seconds: server.waitSeconds,
+      input_price: server.inputPrice,
+      output_price: server.outputPrice,
+    };
+  },
+  async handle({ tx, facts: row }) {
+    await tx
+      .insertInto("model_servers")
+      .values(row)
+      .onConflict((conflict) => conflict.column("kind").doUpdateSet(row))
+      .execute();
+    return shownServer(row);
+  },
+});

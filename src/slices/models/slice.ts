@@ -1,0 +1,42 @@
+/** Everything that belongs to the models slice. */
+import type { Slice } from "#kernel/declare/slice.ts";
+import { modelCommands } from "./api.ts";
+import { getUsage } from "./calls/get-usage.ts";
+import { listRequests } from "./calls/list-requests.ts";
+import { trimRecords } from "./calls/trim-records.ts";
+import { modelsLife } from "./course-life.ts";
+import { models } from "./migrations/0001-models.ts";
+import { modelsPerson } from "./person-life.ts";
+import { getConsent } from "./rules/get-consent.ts";
+import { getSettings } from "./rules/get-settings.ts";
+import { setConsent } from "./rules/set-consent.ts";
+import { updateRules } from "./rules/update-rules.ts";
+import { findServers } from "./servers/find-servers.ts";
+import { removeServer } from "./servers/remove-server.ts";
+import { setServer } from "./servers/set-server.ts";
+import { testServer } from "./servers/test-server.ts";
+import { modelsTables } from "./tables.ts";
+
+export const modelsSlice = {
+  name: "models",
+  grpcService: "ModelsService",
+  summary: "The school's language model and web search, with consent and budgets.",
+  operations: [
+    getSettings,
+    findServers,
+    testServer,
+    setServer,
+    removeServer,
+    updateRules,
+    getUsage,
+    listRequests,
+    getConsent,
+    setConsent,
+    ...modelCommands,
+  ],
+  migrations: [models],
+  tables: modelsTables,
+  schedules: [trimRecords],
+  course: modelsLife,
+  person: modelsPerson,
+} as const satisfies Slice;
