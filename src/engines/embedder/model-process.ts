@@ -1,5 +1,5 @@
-/** Runs the embedding model. In a process of its own, a crash does no harm and all its memory can be given back. */
-import { getLlama, LlamaLogLevel } from "node-llama-cpp";
+/** Runs the embedding model. */
+import { loadRuntime } from "../llama/runtime.ts";
 import { normalized } from "./port.ts";
 
 export type ModelCall = { readonly text: string } | { readonly words: readonly string[] };
@@ -14,11 +14,6 @@ const threads = Number(threadsText);
 /** Room for the tokens that mark the beginning and the end, and one that the library keeps free. */
 const tokensReserved = 3;
 
-// The model works in other threads, so this runs even if it hangs.
-process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
-// Ctrl+C reaches the whole group. The parent ends this process when it has answered its last requests.
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
-
 let stage: "runtime" | "model" = "runtime";
 let loading: ReturnType<typeof load> | null = null;
 
@@ -31,13 +26,7 @@ process.on("message", async (call: ModelCall) => {
 });
 
 async function load() {
-  // The library ignores a container's limit, and too many threads make it a hundred times slower.
-  const llama = await getLlama({
-    gpu: false,
-    build: "never",
-    logLevel: LlamaLogLevel.error,
-    maxThreads: threads,
-  });
+  const llama = await loadRuntime(threads);
   stage = "model";
   const model = await llama.loadModel({ modelPath });
   const size = Math.min(Number(tokensText), model.trainContextSize);

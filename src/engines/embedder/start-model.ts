@@ -1,14 +1,10 @@
 /** Starts the model's process, and explains to an admin why it failed. */
-import { fork } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import type { Clock } from "#base/clock.ts";
+import { type Crash, startProcess } from "../llama/start-process.ts";
 import type { ModelFile } from "./built-in.ts";
 import type { ModelAnswer, ModelCall } from "./model-process.ts";
 
-/** `isCrash`: another try may work. */
-export type Outcome =
-  | Exclude<ModelAnswer, { readonly failed: string }>
-  | { readonly problem: string; readonly isCrash: boolean };
+export type Outcome = Exclude<ModelAnswer, { readonly failed: string }> | Crash;
 
 export interface RunningModel {
   readonly processId: number | null;
@@ -19,33 +15,22 @@ export interface RunningModel {
 
 /** Enough to load a large model from a slow disk. */
 const callMsMax = 60_000;
-const program = fileURLToPath(import.meta.resolve("./model-process.ts"));
+const program = new URL("./model-process.ts", import.meta.url);
 
 export function startModel(
   { path, tokensMax }: ModelFile,
   { threads, clock }: { readonly threads: number; readonly clock: Clock },
 ): RunningModel {
-  const child = fork(program, [path, String(threads), String(tokensMax)], {
-    stdio: ["ignore", "ignore", "ignore", "ipc"],
-    serialization: "advanced",
-    // The node's environment contains secrets.
-    env: { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE },
-    execArgv: ["--max-semi-space-size=2"],
-  });
-  const ended = Promise.withResolvers<void>();
+  const { child, ended, end } = startProcess(program, [path, String(threads), String(tokensMax)]);
   let last: Outcome | null = null;
   let settle = (_outcome: Outcome) => {};
-  const onEnd = (cause: string) => {
-    last ??= crashOf(cause);
-    settle(last);
-    ended.resolve();
-  };
-  child.on("exit", (code, signal) => onEnd(signal ?? `exit code ${code}`));
-  child.on("error", ({ message }) => onEnd(message));
+  void ended.then((crash) => {
+    last = crash;
+    settle(crash);
+  });
   child.on("message", (answer: ModelAnswer) =>
     settle("failed" in answer ? { problem: problemOf(answer, path), isCrash: false } : answer),
   );
-  child.channel?.unref();
 
   return {
     processId: child.pid ?? null,
@@ -65,25 +50,8 @@ export function startModel(
       if (!child.killed) child.unref();
       return outcome;
     },
-    end() {
-      child.ref();
-      child.kill("SIGKILL");
-      return ended.promise;
-    },
+    end,
   };
-}
-
-/** On Linux and macOS, and on Windows. */
-const illegalInstruction = ["SIGILL", `exit code ${0xc000001d}`];
-
-function crashOf(cause: string): Outcome {
-  if (illegalInstruction.includes(cause))
-    return {
-      problem:
-        "This processor doesn't have the instructions that the model needs. In a virtual machine, set the CPU type to host.",
-      isCrash: false,
-    };
-  return { problem: `The model keeps stopping (${cause}). Check the server's free memory.`, isCrash: true };
 }
 
 function problemOf(
