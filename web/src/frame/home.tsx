@@ -105,6 +105,9 @@ function NoCourses() {
             <Link to="/people" className="button" data-look="plain">
               {text("home.invitePeople")}
             </Link>
+            <Link to="/models" className="button" data-look="plain">
+              {text("home.setUpModel")}
+            </Link>
           </>
         ) : (
           <Button

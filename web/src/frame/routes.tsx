@@ -8,6 +8,7 @@ import { coursesRoutes } from "../courses/routes.ts";
 import { gradesRoutes } from "../grades/routes.ts";
 import { identityRoutes } from "../identity/routes.ts";
 import { materialsRoutes } from "../materials/routes.ts";
+import { modelsRoutes } from "../models/routes.ts";
 import { noticesRoutes } from "../notices/routes.ts";
 import { observersRoutes } from "../observers/routes.ts";
 import { progressRoutes } from "../progress/routes.ts";
@@ -35,6 +36,7 @@ const routes = [
   ...gradesRoutes,
   ...identityRoutes,
   ...materialsRoutes,
+  ...modelsRoutes,
   ...noticesRoutes,
   ...observersRoutes,
   ...progressRoutes,

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { command } from "../client.ts";
 import { countDrafts, forgetDraftsAtSignOut } from "../drafts.ts";
 import { useMe } from "../frame/me.ts";
+import { ConsentSection } from "../models/set-consent.tsx";
 import { ObserversSection } from "../observers/get-observers.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
@@ -34,6 +35,7 @@ export function AccountPage() {
       <ChangePasswordSection />
       <ObserversSection />
       <AccessTokensSection />
+      <ConsentSection />
       <OwnDataSection />
     </>
   );

@@ -1,0 +1,171 @@
+/** Enters a chat model or a web search. It can be tested before it's saved. */
+import { useState } from "react";
+import { numberIn } from "../../../src/base/typed-number.ts";
+import type { CommandInput, ReadOutput } from "../contract.ts";
+import { useCommand } from "../data.ts";
+import { Button } from "../ui/button.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { Checkbox, Select } from "../ui/forms/choices.tsx";
+import { TextField } from "../ui/forms/fields.tsx";
+import { Form } from "../ui/forms/form.tsx";
+import { NumberField } from "../ui/forms/number-field.tsx";
+import { labelOf, useText } from "../ui/text.ts";
+import { toast } from "../ui/toast.tsx";
+import "./messages.ts";
+import { ServerTest } from "./test-server.tsx";
+
+export type Settings = ReadOutput<"models.getSettings">;
+export type Server = Settings["servers"][number];
+export type ServerStart = Pick<Server, "kind"> & Partial<Server>;
+
+const providers = ["searxng", "brave"];
+const braveUrl = "https://api.search.brave.com/res/v1";
+const places = ["detect", "school", "hosted"] as const;
+
+export function serverName({ kind, name }: Pick<Server, "kind" | "name">): string {
+  return kind === "search" ? labelOf(`models.provider.${name}`) : name;
+}
+
+interface ServerDialogProps {
+  readonly start: ServerStart;
+  readonly saved: Server | undefined;
+  readonly currency: string;
+  readonly onClose: () => void;
+}
+
+export function ServerDialog({ start, saved, currency, onClose }: ServerDialogProps) {
+  const text = useText();
+  const { kind } = start;
+  const { run } = useCommand("models.setServer");
+  const [typed, setTyped] = useState({
+    url: start.url ?? "",
+    name: start.name ?? (kind === "search" ? "searxng" : ""),
+    apiKey: "",
+    inputPrice: String(start.inputPrice ?? 0),
+    outputPrice: String(start.outputPrice ?? 0),
+    waitSeconds: String(start.waitSeconds ?? 30),
+  });
+  const [chosenPlace, setPlace] = useState<(typeof places)[number] | null>(null);
+  const [seesImages, setSeesImages] = useState(start.seesImages ?? false);
+  const field = (name: keyof typeof typed) => ({
+    name,
+    value: typed[name],
+    onChange: (value: string) => setTyped((before) => ({ ...before, [name]: value })),
+  });
+
+  const isBrave = kind === "search" && typed.name === "brave";
+  const url = isBrave ? braveUrl : typed.url;
+  const isSameUrl = saved?.url === url;
+  // Trust in one model must not pass to another unnoticed.
+  const savedPlace =
+    isSameUrl && saved.isHosted ? "hosted" : isSameUrl && saved.name === typed.name ? "school" : "detect";
+  const place = chosenPlace ?? savedPlace;
+  const keyState = saved?.hasKey !== true ? "new" : isSameUrl ? "saved" : "moved";
+  const apiKey = typed.apiKey.trim();
+  const input: CommandInput<"models.setServer"> = {
+    kind,
+    url,
+    name: typed.name,
+    ...(apiKey === "" ? {} : { apiKey }),
+    ...(place === "detect" ? {} : { isHosted: place === "hosted" }),
+    seesImages,
+    inputPrice: numberIn(typed.inputPrice),
+    outputPrice: numberIn(typed.outputPrice),
+    waitSeconds: numberIn(typed.waitSeconds),
+  };
+
+  async function save(_fields: unknown, key: string) {
+    await run(input, key);
+    toast(text(`models.${kind}.saved`));
+    onClose();
+  }
+
+  return (
+    <Dialog title={text(`models.${kind}.title`)} isOpen onClose={onClose}>
+      <Form draft={`model-server:${kind}:${start.name ?? ""}`} onSubmit={save}>
+        {({ isPending }) => (
+          <>
+            {kind === "search" && (
+              <Select
+                {...field("name")}
+                label={text("models.provider")}
+                options={providers.map((name) => ({ value: name, label: serverName({ kind, name }) }))}
+              />
+            )}
+            {!isBrave && (
+              <TextField
+                {...field("url")}
+                label={text("models.url")}
+                hint={text(`models.${kind}.urlHint`)}
+                inputMode="url"
+                autoComplete="off"
+                maxLength={500}
+                isRequired
+              />
+            )}
+            {kind === "chat" && (
+              <TextField
+                {...field("name")}
+                label={text("models.name")}
+                autoComplete="off"
+                maxLength={200}
+                isRequired
+              />
+            )}
+            <TextField
+              {...field("apiKey")}
+              label={text("models.key")}
+              hint={text(`models.key.${keyState}`)}
+              type="password"
+              autoComplete="new-password"
+              isRequired={isBrave && keyState !== "saved"}
+            />
+            {kind === "chat" && (
+              <>
+                <div className="model-fields">
+                  <Select
+                    label={text("models.place")}
+                    options={places.map((value) => ({ value, label: text(`models.place.${value}`) }))}
+                    value={place}
+                    onChange={setPlace}
+                  />
+                  <NumberField
+                    {...field("waitSeconds")}
+                    label={text("models.wait")}
+                    min={1}
+                    max={120}
+                    isRequired
+                  />
+                  {(["inputPrice", "outputPrice"] as const).map((name) => (
+                    <NumberField
+                      key={name}
+                      {...field(name)}
+                      label={text(`models.${name}`)}
+                      hint={text("models.priceHint", { currency })}
+                      min={0}
+                      max={10_000}
+                      step={0.01}
+                      isRequired
+                    />
+                  ))}
+                </div>
+                {place !== "hosted" && (
+                  <Checkbox isSelected={seesImages} onChange={setSeesImages}>
+                    {text("models.seesImages")}
+                  </Checkbox>
+                )}
+              </>
+            )}
+            <ServerTest key={`${url} ${typed.name}`} server={input} currency={currency} />
+            <div className="dialog-actions">
+              <Button onPress={onClose}>{text("cancel")}</Button>
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("save")}
+              </Button>
+            </div>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
