@@ -159,6 +159,16 @@ const sliceCode = Object.keys(sliceMayUse).map((slice) => {
   return { slice, code, events: declared.map(([, value = "", type = ""]) => ({ value, type })) };
 });
 
+test("only the slice models uses language models and web search without consent and limits", () => {
+  const direct =
+    /\bservices\.models\b|\bmodels\b[^;{}]*\} = (context\.)?services|chat\/(models|host|openai|server-model)\.ts|web-search\/search\.ts/;
+  assert.deepEqual(
+    sliceCode.filter(({ code }) => direct.test(code)).map(({ slice }) => slice),
+    ["models"],
+    "Use modelsFor.",
+  );
+});
+
 test("the kernel names no slice, and none of their kinds, acts, events or operations", () => {
   // The kernel has its own idea of these.
   const shared = ["system", "cluster", "person", "course", "answer", "open", "close"];
