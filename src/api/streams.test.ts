@@ -20,7 +20,7 @@ import { positionText } from "#kernel/run/position.ts";
 import { cleanUpMsMax, drainMsMax, streamsPerCallerMax } from "#kernel/streams/open-streams.ts";
 import { decisionMsMax } from "#kernel/streams/run-stream.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
-import { showStream } from "./cli/live-view.ts";
+import { showStream, viewFor } from "./cli/live-view.ts";
 import { buildContract } from "./grpc/contract.ts";
 import { createGrpcDoor } from "./grpc/door.ts";
 import { createHttpDoor } from "./http/server.ts";
@@ -166,7 +166,7 @@ async function printed(response: Response): Promise<string> {
     timeLimit: AbortSignal.timeout,
     now: Date.now,
   };
-  await showStream(terminal, response, {});
+  await showStream(terminal, response, viewFor(terminal, {}));
   return textOf(stdout.end());
 }
 

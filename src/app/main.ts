@@ -18,6 +18,7 @@ import { RestoreRefused } from "./backup/restore.ts";
 import { clusterCommands } from "./cluster/commands.ts";
 import { helpOf } from "./command-help.ts";
 import { readCommandLine, type Takes } from "./command-line.ts";
+import { askCommand } from "./commands/ask.ts";
 import { NodeRefused } from "./control-socket.ts";
 import { exits } from "./lifecycle/run-node.ts";
 import { sessionOperations } from "./session-operations.ts";
@@ -141,7 +142,7 @@ function cliParts() {
     nodes: { operation: registry.byName("cluster.getLeader") ?? null, addressesIn: nodeAddresses },
     version,
     nodeCommands,
-    composedCommands: clusterCommands,
+    composedCommands: [askCommand, ...clusterCommands],
     agent: `lyceum-cli/${version}`,
     fetch,
     sessions: sessionOperations,

@@ -226,6 +226,13 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     courseId,
     uploadId: await upload(student),
   });
+  await make("tutor.attachFile", student, { courseId, uploadId: await upload(student) });
+  const question = { courseId, question: "How small are cells?" };
+  const [{ turn }] = await kernel.must<[{ turn: { conversationId: string; turnId: string } }]>(
+    student.token,
+    "tutor.askLlm",
+    question,
+  );
   const { token: studentScope } = await kernel.must<{ token: string }>(null, "identity.studentLogin", {
     email: double.email,
     password: fixturePassword,
@@ -552,6 +559,24 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       keepAuthority: { sealed: "any" },
     },
     tutor: {
+      askLlm: question,
+      attachFile: { courseId, uploadId: "none" },
+      rateAnswer: { turnId: turn.turnId, rating: "helpful" },
+      listConversations: { courseId },
+      getConversation: { conversationId: turn.conversationId },
+      renameConversation: { conversationId: turn.conversationId, title: "Cells" },
+      deleteConversation: { conversationId: turn.conversationId },
+      storeTurn: {
+        ...question,
+        ...turn,
+        isFirst: true,
+        personId: student.id,
+        byStudent: true,
+        selection: "",
+        pieces: "[]",
+        sources: [],
+        durationMs: 1,
+      },
       getTutorStatus: { courseId },
       getSchoolRules: {},
       updateSchoolRules: { version: 1 },

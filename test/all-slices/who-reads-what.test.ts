@@ -72,6 +72,13 @@ before(async () => {
   });
   tokens.set("as student", token);
 
+  const word = "zqtutorquestionx";
+  await kernel.must(people.student.token, "tutor.askLlm", { courseId, question: `I feel hopeless, ${word}` });
+  markers = [
+    ...markers,
+    { noun: "conversation", state: "personal", field: "question", word, readers: ["student"] },
+  ];
+
   const students = [people.student.id, people.classmate.id];
   const now = kernel.clock.now();
   values = {
@@ -98,6 +105,7 @@ const ways = {
   c: "calendar",
   t: "Today and progress",
   o: "observing a student",
+  a: "asking the tutor",
   n: "notifications",
   m: "mail",
 } as const;
@@ -107,6 +115,7 @@ function wayOf({ name, returns }: RegisteredOperation, input: object): Way {
   if ("revision" in input || "version" in input) return "r";
   if (name === "search.findSimilar") return "l";
   if (name === "search.search") return "s";
+  if (name === "tutor.askLlm") return "a";
   if (/Observed/.test(name)) return "o";
   if (name === "identity.getPersonExport") return "e";
   if (returns === "archive") return "z";
@@ -135,6 +144,14 @@ function note(reached: Reached, words: Iterable<string>, role: Role, way: Way): 
  */
 const isOfAuditTrail = ({ name }: RegisteredOperation) => /AuditEntries$/.test(name);
 
+/** The tutor limits how fast people ask. These questions reach all that it can look at: materials, titles, dates and grades. */
+function tutorInputs() {
+  return [commonWord, "What is this course about?", "What is due?", "What is my grade?"].map((question) => ({
+    courseId,
+    question,
+  }));
+}
+
 /** Calls every read and stream with every input, as everyone. */
 async function readEverything(): Promise<Reached> {
   const { registry, store } = kernel.kernel;
@@ -143,7 +160,9 @@ async function readEverything(): Promise<Reached> {
   const reached: Reached = new Map();
   for (const operation of registry.operations)
     if (operation.kind !== "command" && !isOfAuditTrail(operation))
-      for (const input of inputsOf(operation, known, values))
+      for (const input of operation.name === "tutor.askLlm"
+        ? tutorInputs()
+        : inputsOf(operation, known, values))
         for (const role of roles) {
           const result = await kernel.call(tokens.get(role) ?? null, operation.name, input);
           const words = wordsIn(JSON.stringify(result));

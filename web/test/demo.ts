@@ -15,6 +15,8 @@ import { withoutModel } from "#app/testing/environment.ts";
 
 export interface Demo {
   readonly url: string;
+  readonly grpcAddress: string;
+  tokenOf(who: PersonKey): Promise<string>;
   /** Calls an operation as one of the school's people, past the pages; gives its output. */
   call<Output>(who: PersonKey, operation: string, input: object): Promise<Output>;
   /** A new browser profile with `who` signed in. Null: signed out. */
@@ -88,6 +90,8 @@ export async function openDemo(browser: Browser): Promise<Demo> {
 
   return {
     url,
+    grpcAddress: `${addresses.grpc.host}:${addresses.grpc.port}`,
+    tokenOf,
     call: async (who, operation, input) => post(operation, input, await tokenOf(who)),
     profileOf,
     async openAs(who, path, look) {
@@ -212,6 +216,7 @@ export async function pagesOf(
       who: "mira",
       path: `${at}/queries/new?materialId=${contents.items[0]?.materialId}&page=2`,
     },
+    { name: "tutor", who: "mira", path: `${at}/tutor` },
     { name: "calendar-student", who: "mira", path: "/calendar" },
     { name: "calendar-instructor", who: "ines", path: "/calendar" },
     { name: "join", who: "jonas", path: "/join" },

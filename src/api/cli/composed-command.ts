@@ -5,19 +5,21 @@
 import { randomUUID } from "node:crypto";
 import { createInterface } from "node:readline/promises";
 import type { Command } from "commander";
+import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Registry } from "#kernel/run/registry.ts";
-import { callOperation } from "./client.ts";
+import { callOperation, requestOperation } from "./client.ts";
 import { usage } from "./failure.ts";
+import { showStream, viewFor } from "./live-view.ts";
 import { render } from "./render.ts";
-import { type CommonOptions, openRun, type RunParts } from "./run-operation.ts";
+import { type CommonOptions, callWithFile, openRun, type RunParts } from "./run-operation.ts";
 import { columnsOf, type Terminal } from "./terminal.ts";
 
 export interface ComposedCommand {
-  /** `lyceum cluster status` is `["cluster", "status"]`. The first word is the name of a slice. */
-  readonly words: readonly [group: string, name: string];
+  /** `lyceum cluster status` is `["cluster", "status"]`. The first of two words is the name of a slice. */
+  readonly words: readonly [group: string, name: string] | readonly [name: string];
   readonly summary: string;
-  /** The command's argument: its name and description. */
+  /** The command's argument: its name and description. A name that ends in `...` takes all the words. */
   readonly takes?: { readonly name: string; readonly about: string; readonly optional?: true };
   readonly options: readonly { readonly flags: string; readonly about: string }[];
   /** Asks for confirmation, unless `--yes` is given. */
@@ -33,8 +35,16 @@ export interface Given {
 
 /** What a composed command can use. */
 export interface Hands {
-  /** Calls an operation as the signed-in person. */
-  call(operation: string, input: JsonObject): Promise<JsonValue>;
+  /** Calls an operation as the signed-in person, with the file at `path` if it accepts one. */
+  call(operation: string, input: JsonObject, path?: string): Promise<JsonValue>;
+  /** Calls a stream and prints its pieces. People see the `text` or `progress` that `forPeople` makes of each. */
+  stream<Piece>(
+    operation: string,
+    input: JsonObject,
+    forPeople: (piece: Piece) => JsonObject | null,
+  ): Promise<void>;
+  /** The address of the school, for links. */
+  readonly server: string;
   /** Prints the result: `value` for programs, `text` (or a card of `value`) for people. */
   show(value: JsonValue, text?: string): void;
   /** Tells people about the progress. Programs don't see this. */
@@ -52,7 +62,7 @@ export function addComposed(
   composed: ComposedCommand,
   onStatus: (status: number) => void,
 ): void {
-  const command = group.command(composed.words[1]).description(composed.summary);
+  const command = group.command(composed.words[1] ?? composed.words[0]).description(composed.summary);
   const { takes } = composed;
   if (takes !== undefined)
     command.argument(takes.optional === true ? `[${takes.name}]` : `<${takes.name}>`, takes.about);
@@ -63,7 +73,7 @@ export function addComposed(
     .option("--profile <name>", "use the server of this profile")
     .option("--server <address>", "use this server")
     .action(async (...given: unknown[]) => {
-      const operand = takes === undefined ? undefined : (given[0] as string | undefined);
+      const operand = takes === undefined || given[0] === undefined ? undefined : [given[0]].flat().join(" ");
       const options = given[takes === undefined ? 0 : 1] as Record<string, unknown> & CommonOptions;
       onStatus(await composed.run(await handsFor(parts, options), { operand, options }));
     });
@@ -74,16 +84,31 @@ async function handsFor(
   options: Record<string, unknown> & CommonOptions,
 ): Promise<Hands> {
   const { terminal } = parts;
-  const { client, session } = await openRun(parts, options);
+  const run = await openRun(parts, options);
+  const { client, session, server } = run;
+  const named = (name: string) => present(parts.registry.byName(name), `there is an operation ${name}`);
   return {
-    async call(name, input) {
-      const operation = parts.registry.byName(name);
-      if (operation === undefined) throw new Error(`there is no operation ${name}`);
-      const { output } = await callOperation(client, session, operation, {
+    server,
+    async call(name, input, path) {
+      const call = { input, idempotencyKey: randomUUID() };
+      const { output } = await (path === undefined
+        ? callOperation(client, session, named(name), call)
+        : callWithFile(run, named(name), path, call));
+      return output;
+    },
+    async stream(name, input, forPeople) {
+      const response = await requestOperation(client, session, named(name), {
         input,
         idempotencyKey: randomUUID(),
       });
-      return output;
+      const view = viewFor(terminal, options);
+      await showStream(terminal, response, {
+        ...view,
+        show(piece) {
+          const shown = options.json === true ? piece : forPeople(piece as never);
+          if (shown !== null) view.show(shown);
+        },
+      });
     },
     show(value, text) {
       terminal.stdout.write(

@@ -14,20 +14,16 @@ interface ViewOptions {
   readonly field?: string;
 }
 
-interface View {
+/** Shows the pieces of a stream. */
+export interface View {
   show(piece: JsonObject): void;
   end?(): void;
 }
 
 const eraseLine = "\r\u001b[2K";
 
-/** Prints each piece of `response`. Returns the position at its end, or throws `CliFailure`. */
-export async function showStream(
-  terminal: Terminal,
-  response: Response,
-  options: ViewOptions,
-): Promise<string> {
-  const view = viewFor(terminal, options);
+/** Shows each piece of `response`. Returns the position at its end, or throws `CliFailure`. */
+export async function showStream(terminal: Terminal, response: Response, view: View): Promise<string> {
   try {
     for await (const { event, data } of eventsOf<JsonObject>(response)) {
       if (event === "end") return data.position;
@@ -45,7 +41,8 @@ export async function showStream(
   });
 }
 
-function viewFor(terminal: Terminal, { json, quiet, field }: ViewOptions): View {
+/** The view for people, or the one for programs that the options ask for. */
+export function viewFor(terminal: Terminal, { json, quiet, field }: ViewOptions): View {
   const { stdout, stderr } = terminal;
   if (field !== undefined)
     return {

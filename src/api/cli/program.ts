@@ -106,7 +106,7 @@ function buildProgram(parts: CliParts, onStatus: (status: number) => void): Comm
     if (parent !== undefined) addOperation(parts, parent, { name, operation, onStatus });
   }
   for (const composed of parts.composedCommands) {
-    const group = groups.get(composed.words[0]);
+    const group = composed.words.length === 1 ? program : groups.get(composed.words[0]);
     if (group !== undefined) addComposed(parts, group, composed, onStatus);
   }
   for (const [alias, name] of Object.entries(aliases)) {

@@ -26,7 +26,7 @@ import {
 } from "./client.ts";
 import { CliFailure, failureOf, fileExit, usage } from "./failure.ts";
 import { type Flag, readJson, readValue } from "./flags.ts";
-import { showStream } from "./live-view.ts";
+import { showStream, viewFor } from "./live-view.ts";
 import { oneField } from "./one-field.ts";
 import { moreHint, nextCursorOf, withAllPages } from "./pages.ts";
 import { configFolder, defaultServer, openProfiles, type Profile, type Profiles } from "./profiles.ts";
@@ -105,7 +105,7 @@ export async function runOperation(
   await checkInput(operation, input, options);
   if (operation.kind === "stream") {
     const response = await requestOperation(run.client, run.session, operation, { input, idempotencyKey });
-    const position = await showStream(terminal, response, options);
+    const position = await showStream(terminal, response, viewFor(terminal, options));
     await keepSession(parts, run, operation, { output: null, position, nodes: null });
     return 0;
   }
@@ -219,7 +219,7 @@ function recallDevice(
  * Sends the file, then the command. An upload is on one node. If that node goes down before the command is done, both
  * are sent to another one. The key stays the same, so the command is still only done once.
  */
-async function callWithFile(
+export async function callWithFile(
   { client, session, transfer }: Run,
   operation: RegisteredOperation,
   file: string,

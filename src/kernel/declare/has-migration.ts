@@ -2,8 +2,11 @@
 import { PostgresAdapter } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Parameter, prepared } from "./prepared.ts";
+import type { Slice } from "./slice.ts";
 
-const migrationByName = prepared<{ _migrations: { name: string } }>()((db, p: Parameter<{ name: string }>) =>
+type Migrations = { _migrations: { name: string } };
+
+const migrationByName = prepared<Migrations>()((db, p: Parameter<{ name: string }>) =>
   db.selectFrom("_migrations").select("name").where("name", "=", p("name")),
 );
 
@@ -11,4 +14,15 @@ const migrationByName = prepared<{ _migrations: { name: string } }>()((db, p: Pa
 export async function hasMigration(database: Database, name: string): Promise<boolean> {
   if (tablesOf(database).getExecutor().adapter instanceof PostgresAdapter) return true;
   return (await migrationByName(database, { name })).length > 0;
+}
+
+/** The slices without those that are new in this version and have no tables yet. For work that affects all slices. */
+export async function migratedSlices(
+  database: Database,
+  slices: readonly Slice[],
+): Promise<readonly Slice[]> {
+  if (tablesOf(database).getExecutor().adapter instanceof PostgresAdapter) return slices;
+  const rows = await tablesOf<Migrations>(database).selectFrom("_migrations").select("name").execute();
+  const done = new Set(rows.map(({ name }) => name));
+  return slices.filter(({ migrations: [first] }) => first === undefined || done.has(first.name));
 }

@@ -170,6 +170,8 @@ export interface CommandSpec<
   readonly kind: "command";
   /** `blob`: the input has an `uploadId`, and the doors accept the file before the call. */
   readonly accepts?: "blob";
+  /** For things that even admins may not see: the audit trail records the command, but not what it was about. */
+  readonly isPrivate?: true;
   /**
    * Does slow work before the transaction, such as hashing a password. Runs after the policy, on a snapshot, and can
    * refuse. Without it, `facts` is undefined.
@@ -212,6 +214,7 @@ export interface Operation {
   readonly underView: UnderView | null;
   readonly whileClosed: "open" | null;
   readonly heavy: boolean;
+  readonly isPrivate: boolean;
   readonly strong: (input: never) => boolean;
   readonly clockFields: readonly string[];
   readonly recheckMs: (output: never) => number | null;
@@ -301,6 +304,7 @@ export function operationFor<Tables>() {
       underView: spec.underView ?? null,
       whileClosed: spec.whileClosed ?? null,
       heavy: spec.kind === "read" && spec.cost === "heavy",
+      isPrivate: spec.kind === "command" && spec.isPrivate === true,
       strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),
       clockFields: spec.kind === "read" ? (spec.clockFields ?? []) : [],
       recheckMs: (spec.kind === "read" ? spec.recheckMs?.bind(spec) : undefined) ?? (() => null),

@@ -5,6 +5,8 @@
  */
 import type { Kysely } from "kysely";
 import type { JsonObject } from "#base/json.ts";
+import type { Contributors } from "../contributions/point.ts";
+import type { Actor } from "./actor.ts";
 import type { Step } from "./step.ts";
 
 /** Replaces erased people in rows that stay. The same id for everyone. */
@@ -72,6 +74,16 @@ export interface ExportedPage {
   readonly files?: readonly ExportedFile[];
 }
 
+/** Whose data is exported, and for whom. */
+export interface ExportSource<Db> {
+  readonly db: Db;
+  readonly personId: string;
+  /** Who downloads it: the person, or an admin. */
+  readonly actor: Actor;
+  readonly now: number;
+  readonly slices: Contributors;
+}
+
 /** A part of an export that needs more than the rows of one table. */
 export interface PersonSectionSpec<Tables> {
   /** The name of its file, in kebab case. */
@@ -82,7 +94,7 @@ export interface PersonSectionSpec<Tables> {
    * feedback from a teacher.
    */
   page(
-    source: { readonly db: Kysely<Tables>; readonly personId: string },
+    source: ExportSource<Kysely<Tables>>,
     range: { readonly limit: number; readonly offset: number },
   ): Promise<ExportedPage>;
 }
@@ -133,7 +145,7 @@ export interface PersonSection {
   readonly name: string;
   readonly title: string;
   readonly page: (
-    source: { readonly db: never; readonly personId: string },
+    source: ExportSource<never>,
     range: { readonly limit: number; readonly offset: number },
   ) => Promise<ExportedPage>;
 }

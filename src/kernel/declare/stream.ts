@@ -1,6 +1,7 @@
 /** What a stream declares and what its handler gets. A stream is an operation whose answer arrives in pieces. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Clock } from "#base/clock.ts";
 import type { Actor } from "./actor.ts";
 import type { CommonContext, CommonSpec, Operation, TypedOperation } from "./operation.ts";
 import type { Services } from "./services.ts";
@@ -42,6 +43,9 @@ export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends Pi
 export interface StreamContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
   /** Aborted when the client leaves, at the deadline, and when the node stops. Pass it to everything slow. */
   readonly signal: AbortSignal;
+  /** `now` is when the stream began. */
+  readonly clock: Clock;
+  readonly newId: () => string;
   /** Checks the policy again and reads, on one new snapshot. Do slow work outside of it. */
   readonly read: <Result>(work: (db: Kysely<Tables>, actor: Actor) => Promise<Result>) => Promise<Result>;
   /**
@@ -54,7 +58,10 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
     input: z.input<CommandInput>,
     options?: { readonly repeatsOnRetry: boolean },
   ) => Promise<z.output<Output>>;
-  readonly services: Pick<Services, "blobs" | "textIndex" | "embedder" | "models" | "tokens" | "slices">;
+  readonly services: Pick<
+    Services,
+    "blobs" | "textIndex" | "embedder" | "inspector" | "limiter" | "models" | "tokens" | "slices"
+  >;
 }
 
 /** The schema of an object with exactly one of `pieces`. */

@@ -7,8 +7,9 @@ import type { JsonObject, JsonValue } from "#base/json.ts";
 import { cleanFileName } from "#engines/blobs/file-name.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { AuditEntriesTable } from "../audit/audit.ts";
+import type { Actor } from "../declare/actor.ts";
 import { Refusal } from "../declare/errors.ts";
-import type { ExportedFile, ExportedPage, PersonTableSpec } from "../declare/person-life.ts";
+import type { ExportedFile, ExportedPage, ExportSource, PersonTableSpec } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import { type ArchiveEntry, archiveEntriesMax, textEntry } from "../files/archive.ts";
 
@@ -38,8 +39,10 @@ interface Taken {
 
 export interface ExportParts {
   readonly slices: readonly Slice[];
-  /** Whether to include the person's actions from the audit trail. */
-  readonly withActions: boolean;
+  /** The only slice to export. Without it, all of them, and the person's actions from the audit trail. */
+  readonly area: string | undefined;
+  /** Who downloads it. */
+  readonly actor: Actor;
   readonly personId: string;
   /** Accounts that were merged into this one, because their actions belong to the person too. */
   readonly mergedIds: readonly string[];
@@ -51,13 +54,16 @@ export interface ExportParts {
 /** The entries of the export. Refuses with `export_too_large` if it must be downloaded in parts. */
 export async function exportPerson(
   database: Database,
-  { slices, withActions, personId, mergedIds, personName, schoolName, now }: ExportParts,
+  { slices, area, actor, personId, mergedIds, personName, schoolName, now }: ExportParts,
 ): Promise<ArchiveEntry[]> {
   const entries = new Entries(now);
   const taken: Taken[] = [];
+  const source = { db: database, personId, actor, now, slices };
   const sections = [
-    ...slices.flatMap((slice) => sectionsOf(database, slice, personId)),
-    ...(withActions ? [actions(database, [personId, ...mergedIds])] : []),
+    ...slices
+      .filter(({ name }) => area === undefined || name === area)
+      .flatMap((slice) => sectionsOf(slice, source)),
+    ...(area === undefined ? [actions(database, [personId, ...mergedIds])] : []),
   ];
   for (const section of sections) {
     const one = await take(section, entries);
@@ -133,11 +139,16 @@ function tooLarge(): Refusal {
   );
 }
 
-function sectionsOf(database: Database, { name: folder, person }: Slice, personId: string): Section[] {
-  const own = person.sections.map(({ name, title, page }): Section => {
-    const source = { db: tablesOf<never>(database) as never, personId };
-    return { folder, name, title, page: (range) => page(source, range) };
-  });
+function sectionsOf({ name: folder, person }: Slice, source: ExportSource<Database>): Section[] {
+  const { db: database, personId } = source;
+  const own = person.sections.map(
+    ({ name, title, page }): Section => ({
+      folder,
+      name,
+      title,
+      page: (range) => page(source as ExportSource<never>, range),
+    }),
+  );
   const bare = Object.entries(person.tables).flatMap(([table, plan]) =>
     plan === "nobody" || typeof plan.shown !== "string"
       ? []

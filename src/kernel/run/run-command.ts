@@ -68,7 +68,7 @@ export async function runCommand(
       subject: {
         ...seenAs(actor),
         ...(who === null ? {} : { personId: who.personId }),
-        ...subjectOf(one.input, events),
+        ...(operation.isPrivate ? {} : subjectOf(one.input, events)),
       },
       outcome: "refusal" in outcome ? outcome.refusal.code : "done",
       requestId: request.requestId,

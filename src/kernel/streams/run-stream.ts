@@ -97,6 +97,8 @@ export async function runStream(
     origin,
     now,
     signal,
+    clock,
+    newId: () => kernel.newId(clock.now()),
     read,
     command,
     services: kernel.services,

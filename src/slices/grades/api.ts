@@ -5,6 +5,8 @@ import { markKey } from "#slices/courses/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import type { GradesTables } from "./tables.ts";
 
+export { gradesOfStudent } from "./get-student-grades.ts";
+
 /** Who is excused from which column of a course, by `markKey`. */
 export async function excusedIn(
   database: Database,

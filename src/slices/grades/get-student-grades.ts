@@ -1,5 +1,7 @@
 import { z } from "zod";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
@@ -7,7 +9,7 @@ import { loadBook, loadLines } from "./gradebook.ts";
 import { seesGrades } from "./policy.ts";
 import { Gradebook, GradeCell, GradeTotal, studentIdField } from "./schema.ts";
 import { requireStudent } from "./students.ts";
-import { operation } from "./tables.ts";
+import { type GradesTables, operation } from "./tables.ts";
 
 /**
  * Returns the grades that a student sees in a course, and how they make up the total. Instructors can ask for any
@@ -35,16 +37,35 @@ export const getStudentGrades = operation({
     const isStaff = studentId !== personId && teaches(await loadCourseAccess(db, actor, courseId));
     const reader = isStaff || isLookedAs(actor) ? "staff_as_student" : "own";
     if (input.studentId !== undefined) await requireStudent(db, courseId, studentId);
-    const book = await loadBook(db, courseId, slices);
-    const line = (await loadLines(db, book, { studentIds: [studentId], reader, now })).get(studentId);
     const people = await peopleByIds(db, [studentId]);
     return {
       course: await courseName(db, courseId),
       student: { personId: studentId, name: people.get(studentId)?.name ?? "" },
-      scheme: book.scheme,
-      columns: book.columns.filter(({ posted }) => posted),
-      cells: [...(line?.cells ?? [])],
-      total: book.scheme.showsTotal ? (line?.total ?? null) : null,
+      ...(await gradesOfStudent(db, { courseId, studentId, reader, now, slices })),
     };
   },
 });
+
+interface GradesQuestion {
+  readonly courseId: string;
+  readonly studentId: string;
+  readonly reader: "own" | "staff_as_student";
+  readonly now: number;
+  readonly slices: Contributors;
+}
+
+/** The columns, released grades and total that a student sees. */
+export async function gradesOfStudent(
+  database: Database,
+  { courseId, studentId, reader, now, slices }: GradesQuestion,
+) {
+  const db = tablesOf<GradesTables>(database);
+  const book = await loadBook(db, courseId, slices);
+  const line = (await loadLines(db, book, { studentIds: [studentId], reader, now })).get(studentId);
+  return {
+    scheme: book.scheme,
+    columns: book.columns.filter(({ posted }) => posted),
+    cells: [...(line?.cells ?? [])],
+    total: book.scheme.showsTotal ? (line?.total ?? null) : null,
+  };
+}

@@ -1,6 +1,8 @@
 /** Conversations belong to the person who asked, and are erased with them. */
+
 import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { tutorFiles } from "./conversations/attachments.ts";
+import { exportedTurns } from "./conversations/export-turns.ts";
 import type { TutorTables } from "./tables.ts";
 
 const eraseFile = rowErasureFor<TutorTables>()(async (step, [id = ""]) => {
@@ -9,14 +11,17 @@ const eraseFile = rowErasureFor<TutorTables>()(async (step, [id = ""]) => {
   return false;
 });
 
+const shown = { by: exportedTurns.name };
+
 export const tutorPerson = personLifeFor<TutorTables>()({
+  sections: [exportedTurns],
   tables: {
     tutor_school_rules: { key: ["id"], authored: ["updated_by"] },
     tutor_course_rules: { key: ["course_id"], authored: ["updated_by"] },
     tutor_work_modes: "nobody",
     course_answers: { key: ["id"], authored: ["updated_by"] },
-    tutor_conversations: { key: ["id"], theirs: ["person_id"], shown: "Conversations with the tutor" },
-    tutor_turns: { key: ["id"], theirs: ["person_id"], shown: "Questions to the tutor" },
-    tutor_attachments: { key: ["id"], theirs: ["added_by"], shown: "Files for the tutor", erase: eraseFile },
+    tutor_conversations: { key: ["id"], theirs: ["person_id"], shown },
+    tutor_turns: { key: ["id"], theirs: ["person_id"], shown },
+    tutor_attachments: { key: ["id"], theirs: ["added_by"], shown, erase: eraseFile },
   },
 });

@@ -1,6 +1,16 @@
 /** Everything that belongs to the tutor slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { closedBooks, copyChoice } from "#slices/courses/api.ts";
+import { askLlm } from "./conversations/ask-llm.ts";
+import { attachFile } from "./conversations/attach-file.ts";
+import { forgetConversations } from "./conversations/conversations.ts";
+import { deleteConversation } from "./conversations/delete-conversation.ts";
+import { getConversation } from "./conversations/get-conversation.ts";
+import { listConversations } from "./conversations/list-conversations.ts";
+import { rateAnswer } from "./conversations/rate-answer.ts";
+import { renameConversation } from "./conversations/rename-conversation.ts";
+import { storeTurn } from "./conversations/store-turn.ts";
 import { createCourseAnswer } from "./course-answers/create-course-answer.ts";
 import { getCourseAnswer } from "./course-answers/get-course-answer.ts";
 import { indexedCourseAnswers } from "./course-answers/indexed.ts";
@@ -26,6 +36,14 @@ export const tutorSlice = {
   grpcService: "LlmService",
   summary: "Answers questions from the materials of a course.",
   operations: [
+    askLlm,
+    attachFile,
+    rateAnswer,
+    listConversations,
+    getConversation,
+    renameConversation,
+    deleteConversation,
+    storeTurn,
     getTutorStatus,
     getSchoolRules,
     updateSchoolRules,
@@ -41,6 +59,7 @@ export const tutorSlice = {
   ],
   migrations: [conversations, teaching],
   tables: tutorTables,
+  schedules: [forgetConversations],
   course: tutorLife,
   person: tutorPerson,
   contributes: [

@@ -26,8 +26,10 @@ export interface TutorTurnsTable {
   question: string;
   /** The text that the question was about, or empty. */
   selection: string;
-  /** The pieces of the answer, as JSON. Can contain grades, and material that has since been withdrawn. */
+  /** The pieces of the answer, as JSON. Can contain material that has since been withdrawn. */
   pieces: string;
+  /** The sources that were looked at, with their versions, as JSON. */
+  sources: string;
   /** The kind of the verdict, or `stopped` if the answer has none. */
   verdict: string;
   /** The first passage of the course that the answer cites. All null if there is none. */
@@ -46,9 +48,10 @@ export interface TutorTurnsTable {
 
 /** A file or photo that someone asked about. */
 export interface TutorAttachmentsTable extends TextAttachmentColumns {
-  /** Both null until the question is asked. */
+  /** All null until the question is asked. */
   conversation_id: string | null;
   turn_id: string | null;
+  text: string | null;
 }
 
 /** The school's rules: one row, once an admin has changed something. */
@@ -107,7 +110,7 @@ export const tutorTables: Readonly<Record<keyof TutorTables, TableFacts>> = {
   course_answers: { personal: ["updated_by"] },
   tutor_conversations: { personal: ["person_id", "title"] },
   tutor_turns: { personal: ["person_id", "question", "selection", "pieces", "rating", "rating_comment"] },
-  tutor_attachments: { personal: ["added_by", "file_name"] },
+  tutor_attachments: { personal: ["added_by", "file_name", "text"] },
 };
 
 /** Declares an operation with these tables. */

@@ -11,6 +11,7 @@ import { openDraftsOf } from "../drafts.ts";
 import { useReadNotices } from "../notices/use-read-notices.ts";
 import { SearchBox } from "../search/search-box.tsx";
 import { renewInMs } from "../session.ts";
+import { TutorDock } from "../tutor/chat/dock.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { Mark } from "../ui/mark.tsx";
 import { Avatar, Skeleton } from "../ui/pieces.tsx";
@@ -101,6 +102,7 @@ function FrameOf({ me }: { readonly me: Me }) {
           <Outlet />
         </main>
       </div>
+      <TutorDock />
       <nav className="bar" aria-label={text("nav.bar")}>
         {/* The account is behind the picture at the top. */}
         <PlaceLinks places={placesOnPhone(me)} className="bar-link" />

@@ -15,6 +15,7 @@ import { progressRoutes } from "../progress/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { systemRoutes } from "../system/routes.ts";
+import { tutorRoutes } from "../tutor/routes.ts";
 import { ErrorNotice } from "../ui/notice.tsx";
 import { PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
@@ -43,6 +44,7 @@ const routes = [
   ...queriesRoutes,
   ...searchRoutes,
   ...systemRoutes,
+  ...tutorRoutes,
 ] as const;
 
 // The types of links only need the list. The router needs each route below its parent.

@@ -20,7 +20,9 @@ import { Similar } from "./similar.tsx";
 import "./messages.ts";
 import "./queries.css";
 
-/** The address says what the question is about. */
+const titleLengthMax = 200;
+
+/** The address says what the question is about. `#question=…` fills it in. */
 export function AskPage() {
   const { courseId = "" } = useParams({ strict: false });
   const course = useRead("courses.getCourse", { courseId });
@@ -33,11 +35,13 @@ export function AskPage() {
 
 function Ask({ course }: { readonly course: Course }) {
   const text = useText();
+  const fragment = useLocation({ select: ({ href }) => href.split("#")[1] });
+  const begun = new URLSearchParams(fragment).get("question") ?? "";
   return (
     <>
       <PageHead title={text("queries.ask")} path={<CourseCrumbs course={course} />} />
       {course.myRole === "student" && isOpen(course) ? (
-        <AskForm course={course} />
+        <AskForm key={begun} course={course} begun={begun} />
       ) : (
         <EmptyState
           icon="query"
@@ -58,16 +62,17 @@ function Ask({ course }: { readonly course: Course }) {
   );
 }
 
-function AskForm({ course }: { readonly course: Course }) {
+function AskForm({ course, begun }: { readonly course: Course; readonly begun: string }) {
   const text = useText();
   const navigate = useNavigate();
   const { courseId } = course;
   const { run } = useCommand("queries.createQuery");
   const search = useLocation({ select: (location) => location.search as Record<string, unknown> });
   const [about, setAbout] = useState<QuerySubject>(() => aboutFrom(search));
-  const draft = `question:${courseId}`;
-  const [body, setBody] = useState("");
-  const [title, setTitle] = useState("");
+  // A question that comes from the tutor has its own draft, so that neither replaces the other.
+  const draft = `question:${courseId}${begun.slice(0, titleLengthMax)}`;
+  const [body, setBody] = useState(begun);
+  const [title, setTitle] = useState(begun.replace(/\p{Cc}.*/su, "").slice(0, titleLengthMax));
   const [isForClass, setForClass] = useState(false);
   const [isAnonymous, setAnonymous] = useState(false);
   const files = useAttachments(courseId, draft);
@@ -100,7 +105,7 @@ function AskForm({ course }: { readonly course: Course }) {
             name="title"
             value={title}
             onChange={setTitle}
-            maxLength={200}
+            maxLength={titleLengthMax}
             autoComplete="off"
             isRequired
           />

@@ -1,5 +1,8 @@
 /** Plans the copy of a course: reads everything that was chosen on one snapshot. */
+
+import type { Database } from "#engines/store/port.ts";
 import type { CopyNote, CourseDate, CoursePart } from "#kernel/declare/course-life.ts";
+import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { copyChoice } from "../contributions/course-setup.ts";
 
@@ -11,7 +14,7 @@ export interface PlannedPart {
 
 /** Everything that was chosen, read on one snapshot so that it fits together. */
 export async function planCopy(
-  db: unknown,
+  db: Database,
   source: {
     readonly slices: readonly Slice[];
     readonly courseId: string;
@@ -23,7 +26,7 @@ export async function planCopy(
     .filter(({ name }) => source.choices.includes(name))
     .flatMap(({ name, needs = [] }) => [name, ...needs]);
   const planned: PlannedPart[] = [];
-  for (const { course } of source.slices)
+  for (const { course } of await migratedSlices(db, source.slices))
     for (const part of course?.parts ?? [])
       if (wanted.includes(part.choice))
         planned.push({ part, rows: await part.read({ db: db as never, courseId: source.courseId }) });

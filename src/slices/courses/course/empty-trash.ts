@@ -37,12 +37,12 @@ export const emptyTrash = scheduleFor<CoursesTables>()({
       await write(({ tx }) => tx.deleteFrom("course_copies").where("id", "in", due.old).execute());
     if (due.stuck !== undefined) {
       const { id, course_id } = due.stuck;
-      if (!(await purgeStep({ write, services }, course_id)))
+      if (!(await purgeStep({ read, write, services }, course_id)))
         await write((step) => endCopy(step, id, "The copy wasn't finished within a day."));
       return true;
     }
     if (due.trashed === undefined) return due.old.length > 0;
-    await purgeStep({ write, services }, due.trashed.id);
+    await purgeStep({ read, write, services }, due.trashed.id);
     return true;
   },
 });

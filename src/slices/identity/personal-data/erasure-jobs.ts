@@ -1,5 +1,7 @@
 /** The jobs of an erasure: counting and erasing. Both go through all slices in small steps and are safe to repeat. */
+
 import { z } from "zod";
+import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { type JobRun, lanes } from "#kernel/declare/job.ts";
 import { countPerson, type ErasedShare, erasePerson } from "#kernel/person/person-erasure.ts";
 import type { Read } from "#kernel/person/person-rows.ts";
@@ -24,7 +26,7 @@ export const countErasureJob = job({
   async run(run) {
     const row = await rowOf(run, "counting");
     if (row?.person_id == null) return {};
-    const shares = await countPerson(partsOf(run, await gather(run, row)));
+    const shares = await countPerson(await partsOf(run, await gather(run, row)));
     await run.write(({ tx }) =>
       tx
         .updateTable("person_erasures")
@@ -64,7 +66,7 @@ export const eraseEverywhereJob = job({
 async function eraseEverywhere(run: Run, row: PersonErasuresTable, knownAs: KnownAs): Promise<void> {
   const { personIds } = knownAs;
   const words = wordsWithin(knownAs);
-  const parts = partsOf(run, knownAs);
+  const parts = await partsOf(run, knownAs);
   for (let round = 1; round <= roundsMax; round++) {
     let found = 0;
     await erasePerson(parts, async (share) => {
@@ -145,7 +147,8 @@ async function gather(run: Run, row: PersonErasuresTable): Promise<KnownAs> {
       .where("merged_into", "=", row.person_id)
       .execute(),
   );
-  return gatherKnownAs({ slices: services.slices, steps: { read, write } as never, signal }, row, merged);
+  const slices = await read((db) => migratedSlices(db, services.slices));
+  return gatherKnownAs({ slices, steps: { read, write } as never, signal }, row, merged);
 }
 
 async function gatherForGood(run: Run, row: PersonErasuresTable): Promise<KnownAs> {
@@ -160,9 +163,9 @@ async function gatherForGood(run: Run, row: PersonErasuresTable): Promise<KnownA
   return knownAs;
 }
 
-function partsOf({ services, read, write, signal }: Run, knownAs: KnownAs) {
+async function partsOf({ services, read, write, signal }: Run, knownAs: KnownAs) {
   return {
-    slices: services.slices,
+    slices: await read((db) => migratedSlices(db, services.slices)),
     steps: { read, write } as never,
     personIds: knownAs.personIds,
     words: personWordsOf(knownAs),

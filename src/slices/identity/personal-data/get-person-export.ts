@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { Archive } from "#kernel/files/archive.ts";
 import { exportPerson } from "#kernel/person/person-export.ts";
 import { findPerson } from "../people/people.ts";
@@ -30,7 +31,7 @@ export const getPersonExport = operation({
   output: Archive,
   policy: beganExport,
   refusals: { export_too_large: "too_large" },
-  async handle({ input, db, now, slices }) {
+  async handle({ input, actor, db, now, slices }) {
     const row = await db
       .selectFrom("person_exports")
       .select("person_id")
@@ -43,8 +44,7 @@ export const getPersonExport = operation({
       .where("merged_into", "=", row.person_id)
       .execute();
     const school = await findSchool(db);
-    const wanted = slices.filter(({ name }) => input.area === undefined || name === input.area);
-    if (wanted.length === 0)
+    if (input.area !== undefined && !slices.some(({ name }) => name === input.area))
       throw invalidField(
         "area",
         `There is no area named ${input.area}. The areas are: ${slices.map(({ name }) => name).join(", ")}.`,
@@ -53,8 +53,9 @@ export const getPersonExport = operation({
     return {
       fileName: `${person?.name ?? "person"} ${day}.zip`,
       entries: await exportPerson(db, {
-        slices: wanted,
-        withActions: input.area === undefined,
+        slices: await migratedSlices(db, slices),
+        area: input.area,
+        actor,
         personId: row.person_id,
         mergedIds: merged.map(({ id }) => id),
         personName: person?.name ?? "",

@@ -3,7 +3,9 @@
  * over and finds less to do. What still reaches the old account, such as an event on its way, is moved in the second
  * round or an hour later.
  */
+
 import { z } from "zod";
+import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { type MergedShare, type MergeParts, mergePerson } from "#kernel/person/person-merge.ts";
 import { personMerged } from "../events.ts";
@@ -27,13 +29,13 @@ export const mergePeopleJob = job({
     if (row === undefined || (row.state === "done") !== sweep) return {};
     const { from_id: from, into_id: into, asked_by: by } = row;
     const parts: MergeParts = {
-      slices: services.slices,
+      slices: await read((db) => migratedSlices(db, services.slices)),
       steps: { read, write } as unknown as MergeParts["steps"],
       merge: { from, into, by },
       signal,
     };
     const shares = new Map((JSON.parse(row.shares) as Share[]).map((share) => [share.slice, share]));
-    const total = services.slices.length;
+    const total = parts.slices.length;
     let done = 0;
     for (let round = 0, rows = 1; rows > 0 && round < roundsMax; round++) {
       rows = 0;

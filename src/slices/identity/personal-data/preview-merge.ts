@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { type AccountMerge, conflictsShownMax } from "#kernel/declare/person-life.ts";
 import { hasRole, personOf } from "#kernel/declare/policy.ts";
 import { sharesOf } from "#kernel/person/person-merge.ts";
@@ -60,7 +61,8 @@ export const previewMerge = operation({
     .meta({ id: "MergePreview" }),
   policy: hasRole("admin"),
   refusals: mergeRefusals,
-  async handle({ input, actor, db, slices }) {
+  async handle({ input, actor, db, slices: all }) {
+    const slices = await migratedSlices(db, all);
     const adminId = personOf(actor).personId;
     const { from, into } = await requireMergeable(db, { ...input, adminId });
     const merge: AccountMerge = { from: from.id, into: into.id, by: adminId };

@@ -2,7 +2,7 @@
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import type { TutorAttachmentsTable, TutorTables } from "../tables.ts";
 
-/** For a file that isn't the asker's, or is in another conversation. */
+/** For a file that isn't the asker's, or is in another course. */
 export const unusableFile = {
   field: "attachmentId",
   message: "You can't use this file here. Attach it again.",
@@ -10,7 +10,7 @@ export const unusableFile = {
 
 export const tutorFiles = textAttachments<TutorTables, TutorAttachmentsTable>({
   table: "tutor_attachments",
-  unsent: { conversation_id: null, turn_id: null },
+  unsent: { conversation_id: null, turn_id: null, text: null },
   tooMany: {
     code: "too_many_attachments",
     message: `You've attached ${unsentFilesMax} files without asking about them. Unused files are deleted after a day.`,

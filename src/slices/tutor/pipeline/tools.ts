@@ -69,6 +69,8 @@ export interface AnswerOptions {
   readonly selectedText?: string | undefined;
   /** The material that is open next to the chat. */
   readonly materialId?: string | undefined;
+  /** The graded work that is open next to the chat. */
+  readonly workId?: string | undefined;
   readonly gradedWork?: readonly GradedWork[] | undefined;
   /** Whom students in distress can talk to, in the school's words. */
   readonly supportContact?: string | undefined;

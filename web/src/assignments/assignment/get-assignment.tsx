@@ -10,6 +10,7 @@ import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
+import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Badge, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
@@ -61,7 +62,9 @@ export function AssignmentPage() {
               </p>
             }
             actions={
-              mayTeach && (
+              !mayTeach ? (
+                <AskTutor course={course.data} />
+              ) : (
                 <>
                   {found.state === "published" && <PreviewCourse courseId={courseId} />}
                   <IfOpen>

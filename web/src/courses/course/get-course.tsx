@@ -1,4 +1,5 @@
 /** The header and tabs of a course. The pages below get the course from `useCourse`. */
+
 import { Link, Outlet, useLocation, useParams } from "@tanstack/react-router";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { CallError } from "../../client.ts";
@@ -6,6 +7,7 @@ import type { Course } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { courseTabs } from "../../features.ts";
 import { Markdown } from "../../materials/pages/markdown.tsx";
+import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../ui/pieces.tsx";
@@ -107,7 +109,9 @@ function CourseHead({ course }: { readonly course: Course }) {
                 </Link>
               )}
             </>
-          ) : undefined
+          ) : (
+            <AskTutor course={course} />
+          )
         }
       />
       <nav ref={bar} className="tabs course-tabs" aria-label={text("course.tabs")}>

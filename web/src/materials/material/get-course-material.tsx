@@ -10,6 +10,7 @@ import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useMe } from "../../frame/me.ts";
 import { atNode } from "../../nodes.ts";
+import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, bytesText, EmptyState, PageTitle } from "../../ui/pieces.tsx";
@@ -103,9 +104,10 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
               <ReadMark material={material} />
             </IfOpen>
           )}
+          {!isLocked && <AskTutor course={course.data} followsSelection />}
           {course.data?.myRole === "student" && isOpen(course.data) && !isLocked && view === null && (
             <PlaceLink look="plain" icon="query" href={places.ask(courseId, about)}>
-              {text(isPdf ? "reader.ask" : "reader.askMaterial")}
+              {text("reader.ask")}
             </PlaceLink>
           )}
           {course.data?.mayTeach && isOpen(course.data) && material.kind === "page" && (

@@ -22,7 +22,10 @@ export const places = {
   rubric: (courseId: string, assignmentId: string) =>
     `/courses/${courseId}/assignments/${assignmentId}/rubric`,
   grades: (courseId: string) => `/courses/${courseId}/grades`,
-  ask: (courseId: string, about: { materialId?: string; page?: number; assignmentId?: string }) => {
+  ask: (
+    courseId: string,
+    about: { materialId?: string | undefined; page?: number; assignmentId?: string | undefined },
+  ) => {
     const search = new URLSearchParams();
     for (const [field, value] of Object.entries(about))
       if (value !== undefined) search.set(field, String(value));

@@ -1,0 +1,62 @@
+/** What the pipeline must know besides the question: the rules, the conversation so far, and hints already given. */
+import type { Kysely } from "kysely";
+import { personOf } from "#kernel/declare/policy.ts";
+import { courseName } from "#slices/courses/api.ts";
+import type { AnswerOptions, GradedWork, Turn } from "../pipeline/tools.ts";
+import { type OpenWork, requireTutor } from "../rules/tutor-rules.ts";
+import type { TutorTables } from "../tables.ts";
+import { type AskContext, readAs } from "./bind-tools.ts";
+import { requireRoom } from "./store-turn.ts";
+import { type Reading, turnRows, turnsOf } from "./turns.ts";
+
+const rememberedTurns = 8;
+
+/** Refuses if the tutor is closed, or if the conversation isn't the asker's. */
+export function optionsFor(context: AskContext): Promise<AnswerOptions> {
+  const { courseId, conversationId, selection, materialId, assignmentId } = context.input;
+  const { personId } = personOf(context.actor);
+  return readAs(context, async (reading) => {
+    const { database } = reading;
+    const { switches, supportContact, openWork } = await requireTutor(reading, courseId);
+    if (conversationId !== undefined) await requireRoom(database, { conversationId, courseId, personId });
+    return {
+      courseTitle: (await courseName(database, courseId)).title,
+      switches,
+      supportContact: supportContact || undefined,
+      selectedText: selection || undefined,
+      materialId,
+      workId: assignmentId,
+      history: conversationId === undefined ? [] : await historyOf(reading, conversationId),
+      gradedWork: await withHintLevels(database, personId, openWork),
+    };
+  });
+}
+
+async function historyOf(reading: Reading, conversationId: string): Promise<Turn[]> {
+  const rows = await turnRows(reading.database, conversationId);
+  const turns = await turnsOf(reading, rows.slice(-rememberedTurns));
+  return turns.map(({ question, answer }) => ({ question, answer: answer.text, verdict: answer.verdict }));
+}
+
+async function withHintLevels(
+  db: Kysely<TutorTables>,
+  personId: string,
+  work: readonly OpenWork[],
+): Promise<GradedWork[]> {
+  if (work.length === 0) return [];
+  const given = await db
+    .selectFrom("tutor_turns")
+    .select((each) => ["work_id", each.fn.max("hint_level").as("level")])
+    .where("person_id", "=", personId)
+    .where(
+      "work_id",
+      "in",
+      work.map(({ id }) => id),
+    )
+    .groupBy("work_id")
+    .execute();
+  return work.map((each) => ({
+    ...each,
+    hintLevel: given.find((row) => row.work_id === each.id)?.level ?? 0,
+  }));
+}

@@ -1,0 +1,92 @@
+import { z } from "zod";
+import { Refusal, toFailure } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { studies } from "#slices/courses/api.ts";
+import { answer } from "../pipeline/answer.ts";
+import { answerPieces, type Piece } from "../pipeline/pieces.ts";
+import { rulesRefusals } from "../rules/tutor-rules.ts";
+import { operation } from "../tables.ts";
+import { optionsFor } from "./answer-options.ts";
+import { type AskContext, bindTools } from "./bind-tools.ts";
+import { asksTutor } from "./policy.ts";
+import { readAttachment } from "./read-attachment.ts";
+import { AskInput } from "./schema.ts";
+import { conversationRefusals, piecesToKeep, storeTurn } from "./store-turn.ts";
+
+/** Faster than anyone types. Each process counts for itself. */
+export const questionLimit = { attemptsMax: 30, windowMs: 60_000 };
+
+/** Answers from what you can read in the course, and keeps the answer in your conversation. */
+export const askLlm = operation({
+  name: "tutor.askLlm",
+  summary: "Asks the tutor of a course. The answer arrives in pieces: stages, text, citations and a verdict.",
+  kind: "stream",
+  deadlineMs: 10 * 60_000,
+  input: AskInput,
+  pieces: {
+    ...answerPieces,
+    turn: z
+      .object({ conversationId: z.string(), turnId: z.string() })
+      .meta({ description: "Comes first. Use these ids to follow up, or to rate the answer." }),
+    saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
+  },
+  commands: [storeTurn],
+  policy: asksTutor,
+  refusals: { ...rulesRefusals, ...conversationRefusals, file_unreadable: "invalid_input" },
+  async *handle(context) {
+    const { input, found, clock, newId } = context;
+    const began = clock.monotonic();
+    countQuestion(context);
+    const options = await optionsFor(context);
+    const attachment = await readAttachment(context);
+    const { tools, sources } = bindTools(context);
+    const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
+    const pieces: Piece[] = [];
+    const store = () =>
+      context.command(storeTurn, {
+        ...turn,
+        isFirst: input.conversationId === undefined,
+        courseId: input.courseId,
+        personId: personOf(context.actor).personId,
+        byStudent: studies(found.access),
+        question: input.question,
+        selection: input.selection,
+        attachment,
+        pieces: JSON.stringify(piecesToKeep(pieces)),
+        sources: [...sources.values()],
+        durationMs: Math.round(clock.monotonic() - began),
+      });
+    let saved: boolean;
+    try {
+      yield { turn };
+      for await (const piece of answer(input.question, tools, {
+        ...options,
+        attachmentText: attachment?.text,
+      })) {
+        pieces.push(piece);
+        yield piece;
+      }
+    } finally {
+      saved = await store().then(() => true, notSaved);
+    }
+    yield { saved };
+  },
+});
+
+function countQuestion({ actor, now, services: { limiter } }: AskContext): void {
+  const key = `tutor:${personOf(actor).personId}`;
+  const retryAfterMs = limiter.wait(key, questionLimit, now);
+  if (retryAfterMs !== null)
+    throw new Refusal(
+      "rate_limited",
+      "You've asked a lot of questions in a short time. Try again in a minute.",
+      { retryAfterMs },
+    );
+  limiter.count(key, now);
+}
+
+/** An answer is still useful if the cluster has no leader or the disk is full. */
+function notSaved(error: unknown): false {
+  if (toFailure(error).kind === "bug") throw error;
+  return false;
+}

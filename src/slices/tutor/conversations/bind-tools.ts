@@ -1,0 +1,72 @@
+/** Binds the tools of the pipeline to one person and one course. It can reach nothing else. */
+import { present } from "#base/assert.ts";
+import { placeAddress } from "#base/place-address.ts";
+import { searchable } from "#kernel/declare/indexed-source.ts";
+import type { StreamContext } from "#kernel/declare/stream.ts";
+import type { InCourse } from "#slices/courses/api.ts";
+import { materialSubject } from "#slices/materials/api.ts";
+import { retrieve, stillReadable } from "#slices/search/api.ts";
+import { courseAnswerKind, type Tools } from "../pipeline/tools.ts";
+import type { TutorTables } from "../tables.ts";
+import type { AskInput, SourceVersion } from "./schema.ts";
+import { schoolFacts } from "./school-facts.ts";
+import type { Reading } from "./turns.ts";
+
+export type AskContext = StreamContext<TutorTables, AskInput, InCourse>;
+
+/** Only what instructors wrote. Questions of other students are never quoted. */
+const kinds = [materialSubject.kind, courseAnswerKind, "announcement"];
+const topicsMax = 6;
+/** Enough to get past drafts and locked materials. */
+const topicCandidates = 50;
+
+/** The tools, and the sources that they have handed out so far. */
+export function bindTools(context: AskContext): {
+  tools: Tools;
+  sources: ReadonlyMap<string, SourceVersion>;
+} {
+  const { actor, clock, read, services, signal } = context;
+  const { courseId } = context.input;
+  const search = () => ({ ...services, read, actor, now: clock.now() });
+  const kindOf = (name: string) =>
+    present(
+      searchable.of(services.slices).find(({ kind }) => kind === name),
+      `${name} is searchable`,
+    );
+  const sources = new Map<string, SourceVersion>();
+  const note = (seen: readonly SourceVersion[]) => {
+    for (const { kind, sourceId, version } of seen)
+      sources.set(sourceId + version, { kind, sourceId, version });
+  };
+  const tools: Tools = {
+    clock,
+    signal,
+    async retrieve(question, limit) {
+      const retrieved = await retrieve(search(), { courseId, question, kinds, limit });
+      note(retrieved.passages);
+      return retrieved;
+    },
+    stillReadable: (passages) => stillReadable(search(), passages),
+    pathOf: ({ kind, sourceId, place }, quote) =>
+      placeAddress(kindOf(kind).path({ courseId, id: sourceId }), place, quote),
+    topics: () =>
+      readAs(context, async (reading) => {
+        const { kind, idsAfter, readable } = kindOf(materialSubject.kind);
+        const ids = await idsAfter(reading.database, { courseId, after: "", limit: topicCandidates });
+        const open = await readable(reading, ids);
+        const first = [...open].sort(([a], [b]) => ids.indexOf(a) - ids.indexOf(b)).slice(0, topicsMax);
+        note(first.map(([sourceId, { edition = "" }]) => ({ kind, sourceId, version: edition })));
+        return first.map(([, { title }]) => title);
+      }),
+    schoolFacts: () => readAs(context, (reading) => schoolFacts(reading, courseId)),
+  };
+  return { tools, sources };
+}
+
+/** Reads as the asker, with the rights that they have at this moment. */
+export function readAs<Result>(
+  { read, clock, services }: AskContext,
+  work: (reading: Reading) => Promise<Result>,
+): Promise<Result> {
+  return read((database, actor) => work({ database, actor, now: clock.now(), slices: services.slices }));
+}

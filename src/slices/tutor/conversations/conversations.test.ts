@@ -1,0 +1,200 @@
+/** Asking the tutor, and who can see what was asked. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { slices } from "#app/slices.ts";
+import { rowsOf } from "#app/testing/known-ids.ts";
+import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
+import { Unavailable } from "#kernel/declare/errors.ts";
+import { tokenOf } from "#kernel/testing.ts";
+import { type Persona, personas } from "../../courses/fixtures.ts";
+import { eachCourse } from "../../courses/testing.ts";
+import type { Piece } from "../pipeline/pieces.ts";
+import { wholeAnswer } from "../pipeline/whole-answer.ts";
+import { questionLimit } from "./ask-llm.ts";
+import { conversationKeptMs } from "./conversations.ts";
+import type { Conversation, Turn } from "./schema.ts";
+
+type Ids = { conversationId: string; turnId: string };
+const others = slices.filter(({ name }) => !["identity", "courses"].includes(name));
+
+eachCourse("conversations with the tutor", others, (built) => {
+  const must = <Output = Record<string, string>>(who: Persona, name: string, input: JsonObject) =>
+    built().test.must<Output>(built().people[who].token, name, input);
+  const inCourse = (input: JsonObject = {}) => ({ courseId: built().course.courseId, ...input });
+  const turnsIn = async ({ conversationId }: Ids) =>
+    (await must<{ turns: Turn[] }>("student", "tutor.getConversation", { conversationId })).turns;
+  const stored = async (...tables: string[]) =>
+    JSON.stringify(await rowsOf(built().test.kernel.store, tables));
+
+  async function ask(question: string, more: JsonObject = {}, who: Persona = "student") {
+    const pieces = await must<(Piece & { turn?: Ids; saved?: boolean })[]>(
+      who,
+      "tutor.askLlm",
+      inCourse({ question, ...more }),
+    );
+    return {
+      ...present(pieces[0]?.turn, "the ids come first"),
+      ...wholeAnswer(pieces),
+      saved: pieces.at(-1)?.saved,
+    };
+  }
+  async function publish(title: string, text: string) {
+    const { materialId = "" } = await must(
+      "instructor",
+      "materials.createPage",
+      inCourse({ title, text, published: true }),
+    );
+    await built().test.kernel.settle();
+    return materialId;
+  }
+  async function exported(by: Persona) {
+    const { exportId = "" } = await must(by, "identity.exportPerson", {
+      personId: built().people.student.id,
+    });
+    return JSON.stringify(await must(by, "identity.getPersonExport", { exportId, area: "tutor" }));
+  }
+
+  test("an answer is kept, and hidden while its material is withdrawn", async () => {
+    const materialId = await publish(
+      "Stars",
+      "Parallax is the apparent shift of a near star against distant ones.",
+    );
+    const asked = await ask("What is parallax?");
+    assert.match(asked.text, /apparent shift/);
+    const [turn] = await turnsIn(asked);
+    assert.deepEqual([turn?.answer.text, turn?.answer.citations], [asked.text, asked.citations]);
+    assert.match(await exported("student"), /apparent shift/);
+
+    const show = (published: boolean) =>
+      must("instructor", "materials.publishMaterials", inCourse({ materialIds: [materialId], published }));
+    await show(false);
+    assert.equal((await turnsIn(asked))[0]?.isWithdrawn, true);
+    assert.doesNotMatch(JSON.stringify(await turnsIn(asked)) + (await exported("student")), /apparent|Stars/);
+    await show(true);
+    assert.deepEqual(await turnsIn(asked), [turn]);
+  });
+
+  test("no one else can read, continue or rate a conversation, and the audit trail doesn't name it", async () => {
+    const { conversationId, turnId } = await ask("Is my zebrafish question silly?");
+    await must("student", "tutor.rateAnswer", { turnId, rating: "unhelpful", comment: "zebrafish" });
+    for (const who of personas.filter((each) => each !== "student")) {
+      await assert.rejects(must(who, "tutor.getConversation", { conversationId }), { code: "not_found" });
+      await assert.rejects(must(who, "tutor.rateAnswer", { turnId }), { code: "not_found" });
+      await assert.rejects(ask("And then?", { conversationId }, who), { code: /not_found|forbidden/ });
+    }
+    const { student, admin } = built().people;
+    const viewing = tokenOf({ ...student.actor, view: { viewerId: admin.id, courseId: null } });
+    for (const [name, input] of [
+      ["tutor.getConversation", { conversationId }],
+      ["tutor.listConversations", inCourse()],
+    ] as const)
+      await assert.rejects(built().test.must(viewing, name, input), { code: "read_only_view" });
+    assert.doesNotMatch(
+      (await exported("admin")) + (await stored("audit_entries", "feed_events")),
+      new RegExp(`zebrafish|${turnId}|${conversationId}`),
+    );
+  });
+
+  test("due dates include the student's own extension, and grades must be released", async () => {
+    const work = { title: "Sundial", pointsMax: 10, published: true, dueAt: Date.UTC(2031, 2, 10, 12) };
+    const { assignmentId = "" } = await must("instructor", "assignments.createAssignment", inCourse(work));
+    const studentId = built().people.student.id;
+    await must("instructor", "assignments.grantExtension", {
+      assignmentId,
+      studentId,
+      dueAt: Date.UTC(2031, 3, 10, 12),
+    });
+    assert.match((await ask("When is Sundial due?")).text, /Apr/);
+    assert.match((await ask("When is Sundial due?", {}, "classmate")).text, /Mar/);
+
+    const uploadId = await built().test.upload(`person:${studentId}`, "work.txt", Buffer.from("A stick."));
+    const { submissionId = "" } = await must("student", "assignments.submitAssignment", {
+      assignmentId,
+      uploadId,
+    });
+    await must("instructor", "assignments.gradeSubmission", { submissionId, points: 7, version: 1 });
+    assert.doesNotMatch((await ask("What is my grade?")).text, /7/);
+    await must("instructor", "assignments.releaseGrades", { assignmentId });
+    assert.match((await ask("What is my grade?")).text, /7 of 10/);
+    assert.doesNotMatch(await stored("tutor_turns"), /7 of 10/);
+  });
+
+  test("a stopped answer is stored, and one that can't be stored is still given", async (t) => {
+    const { kernel } = built().test;
+    const { pieces } = await kernel.stream({
+      operation: "tutor.askLlm",
+      input: inCourse({ question: "What is parallax?" }),
+      token: built().people.student.token,
+      idempotencyKey: null,
+      atLeast: null,
+      requestId: "stopped",
+      origin: { door: "internal", address: null, agent: null },
+    });
+    const committed = Promise.withResolvers<unknown>();
+    t.after(kernel.store.onCommit(committed.resolve));
+    const reader = pieces[Symbol.asyncIterator]();
+    const { turn } = (await reader.next()).value as { turn: Ids };
+    await reader.return?.();
+    await committed.promise;
+    assert.equal((await turnsIn(turn))[0]?.answer.verdict, null);
+
+    t.mock.method(kernel.store, "write", () => Promise.reject(new Unavailable("The disk is full.")));
+    const { text, saved } = await ask("What is parallax?");
+    assert.match(text, /apparent shift/);
+    assert.equal(saved, false);
+  });
+
+  test("a file is read for its owner only, and deleted with its conversation", async () => {
+    const uploadId = await built().test.upload(
+      `person:${built().people.student.id}`,
+      "mine.txt",
+      Buffer.from("The parallax of a near star"),
+    );
+    const { attachmentId = "" } = await must("student", "tutor.attachFile", inCourse({ uploadId }));
+    await assert.rejects(ask("Explain this", { attachmentId }, "classmate"), { code: "invalid_input" });
+    const asked = await ask("Explain this", { attachmentId });
+    assert.match(asked.text, /apparent shift/);
+    assert.equal((await turnsIn(asked))[0]?.attachment?.file.fileName, "mine.txt");
+    await must("student", "tutor.deleteConversation", { conversationId: asked.conversationId });
+    assert.doesNotMatch(
+      await stored("tutor_turns", "tutor_attachments", "blob_holders"),
+      new RegExp(`${attachmentId}|${asked.turnId}`),
+    );
+  });
+
+  test("the list starts with the conversation that was continued last", async () => {
+    const [{ conversationId }] = [await ask("Hello"), await ask("Hi\nthere")];
+    built().test.clock.advance(1);
+    await ask("Thanks", { conversationId });
+    await must("student", "tutor.renameConversation", { conversationId, title: "Manners" });
+    const page = (more: JsonObject) =>
+      must<{ items: Conversation[]; nextCursor: string }>(
+        "student",
+        "tutor.listConversations",
+        inCourse({ limit: 1, ...more }),
+      );
+    const first = await page({});
+    const second = await page({ cursor: first.nextCursor });
+    assert.deepEqual([first.items[0]?.title, second.items[0]?.title], ["Manners", "Hi there"]);
+  });
+
+  test("blank, huge and too many questions are refused with what to do", async () => {
+    await assert.rejects(ask(" \n"), /Enter a question/);
+    await assert.rejects(ask("a".repeat(100_000)), /Shorten it/);
+    for (let count = 0; count < questionLimit.attemptsMax; count++)
+      await assert.rejects(ask("Hi", { conversationId: built().course.courseId }, "assistant"));
+    await assert.rejects(ask("Hi", {}, "assistant"), { code: "rate_limited" });
+    built().test.clock.advance(questionLimit.windowMs);
+    await ask("Hi", {}, "assistant");
+  });
+
+  test("conversations are deleted a year after their last question", async () => {
+    const old = await ask("Hello");
+    built().test.clock.advance(conversationKeptMs + 1);
+    const recent = await ask("Hello");
+    await built().test.kernel.settle();
+    await assert.rejects(turnsIn(old), { code: "not_found" });
+    assert.equal((await turnsIn(recent)).length, 1);
+  });
+});

@@ -1,0 +1,51 @@
+/** Rows of conversations: showing them, deleting them, and how long they're kept. */
+import type { Kysely } from "kysely";
+import type { Database } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { conversations } from "../migrations/0001-conversations.ts";
+import type { TutorConversationsTable, TutorTables } from "../tables.ts";
+import { tutorFiles } from "./attachments.ts";
+import type { Conversation } from "./schema.ts";
+
+/** Counted from the last question. */
+export const conversationKeptMs = 365 * 24 * 3_600_000;
+
+/** False during the upgrade that adds the tables. */
+export function keepsConversations(database: Database): Promise<boolean> {
+  return hasMigration(database, conversations.name);
+}
+
+/** The conversation for the API. */
+export function conversationOf(row: TutorConversationsTable): Conversation {
+  return { conversationId: row.id, courseId: row.course_id, title: row.title, askedAt: row.asked_at };
+}
+
+/** Deletes a conversation with its turns and files. */
+export async function dropConversation(step: Step<TutorTables>, id: string): Promise<void> {
+  await tutorFiles.drop(step, { conversation_id: id });
+  await step.tx.deleteFrom("tutor_turns").where("conversation_id", "=", id).execute();
+  await step.tx.deleteFrom("tutor_conversations").where("id", "=", id).execute();
+}
+
+/** Deletes old conversations, and files that no one asked about. */
+export const forgetConversations = scheduleFor<TutorTables>()({
+  name: "tutor.forgetConversations",
+  everyMs: 3_600_000,
+  async run(run) {
+    if (!(await run.read(keepsConversations))) return false;
+    const findOld = (db: Kysely<TutorTables>) =>
+      db
+        .selectFrom("tutor_conversations")
+        .select("id")
+        .where("asked_at", "<", run.now - conversationKeptMs)
+        .limit(1)
+        .execute();
+    if ((await run.read(findOld)).length === 0) return tutorFiles.dropUnsent(run);
+    await run.write(async (step) => {
+      for (const { id } of await findOld(step.tx)) await dropConversation(step, id);
+    });
+    return true;
+  },
+});

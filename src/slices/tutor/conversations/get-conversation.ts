@@ -1,0 +1,24 @@
+import { z } from "zod";
+import { requireOpenBook, rulesRefusals } from "../rules/tutor-rules.ts";
+import { operation } from "../tables.ts";
+import { conversationOf } from "./conversations.ts";
+import { ownsConversation } from "./policy.ts";
+import { Conversation, conversationIdField, Turn } from "./schema.ts";
+import { turnRows, turnsOf } from "./turns.ts";
+
+/** Returns one of your conversations, without answers from material that has since been withdrawn. */
+export const getConversation = operation({
+  name: "tutor.getConversation",
+  summary: "Returns one of your conversations with the tutor, with its questions and answers.",
+  kind: "read",
+  input: z.strictObject({ conversationId: conversationIdField }),
+  output: Conversation.extend({ turns: z.array(Turn).meta({ description: "Oldest first." }) }),
+  policy: ownsConversation,
+  refusals: rulesRefusals,
+  underView: "closed",
+  async handle({ found: { row }, actor, db, now, slices }) {
+    const reading = { database: db, actor, now, slices };
+    await requireOpenBook(reading, row.course_id);
+    return { ...conversationOf(row), turns: await turnsOf(reading, await turnRows(db, row.id)) };
+  },
+});

@@ -1,0 +1,66 @@
+/** What the tutor knows about due dates, grades and instructors. The slices that own them decide what is visible. */
+import { gather } from "#kernel/contributions/point.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { dueWork, membersOfCourse } from "#slices/courses/api.ts";
+import { gradesOfStudent } from "#slices/grades/api.ts";
+import { peopleByIds, timeZonesOf } from "#slices/identity/api.ts";
+import type { SchoolFacts, WorkFact } from "../pipeline/tools.ts";
+import type { Reading } from "./turns.ts";
+
+const instructorsMax = 10;
+
+/** The facts of a course as the reader sees them on its pages: with their own extensions, and released grades only. */
+export async function schoolFacts(
+  { database, actor, now, slices }: Reading,
+  courseId: string,
+): Promise<SchoolFacts> {
+  const { personId } = personOf(actor);
+  const paths = { work: `/courses/${courseId}/assignments`, grades: `/courses/${courseId}/grades` };
+  const { columns, cells, total } = await gradesOfStudent(database, {
+    courseId,
+    studentId: personId,
+    reader: "own",
+    now,
+    slices,
+  });
+  const gradeIn = (id: string) => {
+    const column = columns.find(({ columnId }) => columnId === id);
+    const cell = cells.find(({ columnId }) => columnId === id);
+    if (cell?.isExcused === true) return "excused";
+    return column === undefined || cell?.points == null ? null : `${cell.points} of ${column.pointsMax}`;
+  };
+  const due = await gather(dueWork.of(slices), async ({ about, ofPerson }) =>
+    (await ofPerson(database, { personId, courseIds: [courseId], now })).map(
+      (work): WorkFact => ({
+        title: work.title,
+        path: about.path(work),
+        dueAt: work.dueAt,
+        submittedAt: work.receivedAt,
+        grade: gradeIn(work.id),
+      }),
+    ),
+  );
+  const onlyInGradebook = columns
+    .filter(({ work, columnId }) => work === null && gradeIn(columnId) !== null)
+    .map(({ title, columnId }) => ({
+      title,
+      path: paths.grades,
+      dueAt: null,
+      submittedAt: null,
+      grade: gradeIn(columnId),
+    }));
+  const { personIds } = await membersOfCourse(database, {
+    courseId,
+    roles: ["instructor"],
+    after: "",
+    limit: instructorsMax,
+  });
+  const letter = total?.letter == null ? "" : ` (${total.letter})`;
+  return {
+    timeZone: (await timeZonesOf(database, [personId])).get(personId) ?? "UTC",
+    instructors: [...(await peopleByIds(database, personIds)).values()].map(({ name }) => name),
+    work: [...due, ...onlyInGradebook],
+    total: total?.percent == null ? null : `${Number(total.percent.toFixed(2))}%${letter}`,
+    paths,
+  };
+}

@@ -1,0 +1,125 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
+import type { Piece } from "../pipeline/pieces.ts";
+import { wholeAnswer } from "../pipeline/whole-answer.ts";
+import { operation, type TutorTables } from "../tables.ts";
+import { SourceVersion, titleLengthMax, turnsMax } from "./schema.ts";
+
+export const conversationRefusals = { conversation_full: "failed_precondition" } as const;
+
+/** Stores what `askLlm` answered, also if it was stopped. */
+export const storeTurn = operation({
+  name: "tutor.storeTurn",
+  summary: "Stores a question to the tutor and its answer.",
+  kind: "command",
+  isPrivate: true,
+  input: z.strictObject({
+    turnId: z.string(),
+    conversationId: z.string(),
+    isFirst: z.boolean(),
+    courseId: z.string(),
+    personId: z.string(),
+    byStudent: z.boolean(),
+    question: z.string(),
+    selection: z.string(),
+    attachment: z.object({ id: z.string(), text: z.string() }).optional(),
+    pieces: z.string().meta({ description: "JSON." }),
+    sources: z.array(SourceVersion),
+    durationMs: z.int(),
+  }),
+  output: z.object({}),
+  policy: systemOnly,
+  refusals: conversationRefusals,
+  async handle({ input, tx, now }) {
+    const { turnId, conversationId, question, attachment } = input;
+    const whose = { course_id: input.courseId, person_id: input.personId, asked_at: now };
+    // It may have been deleted while the tutor answered.
+    if (!input.isFirst) await requireRoom(tx, input);
+    await tx
+      .insertInto("tutor_conversations")
+      .values({ ...whose, id: conversationId, title: titleOf(question) })
+      .onConflict((conflict) => conflict.column("id").doUpdateSet({ asked_at: now }))
+      .execute();
+    const { verdict, citations } = wholeAnswer(JSON.parse(input.pieces) as Piece[]);
+    const [source] = citations;
+    await tx
+      .insertInto("tutor_turns")
+      .values({
+        ...whose,
+        id: turnId,
+        conversation_id: conversationId,
+        by_student: Number(input.byStudent),
+        question,
+        selection: input.selection,
+        pieces: input.pieces,
+        sources: JSON.stringify(input.sources),
+        verdict: verdict?.outcome ?? "stopped",
+        source_kind: source?.kind ?? null,
+        source_id: source?.sourceId ?? null,
+        source_place: source?.place ?? null,
+        source_heading: source?.heading ?? null,
+        work_id: verdict?.workId ?? null,
+        hint_level: verdict?.hintLevel ?? null,
+        rating: null,
+        rating_comment: "",
+        duration_ms: input.durationMs,
+      })
+      .execute();
+    // A file that is asked about again stays with its first turn.
+    if (attachment !== undefined)
+      await tx
+        .updateTable("tutor_attachments")
+        .set({ conversation_id: conversationId, turn_id: turnId, text: attachment.text })
+        .where("id", "=", attachment.id)
+        .where("turn_id", "is", null)
+        .execute();
+    return {};
+  },
+});
+
+/** Refuses unless this is the person's conversation in this course, and another turn fits. */
+export async function requireRoom(
+  db: Kysely<TutorTables>,
+  {
+    conversationId,
+    courseId,
+    personId,
+  }: Readonly<Record<"conversationId" | "courseId" | "personId", string>>,
+): Promise<void> {
+  const turns = await db
+    .selectFrom("tutor_turns")
+    .select(["course_id", "person_id"])
+    .where("conversation_id", "=", conversationId)
+    .execute();
+  if (!turns.some((turn) => turn.course_id === courseId && turn.person_id === personId))
+    throw refusalOfDecision(denyNotFound("conversation"));
+  if (turns.length >= turnsMax)
+    throw new Refusal("conversation_full", `This conversation has ${turnsMax} questions. Start a new one.`);
+}
+
+/** The pieces that are worth keeping, with the text in one piece. */
+export function piecesToKeep(pieces: readonly Piece[]): Piece[] {
+  const { text, trace, verdict } = wholeAnswer(pieces);
+  const stages = trace.map((stage) => ({ stage }));
+  // Dates and grades change and can be hidden again. An old copy would mislead.
+  if (
+    trace.some(({ name }) => name === "school_facts") &&
+    (verdict === null || verdict.outcome === "school_facts")
+  )
+    return verdict === null ? [] : [{ verdict }];
+  const shown = pieces.slice(pieces.findLastIndex(({ restart }) => restart !== undefined) + 1);
+  return [
+    ...stages,
+    { text },
+    ...shown.filter((piece) => piece.text === undefined && piece.stage === undefined),
+  ];
+}
+
+function titleOf(question: string): string {
+  const line = cleanLine(question.replaceAll(/[\s\p{Cc}]+/gu, " "));
+  if (line.length <= titleLengthMax) return line;
+  return `${line.slice(0, titleLengthMax - 1).replace(/ \S{0,20}$|\p{Surrogate}$/u, "")}…`;
+}

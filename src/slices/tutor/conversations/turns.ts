@@ -1,0 +1,73 @@
+/** Reads stored turns. An old answer is only shown while its reader can still read what it rests on. */
+import type { Kysely } from "kysely";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { stillReadable } from "#slices/search/api.ts";
+import type { Piece } from "../pipeline/pieces.ts";
+import { wholeAnswer } from "../pipeline/whole-answer.ts";
+import type { TutorTables, TutorTurnsTable } from "../tables.ts";
+import { tutorFiles } from "./attachments.ts";
+import { Answer, type SourceVersion, type Turn } from "./schema.ts";
+
+/** Who reads, and on which snapshot. */
+export interface Reading {
+  readonly database: Kysely<TutorTables>;
+  readonly actor: Actor;
+  readonly now: number;
+  readonly slices: Contributors;
+}
+
+/** The turns of a conversation, oldest first. */
+export function turnRows(db: Kysely<TutorTables>, conversationId: string): Promise<TutorTurnsTable[]> {
+  return db
+    .selectFrom("tutor_turns")
+    .selectAll()
+    .where("conversation_id", "=", conversationId)
+    .orderBy("id")
+    .execute();
+}
+
+/** The turns as the reader may see them now. Pages, exports and the tutor's memory all use this. */
+export async function turnsOf(
+  { database, ...reader }: Reading,
+  rows: readonly TutorTurnsTable[],
+): Promise<Turn[]> {
+  const turns = rows.map((row) => ({ row, sources: JSON.parse(row.sources) as SourceVersion[] }));
+  const all = turns.flatMap(({ sources }) => sources);
+  const readable = new Set(await stillReadable({ ...reader, read: (work) => work(database) }, all));
+  const files = await tutorFiles.list(database, {
+    conversation_id: [...new Set(rows.map((row) => row.conversation_id))],
+  });
+  return turns.map(({ row, sources }) => {
+    const file = files.find((each) => each.turn_id === row.id);
+    const goneIds = new Set(
+      sources.filter((source) => !readable.has(source)).map(({ sourceId }) => sourceId),
+    );
+    return {
+      turnId: row.id,
+      question: row.question,
+      selection: row.selection,
+      attachment: file === undefined ? null : { attachmentId: file.id, file: fileOf(file) },
+      ...without(goneIds, Answer.parse(wholeAnswer(JSON.parse(row.pieces) as Piece[]))),
+      rating: row.rating,
+      ratingComment: row.rating_comment,
+      askedAt: row.asked_at,
+    };
+  });
+}
+
+function without(goneIds: ReadonlySet<string>, answer: Turn["answer"]): Pick<Turn, "answer" | "isWithdrawn"> {
+  if (goneIds.size === 0) return { answer, isWithdrawn: false };
+  const isKept = ({ sourceId }: { readonly sourceId: string }) => !goneIds.has(sourceId);
+  // These can name any source that was looked at.
+  const rest = { ...answer, choices: [], trace: answer.trace.map((stage) => ({ ...stage, detail: "" })) };
+  const cited = answer.citations.filter(({ role }) => role === "source");
+  // Without all its citations, we can't tell which sources a text rests on.
+  if (answer.verdict !== null && cited.length > 0 && cited.every(isKept))
+    return { answer: { ...rest, citations: answer.citations.filter(isKept) }, isWithdrawn: false };
+  return {
+    answer: { ...rest, text: "", citations: [], outside: [], flags: [], links: [] },
+    isWithdrawn: true,
+  };
+}

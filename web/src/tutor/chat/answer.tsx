@@ -1,0 +1,104 @@
+/** The text of an answer and where it comes from. */
+import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { Markdown } from "../../materials/pages/markdown.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { Badge } from "../../ui/pieces.tsx";
+import { labelOf, useText } from "../../ui/text.ts";
+import type { ShownTurn } from "./shown-turns.ts";
+
+type Answer = ShownTurn["answer"];
+
+export function AnswerView({
+  answer,
+  onFollowLink,
+}: {
+  readonly answer: Answer;
+  readonly onFollowLink: () => void;
+}) {
+  const text = useText();
+  const { citations, outside, flags, verdict } = answer;
+  const { source: sources = [], further = [] } = Object.groupBy(citations, ({ role }) => role);
+  const rows = (some: Answer["citations"]) =>
+    some.map((citation) => (
+      <li key={citation.number}>
+        <PlaceLink href={citation.path} onClick={onFollowLink}>
+          <SourceName number={citation.number} {...namesOf(citation)} />
+        </PlaceLink>
+      </li>
+    ));
+  return (
+    <div className="chat-answer" data-outcome={verdict?.outcome}>
+      {verdict?.hintLevel !== undefined && (
+        <p>
+          <Badge tone="warm">{labelOf(`chat.hint.${verdict.hintLevel}`)}</Badge>
+        </p>
+      )}
+      <Markdown source={answer.text} />
+      {flags.length > 0 && (
+        <Notice tone="warm" title={text("chat.flagged")}>
+          {flags.map(({ claim }) => (
+            <Markdown key={claim} source={claim} />
+          ))}
+        </Notice>
+      )}
+      {sources.length > 0 && (
+        <ul className="chat-sources" data-main aria-label={text("chat.sources")}>
+          {rows(sources)}
+        </ul>
+      )}
+      {outside.length > 0 && (
+        <div className="stack-tight">
+          <p>
+            <Badge tone="warm">{text("chat.outside")}</Badge>
+          </p>
+          <ul className="chat-sources" data-main>
+            {outside.map(({ number, title, url }) => (
+              <li key={number}>
+                <a href={url} target="_blank" rel="noreferrer">
+                  <SourceName number={number} name={title} place={URL.parse(url)?.host ?? ""} />
+                </a>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      {further.length > 0 && (
+        <div>
+          <p className="chat-sources-title">{text("chat.further")}</p>
+          <ul className="chat-sources">{rows(further)}</ul>
+        </div>
+      )}
+      {verdict?.searchedFor !== undefined && (
+        <p className="chat-note">{text("chat.searchedFor", { words: verdict.searchedFor })}</p>
+      )}
+    </div>
+  );
+}
+
+/** The innermost heading names a passage best. The material and the page say where it is. */
+function namesOf({ title, heading, place }: Answer["citations"][number]) {
+  const name = heading.split(" › ").at(-1) || title;
+  return { name, place: [name === title ? "" : title, place].filter((part) => part !== "").join(" · ") };
+}
+
+function SourceName({
+  number,
+  name,
+  place,
+}: {
+  readonly number: number;
+  readonly name: string;
+  readonly place: string;
+}) {
+  return (
+    <>
+      <span className="chat-number">{number}</span>
+      <span className="grow">
+        <strong>{name}</strong>
+        {place}
+      </span>
+      <Icon name="next" />
+    </>
+  );
+}

@@ -1,0 +1,131 @@
+/** A conversation with the tutor: its turns, and the field for the next question. */
+import { useLayoutEffect, useRef } from "react";
+import { plainText } from "../../../../src/base/plain-text.ts";
+import { useIsOpen } from "../../courses/if-open.tsx";
+import { useRead } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { Skeleton } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { Composer } from "./composer.tsx";
+import { type Opening, showPanel } from "./dock.tsx";
+import { type About, isNotFound, type Question, useChatSession } from "./session.ts";
+import { shownTurns } from "./shown-turns.ts";
+import { TurnView } from "./turn.tsx";
+import "./messages.ts";
+import "./chat.css";
+
+/** Whether the panel fits next to a page. */
+export const roomForPanel = "(min-width: 75rem)";
+
+export interface ChatProps {
+  readonly courseId: string;
+  readonly about: About;
+  /** Null on the Tutor tab. */
+  readonly opening: Opening | null;
+}
+
+export function Chat({ courseId, about, opening }: ChatProps) {
+  const text = useText();
+  const { session, conversationId, turns: liveTurns } = useChatSession(courseId);
+  const status = useRead("tutor.getTutorStatus", { courseId }).data;
+  const isRunning = liveTurns.some((turn) => turn.isRunning);
+  const isStoring = liveTurns.some((turn) => !turn.hasEnded);
+  const stored = useRead(
+    "tutor.getConversation",
+    { conversationId: conversationId ?? "" },
+    { enabled: conversationId !== null && !isStoring },
+  );
+  const closed = status?.closed ?? null;
+  const isOpen = useIsOpen() && closed === null;
+  const turns = closed?.code === "closed_book" ? [] : shownTurns(stored.data?.turns ?? [], liveTurns);
+  const last = turns.at(-1);
+  const log = useRef<HTMLElement>(null);
+  // The latest question goes to the top and its answer grows below it, so nothing moves while people read.
+  useLayoutEffect(() => {
+    const turn = log.current?.querySelector<HTMLElement>(".chat-turn:last-of-type");
+    log.current?.scrollTo({ top: turn?.offsetTop ?? 0 });
+  }, [last?.key]);
+
+  function askFromLog(question: Question) {
+    session.ask(question, about);
+    // The pressed button is about to disappear.
+    log.current?.focus({ preventScroll: true });
+  }
+  function onFollowLink() {
+    if (!matchMedia(roomForPanel).matches) showPanel(null);
+    else if (opening === null) showPanel({ courseId, selection: "" });
+  }
+
+  return (
+    <div className="chat">
+      <section ref={log} className="chat-log" tabIndex={0} aria-label={text("chat.conversation")}>
+        {closed === null && !isNotFound(stored.error) && (
+          <ErrorNotice error={stored.error} onRetry={() => void stored.refetch()} />
+        )}
+        {last === undefined &&
+          (stored.isLoading ? <Skeleton /> : isOpen && <Welcome about={about} onAsk={askFromLog} />)}
+        {turns.map((turn) => (
+          <TurnView
+            key={turn.key}
+            turn={turn}
+            courseId={courseId}
+            about={about}
+            onAsk={isOpen && !isRunning ? askFromLog : null}
+            onFollowLink={onFollowLink}
+          />
+        ))}
+      </section>
+      {/* Screen readers get each answer once, when it's complete. */}
+      <p className="visually-hidden" role="status">
+        {last?.live !== undefined && (isRunning ? text("chat.thinking") : plainText(last.answer.text))}
+      </p>
+      <div className="chat-foot">
+        {closed !== null && (
+          <Notice>
+            <p>{closed.message}</p>
+          </Notice>
+        )}
+        {isOpen && (
+          <>
+            <Composer
+              courseId={courseId}
+              opening={opening}
+              isRunning={isRunning}
+              onAsk={(question) => session.ask(question, about)}
+              onStop={() => session.stop()}
+            />
+            <p className="chat-privacy">
+              {status && text(status.showsNames ? "chat.seenWithName" : "chat.seenWithoutName")}
+            </p>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Welcome({ about, onAsk }: { readonly about: About; readonly onAsk: (question: Question) => void }) {
+  const text = useText();
+  const starters =
+    about.assignmentId === undefined ? (["help", "next", "grade"] as const) : (["hint", "due"] as const);
+  return (
+    <div className="chat-welcome">
+      <Icon name="tutor" />
+      <p className="chat-welcome-title">{text("chat.welcome")}</p>
+      <p className="soft">
+        {text(about.materialId === undefined ? "chat.welcomeHint" : "chat.welcomeHintMaterial")}
+      </p>
+      <div className="chat-choices">
+        {starters
+          .map((name) => text(`chat.starter.${name}`))
+          .map((question) => (
+            <Button key={question} onPress={() => onAsk({ question, selection: "", attachment: null })}>
+              {question}
+            </Button>
+          ))}
+      </div>
+    </div>
+  );
+}
