@@ -19,9 +19,17 @@ const endLettersMax = 120;
 export function placeAddress(path: string, place: string, quote = ""): string {
   const fragment = new URLSearchParams(place);
   // Only words are compared. Without punctuation, the address also survives emails and Markdown links.
-  const words = quote.replace(/[^\p{L}\p{M}\p{N}]+/gu, " ").trim();
+  const words = quote
+    .replace(/.+/g, withoutHeads)
+    .replace(/[^\p{L}\p{M}\p{N}]+/gu, " ")
+    .trim();
   if (words !== "") fragment.set("quote", words.length > 2 * endLettersMax ? endsOf(words) : words);
   return fragment.size === 0 ? path : `${path}#${fragment}`;
+}
+
+/** Passages name the column of each cell ("Planet: Mars; Moons: 2"), but the table on the page doesn't. */
+function withoutHeads(line: string): string {
+  return /; [^:;]{1,80}: /.test(line) ? line.replace(/(^|; )[^:;]{1,80}: /g, " ") : line;
 }
 
 function endsOf(words: string): string {

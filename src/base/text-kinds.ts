@@ -50,7 +50,8 @@ export function languageOf(textType: string): string | null {
 }
 
 /** Reads UTF-8, UTF-16 or, failing that, the Western encoding of Windows. Lines end in `\n`. */
-export function decodeText(bytes: Uint8Array): string {
+export function decodeText(file: Uint8Array | ArrayBuffer): string {
+  const bytes = new Uint8Array(file);
   const read = (encoding: string) =>
     // As a stream, because the beginning of a long file can end inside a letter.
     new TextDecoder(encoding, { fatal: true }).decode(bytes, { stream: true }).replace(/\r\n?/g, "\n");

@@ -1,9 +1,11 @@
 /** Materials in a real browser: every kind sent and read, rules and their reasons, the preview, captions, two writers. */
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
+import { placeAddress } from "../../src/base/place-address.ts";
 import { say } from "./app-text.ts";
 import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
@@ -166,10 +168,60 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
   await hers.close();
 });
 
+/** Waits until a highlight with these words can be seen, and returns its text. */
+async function highlighted(page: Page, words: string): Promise<string> {
+  const found = await page.waitForFunction((sought) => {
+    const [range] = CSS.highlights.get("cited") ?? [];
+    if (!(range instanceof Range) || !String(range).includes(sought)) return "";
+    const { top, bottom } = range.getBoundingClientRect();
+    return top > 0 && bottom < innerHeight ? String(range) : "";
+  }, words);
+  return found.jsonValue();
+}
+
+test("a citation opens a PDF, a page and a recording at its quote, also if the material is open", async () => {
+  const at = await courseAt();
+  const courseId = at.replace("/courses/", "");
+  const pathOf = async (text: string, place: string) => {
+    type Found = { items: { path: string; places: { place: string }[] }[] };
+    const { items } = await demo.call<Found>("mira", "search.search", { courseId, text, wait: true });
+    return items.find(({ places }) => places.some((each) => each.place === place))?.path ?? assert.fail(text);
+  };
+  const pdf = await pathOf("stadia proportion", "page=2");
+  const { page, context } = await demo.openAs(
+    "mira",
+    placeAddress(pdf, "page=2", "From here it is a proportion."),
+  );
+  const follow = (address: string) => page.evaluate((to) => history.pushState(null, "", to), address);
+  assert.equal(await highlighted(page, "proportion"), "From here it is a proportion.");
+  for (let time = 1; time <= 2; time++) {
+    await page.keyboard.press("Shift");
+    await page.locator(".pdf-desk").evaluate((desk) => desk.scrollTo(0, desk.scrollHeight));
+    await follow(placeAddress(pdf, "page=1", "So the angle cannot come from the rays."));
+    await highlighted(page, "cannot");
+  }
+
+  const text = `# Tides\n\n${"Water.\n\n".repeat(60)}The pull is $\\frac{m}{r^2}$ at **syzygy**.\n\n![Spy](https://example.org/a.png)`;
+  await demo.call("ines", "materials.createPage", { courseId, title: "Tides", text, published: true });
+  await follow(
+    placeAddress(await pathOf("syzygy", "heading=1"), "heading=1", "The pull is $\\frac{m}{r^2}$ at syzygy."),
+  );
+  await page.locator("mfrac").waitFor();
+  assert.match(await highlighted(page, "syzygy"), /^The pull/);
+  assert.equal(await page.locator(".markdown img").count(), 0);
+
+  await follow(
+    placeAddress(await pathOf("climbs shorter turns", "time=0"), "time=3", "At noon it is shortest."),
+  );
+  await highlighted(page, "noon");
+  await page.waitForFunction(() => document.querySelector("video")?.currentTime === 3);
+  await context.close();
+});
+
 test("the text of an office document is found, and opens at its heading", async () => {
   const { page, context } = await demo.openAs("mira", "/search?q=parallax");
   page.setDefaultTimeout(30_000);
-  const found = page.getByRole("link", { name: "2. How far: parallax" });
+  const found = page.getByRole("link", { name: "Slide 2 · How far: parallax" });
   // Files are read into the index one after the other.
   for (let tries = 0; tries < 30 && (await found.count()) === 0; tries++) {
     await page.waitForTimeout(1_000);
@@ -177,7 +229,8 @@ test("the text of an office document is found, and opens at its heading", async 
     await page.waitForLoadState("networkidle");
   }
   await found.click();
-  await page.waitForFunction(() => document.activeElement?.id === "heading=2");
+  await page.waitForFunction(() => document.activeElement?.id === "slide=2");
+  assert.match(await highlighted(page, "parallax"), /Half the shift/);
   await context.close();
 });
 

@@ -1,13 +1,8 @@
+import { placeAddress } from "../../../src/base/place-address.ts";
 import type { SearchPlace, SearchResult } from "../contract.ts";
 
-/** The address of a search result, or of one place in it. */
-export function addressOf({ path }: SearchResult, place?: SearchPlace): string {
-  return `${path}${hashOf(place)}`;
-}
-
-function hashOf(place: SearchPlace | undefined): string {
-  if (place === undefined) return "";
-  if (place.page !== null) return `#page=${place.page}`;
-  if (place.headingNumber !== null) return `#heading=${place.headingNumber}`;
-  return place.answerId === null ? "" : `#answer=${place.answerId}`;
+/** The address of a search result, or of one place in it. A material opens with the excerpt highlighted. */
+export function addressOf({ kind, path }: SearchResult, found?: SearchPlace): string {
+  const quote = kind === "material" ? found?.excerpt.map(({ text }) => text).join("") : "";
+  return placeAddress(path, found?.place ?? "", quote);
 }

@@ -1,8 +1,10 @@
 /** Search results with the text around each match. Every match links to its place. */
+
 import { Link } from "@tanstack/react-router";
 import { createElement, Fragment, type ReactNode } from "react";
 import type { SearchPlace, SearchResult } from "../contract.ts";
 import { iconOf } from "../features.ts";
+import { placeLabel } from "../materials/places/place-label.ts";
 import { Icon } from "../ui/icon.tsx";
 import { labelOf, useText } from "../ui/text.ts";
 import { addressOf } from "./place-address.ts";
@@ -51,17 +53,13 @@ function soleOf({ places }: SearchResult): SearchPlace | undefined {
 
 function PlaceOf({ result, place }: { readonly result: SearchResult; readonly place: SearchPlace }) {
   const text = useText();
-  const { page, heading, answerId } = place;
+  const heading = result.kind === "material" ? place.heading?.split(" › ").at(-1) : null;
   const name =
-    page !== null
-      ? text("search.page", { page })
-      : answerId !== null
-        ? text("search.answer")
-        : result.kind === "material"
-          ? heading
-          : null;
+    place.answerId === null
+      ? [placeLabel(place.place), heading].filter(Boolean).join(" · ")
+      : text("search.answer");
   const lines = createElement(Fragment, null, ...place.excerpt.map(pieceOf));
-  if (name === null) return <p className="result-text">{lines}</p>;
+  if (name === "") return <p className="result-text">{lines}</p>;
   return (
     <p className="result-text">
       <Link to={addressOf(result, place)} className="result-place">

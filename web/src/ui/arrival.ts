@@ -6,7 +6,7 @@ export function useArrival(isThere: boolean): void {
   useEffect(() => {
     if (!isThere) return;
     const arrive = () => {
-      const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+      const target = document.getElementById(location.hash.slice(1).replace(/&.*/, ""));
       if (target === null) return;
       target.scrollIntoView({ block: "start" });
       target.focus({ preventScroll: true });

@@ -211,7 +211,7 @@ function WorkFile({ work, file, place }: WorkFileProps) {
   const download = <DownloadLink getUrl={getUrl} fileName={file.fileName} />;
   if (kind === "pdf")
     return (
-      <PdfReader title={studentName} bytes={file.bytes} getUrl={getUrl} startPage={1} onPage={ignorePage}>
+      <PdfReader title={studentName} bytes={file.bytes} getUrl={getUrl} onPage={ignorePage}>
         {download}
       </PdfReader>
     );

@@ -25,14 +25,15 @@ const ownId = /^document-[\w-]+$/;
 const imageSource = /^data:image\/(png|jpeg|gif|webp);base64,/;
 const address = /^(https?:|mailto:|#document-)/i;
 
-/** Each heading gets an id, such as `heading=3`, so that links can point to it. */
-export function DocumentHtml({ html }: { readonly html: string }) {
+/** Each heading gets an id, such as `heading=3` or `slide=3`, so that links can point to it. */
+export function DocumentHtml({ html, isSlides }: { readonly html: string; readonly isSlides: boolean }) {
   const { body } = new DOMParser().parseFromString(html, "text/html");
-  const state = { headings: 0, levelOf: headingLevels() };
+  const state = { isSlides, headings: 0, levelOf: headingLevels() };
   return createElement("div", { className: "markdown prose document" }, ...childrenOf(body, state));
 }
 
 interface State {
+  readonly isSlides: boolean;
   headings: number;
   readonly levelOf: (level: number) => number;
 }
@@ -55,7 +56,11 @@ function elementOf(node: Node, state: State): ReactNode {
   if (name === "br" || name === "hr") return createElement(name);
   const heading = /^h([1-6])$/.exec(name)?.[1];
   if (heading !== undefined) {
-    const id = `heading=${++state.headings}`;
+    // Hidden slides are left out, so the number comes from the title.
+    const id =
+      state.isSlides && name === "h2"
+        ? `slide=${Number.parseInt(node.textContent ?? "", 10)}`
+        : `heading=${++state.headings}`;
     const level = state.levelOf(Number(heading));
     return createElement(`h${level}`, { id, tabIndex: -1 }, ...childrenOf(node, state));
   }

@@ -1,18 +1,15 @@
 /** Shows an office document in the page. Its text is ready soon after the upload. */
-import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { read } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { JobProgress, useJob } from "../../job.tsx";
-import { atNode } from "../../nodes.ts";
-import { useArrival } from "../../ui/arrival.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { EmptyState, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { kindOfMaterial } from "../material/file-kind.ts";
 import { EndMark } from "../reading/end-mark.tsx";
 import { DocumentHtml } from "./document-html.tsx";
-import { bytesOf } from "./file-bytes.ts";
+import { useDocumentHtml } from "./use-document-html.ts";
 import "../messages.ts";
 import "./reader.css";
 
@@ -28,18 +25,7 @@ export function DocumentInPage({ material, onEnd, children }: DocumentInPageProp
   const { materialId, revision, title } = material;
   const found = useJob("materials.getMaterialDocument", { materialId, revision });
   const isWaiting = found.data?.state === "waiting";
-  const file = found.data?.html ?? null;
-  const getUrl = async () => {
-    const { html } = await read("materials.getMaterialDocument", { materialId, revision });
-    return html !== null && "url" in html ? atNode(String(html.url)) : "";
-  };
-  const content = useQuery({
-    queryKey: ["document", file?.sha256 ?? ""],
-    enabled: file !== null,
-    staleTime: Number.POSITIVE_INFINITY,
-    queryFn: async ({ signal }) => new TextDecoder().decode(await bytesOf(getUrl)(null, signal)),
-  });
-  useArrival(content.data !== undefined);
+  const content = useDocumentHtml({ materialId, revision }, found.data?.html ?? null);
   if (found.data === undefined)
     return (
       <div className="reader-body">
@@ -69,7 +55,7 @@ export function DocumentInPage({ material, onEnd, children }: DocumentInPageProp
                 <p className="faint">{text("document.note")}</p>
                 {found.data.isCut && <Notice>{text("document.cut")}</Notice>}
               </div>
-              <DocumentHtml html={html} />
+              <DocumentHtml html={html} isSlides={kindOfMaterial(material) === "slides"} />
               <EndMark onSeen={onEnd} />
             </>
           )}

@@ -2,16 +2,18 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
+import { decodeText, textTypeOf } from "../../../../src/base/text-kinds.ts";
 import type { MaterialFile } from "../../contract.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { useArrival } from "../../ui/arrival.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { Transcript } from "../captions/transcript.tsx";
 import type { FileKind } from "../material/file-kind.ts";
 import { Markdown } from "../pages/markdown.tsx";
 import { EndMark } from "../reading/end-mark.tsx";
 import { anotherUrl, bytesOf } from "./file-bytes.ts";
+import { TextLines } from "./text-lines.tsx";
 import "../messages.ts";
 import "./reader.css";
 
@@ -44,10 +46,8 @@ export function FileInPage({
   children,
 }: FileInPageProps) {
   const text = useText();
-  if (kind === "markdown" || kind === "text")
-    return (
-      <TextInPage file={file} isMarkdown={kind === "markdown"} title={title} getUrl={getUrl} onEnd={onEnd} />
-    );
+  if (textTypeOf(file.mediaType, file.fileName) !== null)
+    return <TextInPage file={file} title={title} getUrl={getUrl} onEnd={onEnd} />;
   if (kind === "image")
     return <ImageInPage file={file} title={title} about={about} getUrl={getUrl} onEnd={onEnd} />;
   return (
@@ -61,34 +61,28 @@ export function FileInPage({
 
 type PartProps = Required<Pick<FileInPageProps, "file" | "title" | "getUrl" | "onEnd">>;
 
-function TextInPage({
-  file,
-  isMarkdown,
-  title,
-  getUrl,
-  onEnd,
-}: PartProps & { readonly isMarkdown: boolean }) {
+function TextInPage({ file, title, getUrl, onEnd }: PartProps) {
   const text = useText();
   const isLong = file.bytes > textBytesMax;
   const content = useQuery({
     queryKey: ["file text", file.sha256],
     staleTime: Number.POSITIVE_INFINITY,
     queryFn: async ({ signal }) =>
-      new TextDecoder().decode(
-        await bytesOf(getUrl)(isLong ? { begin: 0, end: textBytesMax } : null, signal),
-      ),
+      decodeText(await bytesOf(getUrl)(isLong ? { begin: 0, end: textBytesMax } : null, signal)),
   });
-  useArrival(content.data !== undefined);
+  const type = textTypeOf(file.mediaType, file.fileName);
   return (
     <section className="reader-body" tabIndex={0} aria-label={title}>
       <Loaded of={content} lines={8}>
         {(source) => (
           <>
             {isLong && <Notice>{text("reader.tooLong")}</Notice>}
-            {isMarkdown ? (
+            {type === "text/markdown" ? (
               <Markdown source={source} hasAnchors />
+            ) : type === "text/vtt" ? (
+              <Transcript subtitles={source} />
             ) : (
-              <div className="reader-text">{source}</div>
+              <TextLines source={source} isNumbered={type !== "text/plain"} />
             )}
             <EndMark onSeen={onEnd} />
           </>

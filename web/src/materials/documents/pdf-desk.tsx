@@ -1,6 +1,8 @@
 /** The scrollable pages of a PDF. Only pages near the visible part are drawn. */
+
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { useText } from "../../ui/text.ts";
+import { moves, showCitedIn } from "../places/show-destination.ts";
 import type { Found, Hit } from "./pdf-find.ts";
 import type { PDFDocumentProxy } from "./pdf-open.ts";
 import { PdfPage } from "./pdf-page.tsx";
@@ -82,7 +84,6 @@ export function goToPage(desk: HTMLElement | null, page: number): void {
  */
 const goals = new WeakMap<HTMLElement, number>();
 const settledMs = 3_000;
-const moves = ["wheel", "touchstart", "pointerdown", "keydown"] as const;
 
 function useGoal(desk: RefObject<HTMLDivElement | null>): void {
   useLayoutEffect(() => {
@@ -104,7 +105,9 @@ function useGoal(desk: RefObject<HTMLDivElement | null>): void {
 
 function placeAt(desk: HTMLElement, page: number): void {
   const place = desk.querySelector<HTMLElement>(`[data-page="${page}"]`);
-  if (place) desk.scrollTop = place.offsetTop - gapPx;
+  if (place === null) return;
+  desk.scrollTop = place.offsetTop - gapPx;
+  showCitedIn(place);
 }
 
 /** The page a third of the way down the screen, where people are probably reading. */

@@ -63,6 +63,7 @@ export function PdfPage(props: PdfPageProps) {
   return (
     <section
       className="pdf-page"
+      id={`page=${page}`}
       data-page={page}
       aria-label={text("reader.pageLabel", { page })}
       style={{ inlineSize: width, blockSize: height, "--total-scale-factor": scale } as CSSProperties}

@@ -24,24 +24,25 @@ export interface PdfViewProps {
   readonly bytes: number;
   /** Returns a link that hasn't expired. Must be the same function for the same file. */
   readonly getUrl: () => Promise<string>;
-  /** Where to start. When it changes, the reader goes there. */
-  readonly startPage: number;
+  /** Where to start. The reader goes there again for each new object. */
+  readonly start?: { readonly page: number };
   readonly onPage: (page: number) => void;
   /** More buttons for the toolbar. */
   readonly children?: ReactNode;
 }
 
+const firstPage = { page: 1 };
 const scaleMin = 0.25;
 const scaleMax = 5;
 const zoomStep = 1.2;
 /** The space to the left and right of a page. */
 const deskMarginPx = 32;
 
-export function PdfView({ title, bytes, getUrl, startPage, onPage, children }: PdfViewProps) {
+export function PdfView({ title, bytes, getUrl, start = firstPage, onPage, children }: PdfViewProps) {
   const opened = usePdf(getUrl, bytes);
   const { pdf, size } = opened;
   const desk = useRef<HTMLDivElement>(null);
-  const [page, setPage] = useState(startPage);
+  const [page, setPage] = useState(start.page);
   const [zoom, setZoom] = useState<number | null>(null);
   const fit = useFitScale(desk, size?.width ?? null);
   const scale = zoom ?? fit;
@@ -51,7 +52,7 @@ export function PdfView({ title, bytes, getUrl, startPage, onPage, children }: P
   const [at, setAt] = useState<number | null>(null);
   const pages = pdf?.numPages ?? 0;
 
-  const reading = useRef(startPage);
+  const reading = useRef(start.page);
   const tell = useRef(onPage);
   useEffect(() => {
     tell.current = onPage;
@@ -66,9 +67,9 @@ export function PdfView({ title, bytes, getUrl, startPage, onPage, children }: P
     [pages],
   );
   useEffect(() => {
-    reading.current = startPage;
-    goToPage(desk.current, startPage);
-  }, [startPage]);
+    reading.current = start.page;
+    goToPage(desk.current, start.page);
+  }, [start]);
   useEffect(() => {
     if (pdf === null) return;
     // After opening the document again, return to the same page.

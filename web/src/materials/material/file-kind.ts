@@ -1,4 +1,5 @@
 /** Finds out the type of a file, for its icon, its label and the way it's shown. */
+import { textTypeOf } from "../../../../src/base/text-kinds.ts";
 import type { Material, MaterialFile } from "../../contract.ts";
 import type { IconName } from "../../ui/icon.tsx";
 import type { MessageKey } from "../../ui/text.ts";
@@ -21,9 +22,9 @@ export type FileKind =
 export function kindOf({ mediaType, fileName }: Pick<MaterialFile, "mediaType" | "fileName">): FileKind {
   if (mediaType === "application/pdf") return "pdf";
   if (["image/png", "image/jpeg", "image/webp", "image/gif"].includes(mediaType)) return "image";
-  if (mediaType === "text/markdown" || (mediaType === "text/plain" && /\.(md|markdown)$/i.test(fileName)))
-    return "markdown";
-  if (mediaType === "text/plain") return "text";
+  const textType = textTypeOf(mediaType, fileName);
+  if (textType === "text/html") return "document";
+  if (textType !== null) return textType === "text/markdown" ? "markdown" : "text";
   if (mediaType.startsWith("audio/")) return "audio";
   if (mediaType.startsWith("video/")) return "video";
   const ending = /\.(\w+)$/.exec(fileName)?.[1]?.toLowerCase() ?? "";

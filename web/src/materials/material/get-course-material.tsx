@@ -2,6 +2,7 @@
 
 import { useLocation, useParams } from "@tanstack/react-router";
 import { useCallback, useEffect, useRef, useState } from "react";
+import { readPlace } from "../../../../src/base/place-address.ts";
 import { CallError, read } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { isOpen } from "../../courses/course-context.ts";
@@ -21,6 +22,8 @@ import { FileInPage } from "../documents/file-in-page.tsx";
 import { PdfReader } from "../documents/pdf-reader.tsx";
 import { Markdown } from "../pages/markdown.tsx";
 import { PageInPage } from "../pages/page-in-page.tsx";
+import { useDestination } from "../places/destination.ts";
+import { useShownDestination } from "../places/show-destination.ts";
 import { ReadMark } from "../reading/read-mark.tsx";
 import { useReading } from "../reading/reading.ts";
 import { kindKey, kindOfMaterial } from "./file-kind.ts";
@@ -29,7 +32,7 @@ import { PlaceLink, places } from "./place-link.tsx";
 import "../messages.ts";
 import "../documents/reader.css";
 
-/** In the address, `#page=N` opens that page of a PDF, and `?revision=N` an earlier revision. */
+/** In the address, the part after `#` opens a place (see `placeAddress`), and `?revision=N` an earlier revision. */
 export function MaterialPage() {
   const { materialId = "" } = useParams({ strict: false });
   const revision = useLocation({ select: ({ searchStr }) => revisionIn(searchStr) });
@@ -70,12 +73,14 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
   const [page, turnTo] = usePageInAddress(
     kind === "pdf" && material.myReading?.readAt === null ? left : null,
   );
-  const [startPage, setStartPage] = useState(page);
+  const reader = useRef<HTMLElement>(null);
+  const destination = useDestination();
+  useShownDestination(reader, destination);
+  const { place } = destination;
+  const [start, setStart] = useState({ page });
   useEffect(() => {
-    const follow = () => setStartPage(pageInAddress() ?? 1);
-    addEventListener("hashchange", follow);
-    return () => removeEventListener("hashchange", follow);
-  }, []);
+    if (place?.kind === "page") setStart({ page: Math.max(1, place.number) });
+  }, [place]);
   const getUrl = useCallback(
     async () => atNode((await read("materials.getCourseMaterial", { materialId, revision })).url),
     [materialId, revision],
@@ -88,7 +93,7 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
   const isPdf = kind === "pdf";
   const about = isPdf ? { materialId, page } : { materialId };
   return (
-    <article className="reader">
+    <article ref={reader} className="reader">
       <header className="reader-head">
         <PlaceLink look="quiet" icon="back" href={places.contents(courseId)}>
           {course.data?.title ?? text("reader.back")}
@@ -126,13 +131,14 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
       ) : kind === "page" ? (
         <PageInPage material={material} onEnd={reading.finished} />
       ) : file === null ? null : isPdf ? (
-        <PdfReader title={title} bytes={file.bytes} getUrl={getUrl} startPage={startPage} onPage={onPage} />
+        <PdfReader title={title} bytes={file.bytes} getUrl={getUrl} start={start} onPage={onPage} />
       ) : kind === "audio" || kind === "video" ? (
         <MediaPlayer
           material={material}
           isVideo={kind === "video"}
           getUrl={getUrl}
           startAt={left ?? 0}
+          place={place}
           onPlace={reading.at}
           onEnd={reading.finished}
         />
@@ -244,8 +250,8 @@ export function DownloadLink({ getUrl, fileName }: DownloadLinkProps) {
 }
 
 function pageInAddress(): number | null {
-  const found = /^#page=(\d+)/.exec(location.hash)?.[1];
-  return found === undefined ? null : Math.max(1, Number.parseInt(found, 10));
+  const place = readPlace(location.hash.slice(1));
+  return place?.kind === "page" ? Math.max(1, place.number) : null;
 }
 
 /** Browsers limit how often the address can change, so wait until people stop turning pages. */
@@ -259,6 +265,8 @@ function usePageInAddress(left: number | null): readonly [number, (page: number)
   useEffect(() => {
     if (!isTurned.current) return;
     timer.current = setTimeout(() => {
+      // Keeps the quote in the address.
+      if (pageInAddress() === page) return;
       const address = `${location.pathname}${location.search}#page=${page}`;
       // Use the browser's own method, so that the router doesn't see a new page.
       History.prototype.replaceState.call(history, history.state, "", address);

@@ -1,6 +1,9 @@
 /** Plays audio and video with captions and adjustable speed, from where people left off. */
+
 import { useQueries, useQuery } from "@tanstack/react-query";
-import { type KeyboardEvent, useRef, useState } from "react";
+import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import type { Place } from "../../../../src/base/place-address.ts";
+import { decodeText } from "../../../../src/base/text-kinds.ts";
 import { read } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { Loaded } from "../../frame/loaded.tsx";
@@ -8,7 +11,8 @@ import { atNode } from "../../nodes.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { anotherUrl } from "../documents/file-bytes.ts";
+import { Transcript } from "../captions/transcript.tsx";
+import { anotherUrl, bytesOf } from "../documents/file-bytes.ts";
 import "../messages.ts";
 import "../documents/reader.css";
 
@@ -52,11 +56,13 @@ export interface MediaPlayerProps {
   readonly isVideo: boolean;
   readonly getUrl: () => Promise<string>;
   readonly startAt: number;
+  /** The place in the address. Its time counts instead of `startAt`. */
+  readonly place: Place | null;
   readonly onPlace: (second: number) => void;
   readonly onEnd: () => void;
 }
 
-export function MediaPlayer({ material, isVideo, getUrl, startAt, onPlace, onEnd }: MediaPlayerProps) {
+export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace, onEnd }: MediaPlayerProps) {
   const text = useText();
   const { materialId, revision, title, captions } = material;
   const [speed, setSpeed] = useState<Speed>("1");
@@ -69,13 +75,32 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, onPlace, onEnd
     queryFn: ({ signal }) => anotherUrl(getUrl, attempt, signal),
     staleTime: Number.POSITIVE_INFINITY,
   });
+  const captionsUrl = async (captionId: string) =>
+    atNode((await read("materials.getCaptions", { materialId, captionId })).url);
   const tracks = useQueries({
     queries: captions.map(({ captionId }) => ({
       queryKey: ["captions address", captionId],
       staleTime: Number.POSITIVE_INFINITY,
-      queryFn: async () => atNode((await read("materials.getCaptions", { materialId, captionId })).url),
+      queryFn: () => captionsUrl(captionId),
     })),
   });
+  const shownId = captions[0]?.captionId ?? "";
+  const subtitles = useQuery({
+    queryKey: ["captions text", shownId],
+    enabled: shownId !== "",
+    staleTime: Number.POSITIVE_INFINITY,
+    queryFn: async ({ signal }) => decodeText(await bytesOf(() => captionsUrl(shownId))(null, signal)),
+  });
+  useEffect(() => {
+    if (place?.kind !== "time") return;
+    position.current = place.number;
+    if (player.current) player.current.currentTime = place.number;
+  }, [place]);
+  function playFrom(second: number) {
+    if (player.current === null) return;
+    player.current.currentTime = second;
+    void player.current.play().catch(() => {});
+  }
   const Recording = isVideo ? "video" : "audio";
   function choose(next: Speed) {
     setSpeed(next);
@@ -112,8 +137,8 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, onPlace, onEnd
             preload="metadata"
             aria-label={title}
             onLoadedMetadata={({ currentTarget }) => {
-              if (position.current > 0 && position.current < currentTarget.duration - 5)
-                currentTarget.currentTime = position.current;
+              const wasFinished = place === null && position.current >= currentTarget.duration - 5;
+              if (position.current > 0 && !wasFinished) currentTarget.currentTime = position.current;
               currentTarget.playbackRate = Number(speed);
               if (attempt > 0) void currentTarget.play().catch(() => {});
             }}
@@ -141,6 +166,11 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, onPlace, onEnd
           </Recording>
         )}
       </Loaded>
+      {subtitles.data !== undefined && (
+        <section className="transcript" aria-label={text("media.transcript")}>
+          <Transcript subtitles={subtitles.data} onPlay={playFrom} />
+        </section>
+      )}
       <div className="media-controls">
         <Select
           label={text("media.speed")}

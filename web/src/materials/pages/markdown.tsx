@@ -1,199 +1,121 @@
 /**
- * Renders Markdown as React elements, never as HTML. Supports headings, paragraphs, lists, quotes, code, tables, rules,
- * emphasis, links and uploaded images. Everything else appears as typed.
+ * Renders Markdown as React elements, never as HTML: for materials, posts and the tutor's answers. It only shows
+ * pictures that are stored in Lyceum, because loading one from elsewhere would tell a stranger what is on the page.
  */
-import { createContext, Fragment, type ReactNode, useContext } from "react";
-import { PatientImage } from "../material/patient-image.tsx";
+import type { Token, Tokens } from "marked";
+import { createElement, Fragment, type ReactNode, useMemo } from "react";
+import { Formula } from "./formula.tsx";
 import { headingLevels } from "./heading-levels.ts";
+import { MarkdownImage } from "./markdown-image.tsx";
+import { type MarkdownToken, tokensOf } from "./markdown-tokens.ts";
 import "../materials.css";
 
 export interface MarkdownProps {
   readonly source: string;
   /** Gives each heading an id, such as `heading=3`, so that links can point to it. */
   readonly hasAnchors?: boolean;
-  /** Returns the address of an image by its id, for `![description](image:ID)`. Without it, images are hidden. */
+  /** Returns the address of an image by its id, for `![description](image:ID)`. */
   readonly imageUrl?: (id: string) => string | null;
+  /** Returns what to show for `[3]`, or undefined to leave it as typed. */
+  readonly reference?: (number: number) => ReactNode;
 }
 
-export function Markdown({ source, hasAnchors = false, imageUrl = noImage }: MarkdownProps) {
-  const lines = source.replaceAll("\r\n", "\n").split("\n");
-  return (
-    <ImageUrls value={imageUrl}>
-      <div className="markdown prose">{blocksOf(lines, 0, hasAnchors)}</div>
-    </ImageUrls>
-  );
-}
+type Setting = MarkdownProps & { readonly levelOf: (depth: number) => number };
 
-const noImage = () => null;
-const ImageUrls = createContext<(id: string) => string | null>(noImage);
-
-function MarkdownImage({ id, alt }: { readonly id: string; readonly alt: string }) {
-  const url = useContext(ImageUrls)(id);
-  // If an image is missing, its description is shown instead.
-  return url === null ? <em>{alt}</em> : <PatientImage className="markdown-image" src={url} alt={alt} />;
-}
-
-const listItem = /^(\s{0,3})([-*+]|\d{1,9}[.)])\s+(.*)$/;
-const tableRule = /^\s*(?:\|\s*)?:?-+:?\s*(\|\s*:?-+:?\s*)*(?:\|\s*)?$/;
-/** Deeper lists and quotes appear as typed. */
-const depthMax = 8;
-
-function blocksOf(lines: readonly string[], depth = 0, hasAnchors = false): ReactNode[] {
-  const blocks: ReactNode[] = [];
-  let at = 0;
-  let headings = 0;
+export function Markdown(props: MarkdownProps) {
+  const tokens = useMemo(() => tokensOf(props.source), [props.source]);
   // A text that fills the page must not skip heading levels. Elsewhere, its headings go below those around it.
-  const levelOf = hasAnchors ? headingLevels() : (level: number) => Math.min(level + 1, 6);
-  const takeWhile = (fits: (line: string) => boolean) => {
-    const from = at;
-    while (at < lines.length && fits(lines[at] ?? "")) at++;
-    return lines.slice(from, at);
-  };
-  while (at < lines.length) {
-    const line = lines[at] ?? "";
-    const key = at;
-    const heading = /^(#{1,6})\s+(.*)$/.exec(line);
-    const fence = /^\s{0,3}(`{3,}|~{3,})/.exec(line)?.[1];
-    if (line.trim() === "") at++;
-    else if (fence) {
-      at++;
-      const code = takeWhile((each) => !each.trim().startsWith(fence));
-      at++;
-      blocks.push(<pre key={key}>{code.join("\n")}</pre>);
-    } else if (heading) {
-      at++;
-      const Level = `h${levelOf((heading[1] ?? "#").length)}` as "h2";
-      const anchor = hasAnchors ? { id: `heading=${++headings}`, tabIndex: -1 } : {};
-      blocks.push(
-        <Level key={key} {...anchor}>
-          {inline((heading[2] ?? "").trimEnd().replace(/(?<!\S)#+$/, ""))}
-        </Level>,
-      );
-    } else if (/^\s{0,3}([-*_])(\s*\1){2,}\s*$/.test(line)) {
-      at++;
-      blocks.push(<hr key={key} />);
-    } else if (line.startsWith(">") && depth < depthMax) {
-      const quoted = takeWhile((each) => each.startsWith(">")).map((each) => each.replace(/^> ?/, ""));
-      blocks.push(<blockquote key={key}>{blocksOf(quoted, depth + 1)}</blockquote>);
-    } else if (line.includes("|") && tableRule.test(lines[at + 1] ?? "")) {
-      at += 2;
-      blocks.push(<MarkdownTable key={key} head={line} rows={takeWhile((each) => each.includes("|"))} />);
-    } else if (listItem.test(line) && depth < depthMax) {
-      blocks.push(
-        listOf(
-          takeWhile((each) => listItem.test(each) || /^\s{2,}\S/.test(each)),
-          key,
-          depth,
-        ),
-      );
-    } else {
-      const from = at++;
-      takeWhile(
-        (each) => each.trim() !== "" && !/^(#{1,6}\s|>|\s{0,3}(```|~~~))/.test(each) && !listItem.test(each),
-      );
-      blocks.push(<p key={key}>{inline(lines.slice(from, at).join("\n"))}</p>);
+  const levelOf = props.hasAnchors ? headingLevels() : (depth: number) => Math.min(depth + 1, 6);
+  return <div className="markdown prose">{nodesOf(tokens, { ...props, levelOf })}</div>;
+}
+
+/** Tokens never move, so their index is a safe key. */
+function nodesOf(tokens: readonly Token[], setting: Setting): ReactNode {
+  return tokens.map((token, at) => <Fragment key={at}>{nodeOf(token as MarkdownToken, setting)}</Fragment>);
+}
+
+/** Other kinds of links could run code. */
+const safeAddress = /^(https?:|mailto:|\/(?![/\\\s])|#)/i;
+
+function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
+  const inner = "tokens" in token && token.tokens ? nodesOf(token.tokens, setting) : null;
+  switch (token.type) {
+    case "section":
+    case "heading": {
+      const anchor =
+        setting.hasAnchors && "number" in token ? { id: `heading=${token.number}`, tabIndex: -1 } : null;
+      return createElement(`h${setting.levelOf(token.depth)}`, anchor, inner);
     }
+    case "paragraph":
+      return <p>{inner}</p>;
+    case "strong":
+      // Students write `__init__` without backticks.
+      return /^__\w+__$/.test(token.raw) ? token.raw : <strong>{inner}</strong>;
+    case "blockquote":
+    case "em":
+    case "del":
+    case "hr":
+    case "br":
+      return createElement(token.type, null, inner);
+    case "list":
+      return createElement(
+        token.ordered ? "ol" : "ul",
+        token.ordered ? { start: token.start } : {},
+        nodesOf(token.items, setting),
+      );
+    case "list_item":
+      return <li>{inner}</li>;
+    case "checkbox":
+      return token.checked ? "☑ " : "☐ ";
+    case "code":
+      return <pre dir="ltr">{token.text}</pre>;
+    case "codespan":
+      return <code>{token.text}</code>;
+    case "table":
+      return tableOf(token, setting);
+    case "link":
+      return safeAddress.test(token.href) ? (
+        <a href={token.href} rel="noreferrer">
+          {inner}
+        </a>
+      ) : (
+        token.raw
+      );
+    case "image":
+      return <MarkdownImage address={token.href} alt={token.text} imageUrl={setting.imageUrl} />;
+    case "formula":
+      return <Formula tex={token.tex} isBlock={token.isBlock} />;
+    case "reference":
+      return setting.reference?.(token.number) ?? token.raw;
+    case "space":
+      return null;
+    case "def":
+      // "[1]: Smith" is more often a footnote than the definition of a link.
+      return safeAddress.test(token.href) && !/^\^?\d+$/.test(token.tag) ? null : <p>{token.raw.trim()}</p>;
+    default:
+      return inner ?? token.text;
   }
-  return blocks;
 }
 
-function listOf(lines: readonly string[], key: number, depth: number): ReactNode {
-  const first = listItem.exec(lines[0] ?? "");
-  const ordered = /\d/.test(first?.[2] ?? "");
-  const indent = (first?.[1] ?? "").length;
-  const items: string[][] = [];
-  for (const line of lines) {
-    const match = listItem.exec(line);
-    if (match && (match[1] ?? "").length <= indent) items.push([match[3] ?? ""]);
-    else items.at(-1)?.push(line.replace(/^\s{1,4}/, ""));
-  }
-  // Items never move, so their index is a safe key.
-  const shown = items.map((item, place) => <li key={place}>{blocksOf(item, depth + 1)}</li>);
-  return ordered ? (
-    <ol key={key} start={Number.parseInt(first?.[2] ?? "1", 10)}>
-      {shown}
-    </ol>
-  ) : (
-    <ul key={key}>{shown}</ul>
-  );
-}
-
-function MarkdownTable({ head, rows }: { readonly head: string; readonly rows: readonly string[] }) {
-  const titles = cellsOf(head);
+function tableOf({ header, rows }: Tokens.Table, setting: Setting): ReactNode {
+  const cellOf = (cell: Tokens.TableCell, key: number) =>
+    createElement(
+      cell.header && cell.text !== "" ? "th" : "td",
+      { key, style: { textAlign: cell.align ?? undefined } },
+      nodesOf(cell.tokens, setting),
+    );
   return (
-    <div className="table-frame">
+    <div className="table-frame" tabIndex={0}>
       <table className="markdown-table">
         <thead>
-          <tr>
-            {titles.map((title, column) => (
-              // Columns never move.
-              <th key={column} scope="col">
-                {inline(title)}
-              </th>
-            ))}
-          </tr>
+          <tr>{header.map(cellOf)}</tr>
         </thead>
         <tbody>
-          {rows.map((row, place) => (
-            // Rows never move.
-            <tr key={place}>
-              {cellsOf(row).map((cell, column) => (
-                // Columns never move.
-                <td key={column}>{inline(cell)}</td>
-              ))}
-            </tr>
+          {rows.map((row, at) => (
+            <tr key={at}>{row.map(cellOf)}</tr>
           ))}
         </tbody>
       </table>
     </div>
-  );
-}
-
-function cellsOf(row: string): string[] {
-  const inner = row.trim().replace(/^\||(?<!\\)\|$/g, "");
-  return inner.split(/(?<!\\)\|/).map((cell) => cell.trim().replaceAll("\\|", "|"));
-}
-
-/** Each part stops at the next mark of its kind, so that a text full of marks can't stop the page. */
-const spans =
-  /(?<!`)(`+)([^`]+)\1(?!`)|\*\*([^*]+(?:\*[^*]+)*)\*\*|\*([^*\s][^*]*)\*|\b_([^_\s][^_]*)_\b|!\[([^[\]]*)\]\(image:([\w-]+)\)|\[([^[\]]+)\]\(([^()\s]+(?:\([^()\s]*\)[^()\s]*)*)\)|(https?:\/\/[^\s<>)]+)/gs;
-
-function inline(source: string): ReactNode {
-  const parts: ReactNode[] = [];
-  let from = 0;
-  for (const match of source.matchAll(spans)) {
-    parts.push(source.slice(from, match.index));
-    from = match.index + match[0].length;
-    parts.push(<Fragment key={match.index}>{spanOf(match)}</Fragment>);
-  }
-  parts.push(source.slice(from));
-  return parts;
-}
-
-function spanOf([
-  whole,
-  ,
-  code,
-  strong,
-  starred,
-  scored,
-  alt,
-  image,
-  label,
-  target,
-  bare,
-]: RegExpMatchArray): ReactNode {
-  if (code !== undefined) return <code>{code}</code>;
-  if (strong !== undefined) return <strong>{inline(strong)}</strong>;
-  const emphasis = starred ?? scored;
-  if (emphasis !== undefined) return <em>{inline(emphasis)}</em>;
-  if (image !== undefined) return <MarkdownImage id={image} alt={alt ?? ""} />;
-  const address = target ?? bare ?? "";
-  // Other kinds of links could run code.
-  if (!/^(https?:|mailto:|\/(?!\/)|#)/i.test(address)) return whole;
-  return (
-    <a href={address} rel="noreferrer">
-      {label ?? bare}
-    </a>
   );
 }

@@ -2,11 +2,11 @@
 import type { Material } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { atNode } from "../../nodes.ts";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { EndMark } from "../reading/end-mark.tsx";
 import { Markdown } from "./markdown.tsx";
+import { imageUrlOf } from "./markdown-image.tsx";
 import "../messages.ts";
 import "../documents/reader.css";
 
@@ -22,7 +22,7 @@ export function PageInPage({ material, onEnd }: { readonly material: Material; r
             <EmptyState icon="book" title={text("page.empty")} />
           ) : (
             <>
-              <Markdown source={source} imageUrl={imageUrlOf(images)} />
+              <Markdown source={source} hasAnchors imageUrl={imageUrlOf(images)} />
               <EndMark onSeen={onEnd} />
             </>
           )
@@ -30,14 +30,4 @@ export function PageInPage({ material, onEnd }: { readonly material: Material; r
       </Loaded>
     </section>
   );
-}
-
-type Images = readonly { readonly imageId: string; readonly file: object }[];
-
-/** Returns null for unknown ids. */
-export function imageUrlOf(images: Images): (id: string) => string | null {
-  const urls = new Map(
-    images.map(({ imageId, file }) => [imageId, "url" in file ? atNode(String(file.url)) : null]),
-  );
-  return (id) => urls.get(id) ?? null;
 }

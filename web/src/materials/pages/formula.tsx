@@ -1,0 +1,28 @@
+/** A formula in TeX. It appears as typed until the library has loaded, and if it has a mistake. */
+import { useEffect, useRef } from "react";
+
+/** Longer formulas can be wider than a phone, so they scroll. */
+const shortLettersMax = 40;
+
+export function Formula({ tex, isBlock }: { readonly tex: string; readonly isBlock: boolean }) {
+  const holder = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    const element = holder.current;
+    if (element === null) return;
+    let isOver = false;
+    element.textContent = tex;
+    import("./draw-formula.ts")
+      .then(({ drawFormula }) => isOver || element.replaceChildren(...drawFormula(tex, isBlock)))
+      .catch(() => {});
+    return () => {
+      isOver = true;
+    };
+  }, [tex, isBlock]);
+  return (
+    <span
+      ref={holder}
+      className="formula"
+      tabIndex={isBlock || tex.length > shortLettersMax ? 0 : undefined}
+    />
+  );
+}

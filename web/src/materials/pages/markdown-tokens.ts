@@ -1,0 +1,103 @@
+/** Reads Markdown with marked, plus formulas and references. HTML isn't recognized, so it appears as typed. */
+import { Lexer, Marked, type MarkedToken } from "marked";
+import { markdownBlocks } from "../../../../src/base/markdown-blocks.ts";
+import { formulaPattern } from "../../../../src/base/plain-text.ts";
+
+export type MarkdownToken =
+  | MarkedToken
+  | { type: "formula"; raw: string; tex: string; isBlock: boolean }
+  | { type: "reference"; raw: string; number: number }
+  /** A heading that links can point to. */
+  | { type: "section"; raw: string; number: number; depth: number; tokens: MarkedToken[] };
+
+/** Language models also write `\(…\)` and `\[…\]`. */
+const formula = new RegExp(
+  `^(?:${formulaPattern.source}|${/\\\(.{1,500}?\\\)|\\\[\s[\s\S]{1,2000}?\s\\\]/.source})`,
+);
+const notRecognized = () => undefined;
+
+const { defaults } = new Marked({
+  tokenizer: { html: notRecognized, tag: notRecognized },
+  extensions: [
+    {
+      name: "formula",
+      level: "inline",
+      start: (source) => source.indexOf("$"),
+      tokenizer(source) {
+        const raw = formula.exec(source)?.[0];
+        if (raw === undefined) return undefined;
+        const marks = /^\$[^$]/.test(raw) ? 1 : 2;
+        return {
+          type: "formula",
+          raw,
+          tex: raw.slice(marks, -marks),
+          isBlock: /^.[$[]/.test(raw) && marks === 2,
+        };
+      },
+    },
+    {
+      name: "reference",
+      level: "inline",
+      tokenizer(source) {
+        const found = /^\[(\d{1,3})\](?!\()/.exec(source);
+        return found === null ? undefined : { type: "reference", raw: found[0], number: Number(found[1]) };
+      },
+    },
+  ],
+});
+
+/** After this, the rest of a text appears as typed. */
+const readingMsMax = 2_000;
+/** marked gets at most this much at once, so that we can check the time in between. */
+const runLettersMax = 8_000;
+
+/** marked takes minutes for thousands of marks or spaces in one place, and anyone can post such a text. */
+function isTame(source: string): boolean {
+  const marks = source.match(/[*_~[(<`\\]/g)?.length ?? 0;
+  return (
+    marks * source.length < 2_000_000 &&
+    !/^(?:[ \t]*(?:>|[-+*][ \t]|\d+[.)][ \t])){12}|\s{200}|(?<!\S)\S{2500}/m.test(source)
+  );
+}
+
+/** The blocks of a text. Those that could freeze the page are left as typed. */
+export function tokensOf(markdown: string): MarkdownToken[] {
+  const deadline = performance.now() + readingMsMax;
+  const blocks = [...markdownBlocks(markdown)];
+  const definitions = blocks
+    .filter(({ source }) => /^\[[^\]]+\]: /.test(source))
+    .map(({ source }) => source)
+    .join("\n\n");
+  // One lexer for all, because links can be defined anywhere.
+  const lexer = new Lexer(defaults);
+  if (isTame(definitions)) lexer.lex(definitions).splice(0);
+  const tokens: MarkdownToken[] = [];
+  let run = "";
+  let headings = 0;
+  const endRun = () => {
+    if (run !== "") tokens.push(...(lexer.lex(run).splice(0) as MarkedToken[]));
+    run = "";
+  };
+  for (const block of blocks) {
+    const { source: raw } = block;
+    const isRead =
+      performance.now() < deadline && (block.kind === "table" ? raw.split("\n") : [raw]).every(isTame);
+    // Indented code belongs to the list above it.
+    if (isRead && block.kind !== "heading" && (block.kind !== "code" || /^\s/.test(raw))) {
+      if (run.length > runLettersMax) endRun();
+      // A line of a formula could be taken for a list.
+      run += `${/^\$\$[^$]+\$\$$/.test(raw) ? raw.replaceAll("\n", " ") : raw}\n\n`;
+      continue;
+    }
+    endRun();
+    const typed: MarkedToken[] = [{ type: "text", raw, text: raw }];
+    if (block.kind === "code") tokens.push({ type: "code", raw, text: block.code });
+    else if (block.kind !== "heading") tokens.push({ type: "paragraph", raw, text: raw, tokens: typed });
+    else {
+      const title = isRead ? (lexer.inlineTokens(block.title) as MarkedToken[]) : typed;
+      tokens.push({ type: "section", raw, number: ++headings, depth: block.level, tokens: title });
+    }
+  }
+  endRun();
+  return tokens;
+}

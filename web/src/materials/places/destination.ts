@@ -1,0 +1,28 @@
+/** Where the address says to go in the open material. */
+import { useRouter } from "@tanstack/react-router";
+import { useEffect, useState } from "react";
+import { type Place, readPlace, readQuote } from "../../../../src/base/place-address.ts";
+
+export interface Destination {
+  readonly place: Place | null;
+  /** The text to highlight. Can be empty. */
+  readonly quote: string;
+}
+
+const destinationOf = (fragment: string): Destination => ({
+  place: readPlace(fragment),
+  quote: readQuote(fragment),
+});
+
+/** A new object each time people follow a link, so that the same citation brings them back after they scrolled away. */
+export function useDestination(): Destination {
+  const router = useRouter();
+  const [destination, setDestination] = useState(() => destinationOf(location.hash.slice(1)));
+  useEffect(() => {
+    const { pathname } = location;
+    return router.subscribe("onBeforeLoad", ({ toLocation }) => {
+      if (toLocation.pathname === pathname) setDestination(destinationOf(toLocation.hash));
+    });
+  }, [router]);
+  return destination;
+}
