@@ -12,6 +12,7 @@ import { examine } from "./commands/doctor.ts";
 import { openNode } from "./compose.ts";
 import { type Config, ConfigError, readConfig } from "./settings/config.ts";
 import { dataPathsOf } from "./settings/data-paths.ts";
+import { withoutModel } from "./testing/environment.ts";
 
 async function folderFor(t: TestContext): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-key-"));
@@ -46,7 +47,7 @@ for (const engine of ["sqlite", "postgres"] as const) {
         ...{ data: folder, "http-port": "0", "grpc-port": "0" },
         ...(database === null ? {} : { "database-url": database.url }),
       },
-      environment: {},
+      environment: withoutModel,
       file: null,
     });
     const { masterKey } = dataPathsOf(config);

@@ -521,6 +521,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       search: { text: "cell" },
       rebuildIndex: {},
       findSimilar: { courseId, text: "Why are cells small?" },
+      getCourseIndex: { courseId, kind: "material" },
       getIndexState: {},
     },
     system: {

@@ -16,6 +16,7 @@ import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { unreadableFiles } from "../lifecycle/service-user.ts";
 import { foreignKey, readMasterKey } from "../master-key.ts";
+import { embedderFinding } from "../open-embedder.ts";
 import { type Config, describeConfig, type Provenance } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { sizeText } from "./progress.ts";
@@ -72,6 +73,7 @@ export async function examine(config: Config): Promise<Finding[]> {
     ...unreadableFiles(config).map((message) => ({ level: "error" as const, message })),
     ...(await certificateFindings(config)),
     ...(await clusterFindings(paths.cluster, Date.now())),
+    await embedderFinding(config),
     await portFinding("HTTP", config.host, config.httpPort, runs),
     await portFinding("gRPC", config.host, config.grpcPort, runs),
     ...(existsSync(paths.clusterNote)

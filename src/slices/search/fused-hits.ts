@@ -6,8 +6,8 @@ import { termsOf } from "#engines/text-index/words.ts";
 import { type Ranked, rank, type SearchEngines } from "./rank.ts";
 
 const rankedMax = 100;
-/** Results without all the words need this share of the best score. */
-const scoreShareMin = 0.35;
+/** What is found by meaning needs this share of the best score. */
+const scoreShareMin = 0.45;
 
 export async function fusedHits(
   engines: SearchEngines,
@@ -35,7 +35,8 @@ export async function fusedHits(
   const cosineMin = await cosineMinOf(engines.embedder, ranked.corrected ?? words, ranked);
   const scoreMin = scoreShareMin * (ranked.entries[0]?.score ?? 0);
   const near = ranked.entries.filter(
-    ({ score, hasWords, cosine }) => score >= scoreMin && (hasWords || (cosine ?? 0) >= cosineMin),
+    ({ score, hasWords, cosine }) =>
+      (hasWords && !isFound) || (score >= scoreMin && (cosine ?? 0) >= cosineMin),
   );
   const scores = new Map(ranked.entries.map(({ entryId, score }) => [entryId, score]));
   // People who type one word want to see it. In a sentence, the meaning matters more.

@@ -23,9 +23,23 @@ export const getIndexState = operation({
         .int()
         .meta({ description: "The number of files whose text couldn't be read. Their titles can be found." }),
       bytes: z.int().meta({ description: "The size of the index." }),
+      entriesWithoutVector: z
+        .int()
+        .meta({ description: "The number of texts that can't be found by meaning yet." }),
+      model: z
+        .string()
+        .nullable()
+        .meta({ description: "The name of the embedding model. Null if it's turned off." }),
+      modelProblem: z.string().nullable().meta({
+        description: "Why the model doesn't work, and what to do. Until then, only words are found.",
+      }),
     })
     .meta({ id: "IndexState" }),
   policy: hasRole("admin"),
-  prepare: async ({ textIndex }) => ({ position: textIndex.knownPosition, ...(await textIndex.status()) }),
+  recheckMs: () => 5_000,
+  async prepare({ textIndex, embedder }) {
+    const { model, problem: modelProblem } = await embedder.status();
+    return { position: textIndex.knownPosition, ...(await textIndex.status()), model, modelProblem };
+  },
   handle: async ({ db, facts }) => ({ ...facts, feedPosition: await eventLogEnd(db) }),
 });

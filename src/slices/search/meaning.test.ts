@@ -94,6 +94,26 @@ test("a withdrawn material is gone at once, also from passages that were already
   assert(!(await ask("moon tides")).passages.some(({ sourceId }) => sourceId === materialId));
 });
 
+test("instructors see how far each file is", async () => {
+  const sourceId = await addFile("Winds", "Warm air rises.");
+  const stateNow = async () => {
+    type Index = {
+      sources: { sourceId: string; state: string; percent: number | null; problem: string | null }[];
+    };
+    const input = { courseId, kind: "material" };
+    const { sources } = await must<Index>(people.instructor.token, "search.getCourseIndex", input);
+    const source = sources.find((each) => each.sourceId === sourceId);
+    return [source?.state, source?.percent ?? source?.problem];
+  };
+  assert.deepEqual(await stateNow(), ["waiting", null]);
+  await settle();
+  assert.deepEqual(await stateNow(), ["meaning", null]);
+  await kernel.services.textIndex.textsToEmbed("another model", 1);
+  assert.deepEqual(await stateNow(), ["words", 0]);
+  await settle();
+  assert.deepEqual(await stateNow(), ["meaning", null]);
+});
+
 test("a question goes before work in the background, and any text gets a vector", async () => {
   const background = embedder.embed(["", "\ud800\0", "word ".repeat(20_000)], "index");
   const first = await Promise.race([background, embedder.embed(["first"], "question")]);
@@ -104,7 +124,8 @@ test("on a processor without the needed instructions, word search goes on and ad
   process.kill(present((await embedder.status()).processId, "the model runs"), "SIGILL");
   const { passages, relevance } = await ask("sunlight");
   assert.deepEqual([passages[0]?.title, relevance], ["Plants", null]);
-  assert.match((await embedder.status()).problem ?? "", /processor/);
+  const state = await must<{ modelProblem: string }>(people.admin.token, "search.getIndexState", {});
+  assert.match(state.modelProblem, /processor/);
 });
 
 test("the model is tried again later, restarts after a crash, and ends when it's idle", async () => {

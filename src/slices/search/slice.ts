@@ -3,6 +3,7 @@ import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { embedPassages } from "./embed-passages.ts";
 import { findSimilar } from "./find-similar.ts";
+import { getCourseIndex } from "./get-course-index.ts";
 import { getIndexState } from "./get-index-state.ts";
 import { indexEvents } from "./index-events.ts";
 import { readFiles, readScans } from "./read-files.ts";
@@ -13,7 +14,7 @@ export const searchSlice = {
   name: "search",
   grpcService: "SearchService",
   summary: "Search in everything that you can see.",
-  operations: [search, findSimilar, getIndexState, rebuildIndex],
+  operations: [search, findSimilar, getCourseIndex, getIndexState, rebuildIndex],
   migrations: [],
   tables: {},
   subscribers: [indexEvents],

@@ -4,6 +4,7 @@ import { useState } from "react";
 import type { ClusterState } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { IndexState } from "../search/get-index-state.tsx";
 import { CheckFiles } from "../system/check-files.tsx";
 import { SystemPath } from "../system/system-path.tsx";
 import { Button } from "../ui/button.tsx";
@@ -51,6 +52,7 @@ export function ClusterPage() {
             )
           }
         </Loaded>
+        {cluster.data !== undefined && <IndexState />}
         {cluster.data !== undefined && <CheckFiles />}
       </div>
       <AddNodeDialog isOpen={isAdding} onClose={() => setAdding(false)} />

@@ -11,7 +11,9 @@ export const headStarts = [
     pages("materials.listPlacedAssignments", { courseId }),
     read("materials.listActivities", { courseId }),
     read("courses.getCourse", { courseId }).then(({ mayTeach }) =>
-      mayTeach ? null : read("materials.listRecentReading", { courseId, limit: 1 }),
+      mayTeach
+        ? read("search.getCourseIndex", { courseId, kind: "material" })
+        : read("materials.listRecentReading", { courseId, limit: 1 }),
     ),
     import("./contents/get-course-contents.tsx"),
   ]),

@@ -5,15 +5,21 @@ export const scaleBytes = 4;
 export const lanes = 16;
 
 export const paddedLength = (vector: Float32Array) => Math.ceil(vector.length / lanes) * lanes;
-export const largestOf = (vector: Float32Array) =>
-  vector.reduce((most, each) => Math.max(most, Math.abs(each)), 1e-9);
+
+/** The size of the largest number. Never 0, so that one can divide by it. */
+export function largestOf(vector: Float32Array): number {
+  let largest = 1e-9;
+  for (let at = 0; at < vector.length; at++) largest = Math.max(largest, Math.abs(vector[at] ?? 0));
+  return largest;
+}
 
 /** The stored form of a vector: its scale, then one byte for each number. */
 export function packVector(vector: Float32Array): Uint8Array {
   const packed = new Int8Array(scaleBytes + paddedLength(vector));
   const scale = largestOf(vector) / 127;
   new DataView(packed.buffer).setFloat32(0, scale, true);
-  for (let at = 0; at < vector.length; at++) packed[scaleBytes + at] = Math.round((vector[at] ?? 0) / scale);
+  for (let at = 0; at < vector.length; at++)
+    packed[scaleBytes + at] = Math.floor((vector[at] ?? 0) / scale + 0.5);
   return new Uint8Array(packed.buffer);
 }
 

@@ -2,6 +2,7 @@
 import { plainText } from "../../../../src/base/plain-text.ts";
 import type { Material } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
+import { IndexingProblem, IndexingState } from "../../search/get-course-index.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Badge, bytesText, dateTimeText } from "../../ui/pieces.tsx";
@@ -53,7 +54,15 @@ export function MaterialRow({ material, mayTeach, moves, onDialog }: MaterialRow
         {material.description !== "" && (
           <p className="soft material-about">{plainText(material.description)}</p>
         )}
-        {isLocked ? <LockReasons material={material} /> : <p className="faint number">{facts.join(" · ")}</p>}
+        {isLocked ? (
+          <LockReasons material={material} />
+        ) : (
+          <p className="faint number">
+            {facts.join(" · ")}
+            {mayTeach && <IndexingState material={material} separator=" · " />}
+          </p>
+        )}
+        {mayTeach && <IndexingProblem material={material} />}
         {release !== null && <ReleaseFacts release={release} />}
       </div>
       {mayTeach && <Menu label={text("actionsFor", { name: title })} actions={actions} />}

@@ -11,6 +11,7 @@ import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useMe } from "../../frame/me.ts";
 import { atNode } from "../../nodes.ts";
+import { IndexingProblem, IndexingState } from "../../search/get-course-index.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -68,6 +69,7 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
   const isOpenCourse = useIsOpen();
   const kind = kindOfMaterial(material);
   const isLocked = locks.length > 0;
+  const showsIndexing = course.data?.mayTeach === true && revision === material.latestRevision;
   const reading = useReading({ materialId, revision, isKept: !isLocked && view === null && isOpenCourse });
   const [left] = useState(material.myReading?.place ?? null);
   const [page, turnTo] = usePageInAddress(
@@ -102,6 +104,8 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
           <PageTitle title={title} />
           {state === "draft" && <Badge tone="warm">{text("materials.draft")}</Badge>}
           {state === "scheduled" && <Badge tone="warm">{text("materials.scheduled")}</Badge>}
+          {showsIndexing && <IndexingState material={material} />}
+          {showsIndexing && <IndexingProblem material={material} />}
         </div>
         <div className="row reader-actions">
           {!isLocked && view === null && (
