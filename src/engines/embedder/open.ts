@@ -25,6 +25,8 @@ export interface EmbedderOptions {
 export const idleMs = { question: 600_000, passage: 600_000, index: 10_000 } as const;
 export const restMs = 300_000;
 const waitingMax = 1_000;
+/** In a crowd, an answer by words alone is better than a later one. */
+const waitMsMax = 15_000;
 const cachedMax = 4_000;
 /** More than any text has, so that cutting a text before it's sent loses nothing. */
 const lettersPerToken = 12;
@@ -32,6 +34,7 @@ const lettersPerToken = 12;
 interface Task {
   readonly call: ModelCall;
   readonly use: EmbeddingUse;
+  readonly askedAt: number;
   readonly resolve: (outcome: Outcome | null) => void;
 }
 
@@ -101,7 +104,10 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
     isWorking = true;
     cancelEnd();
     for (let task = next(); task !== undefined; task = next()) {
-      task.resolve(await run(task.call).catch((error: unknown) => fail(`The model can't start (${error}).`)));
+      const isLate = task.use !== "index" && clock.monotonic() - task.askedAt > waitMsMax;
+      task.resolve(
+        isLate ? null : await run(task.call).catch((error) => fail(`The model can't start (${error}).`)),
+      );
       neededUntil = Math.max(neededUntil, clock.monotonic() + idleMs[task.use]);
     }
     cancelEnd = clock.after(neededUntil - clock.monotonic(), () => void end());
@@ -110,7 +116,7 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
 
   function ask(call: ModelCall, use: EmbeddingUse): Promise<Outcome | null> {
     return new Promise((resolve) => {
-      waiting[use].push({ call, use, resolve });
+      waiting[use].push({ call, use, askedAt: clock.monotonic(), resolve });
       if (!isWorking) void work();
     });
   }

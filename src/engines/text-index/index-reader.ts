@@ -44,7 +44,12 @@ export function createIndexReader(database: DatabaseSync) {
       const source = allowed?.get(`${kind} ${sourceId}`);
       return allowed === undefined || (source !== undefined && (source.versions?.includes(sha256) ?? true));
     };
-    return Iterator.from(table.iterate(match)).map(hitOf).filter(isAllowed).take(question.limit).toArray();
+    const hits: IndexHit[] = [];
+    for (const row of table.iterate(match)) {
+      const hit = hitOf(row);
+      if (isAllowed(hit) && hits.push(hit) >= question.limit) break;
+    }
+    return hits;
   }
 
   return {

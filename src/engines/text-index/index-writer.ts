@@ -80,7 +80,7 @@ export function createIndexWriter(database: DatabaseSync) {
   ): void {
     const { length, english, weight, terms } = analyze(entry);
     const origin = [kind, sourceId, part, entry.place, sha256];
-    const forRanking = [textKeyOf(entry, part), length, english, weight, terms];
+    const forRanking = [textKeyOf(entry), length, english, weight, terms];
     const values = [...origin, ...forRanking, ...textColumns(entry), audience];
     const { lastInsertRowid } = run(
       `insert into entries values (null${", ?".repeat(values.length)})`,

@@ -64,6 +64,8 @@ export interface QueuedFile extends Source, IndexedFile {
 /** Every file is `waiting` first. It is `scanning` when its text is in the index and its scanned pages aren't yet. */
 export type FileQueue = "waiting" | "scanning";
 
+export type FileState = FileQueue | "read" | "failed";
+
 export interface FileOutcome {
   readonly problem: string | null;
   readonly retryAt: number | null;
@@ -167,8 +169,7 @@ export interface NewVector {
 export interface SourceProgress extends Pick<IndexStatus, "entries" | "entriesWithoutVector"> {
   readonly file: {
     readonly sha256: string;
-    /** Whether it has been read, or has failed for good. */
-    readonly isSettled: boolean;
+    readonly state: FileState;
     readonly problem: string | null;
     readonly entries: number;
   } | null;
@@ -211,8 +212,9 @@ export interface TextIndex {
   neighbors(entry: EntryAddress): Promise<Neighbors>;
   /** Null for a source that isn't in the index yet. */
   progress(sources: readonly Source[]): Promise<readonly (SourceProgress | null)[]>;
-  /** Texts without a vector. Courses take turns. If the model has changed, all vectors are deleted first. */
+  /** Texts without a vector from this model. Courses take turns. */
   textsToEmbed(modelId: string, limit: number): Promise<readonly TextToEmbed[]>;
+  /** The first vectors from a new model delete all others. */
   addVectors(modelId: string, vectors: readonly NewVector[]): Promise<void>;
   /** The heading and the text around the words for each entry. Deleted entries are left out. */
   excerpts(

@@ -38,13 +38,12 @@ export function hitOf(row: Row): IndexHit {
   };
 }
 
-/** The text that an entry's vector is made from. A file with headings keeps its vectors when it's renamed. */
-export function embeddedText(entry: IndexEntry, part: string): string {
-  const context = part === filePart && entry.heading !== "" ? entry.heading : contextOf(entry);
-  return `${context}\n${entry.body}`.trim();
+/** The text that an entry's vector is made from. */
+export function embeddedText(entry: IndexEntry): string {
+  return `${contextOf(entry)}\n${entry.body}`.trim();
 }
 
 /** Entries with the same key share one vector. */
-export function textKeyOf(entry: IndexEntry, part: string): string {
-  return hash("sha256", embeddedText(entry, part), "base64url").slice(0, 22);
+export function textKeyOf(entry: IndexEntry): string {
+  return hash("sha256", embeddedText(entry), "base64url").slice(0, 22);
 }

@@ -1,6 +1,6 @@
 /** The calls of the searching thread that are about whole sources. */
 import type { DatabaseSync } from "node:sqlite";
-import type { Source, SourceProgress, TextQuestion } from "./port.ts";
+import type { FileState, Source, SourceProgress, TextQuestion } from "./port.ts";
 
 export function createSourceReader(database: DatabaseSync) {
   const ofKinds = "($kinds is null or kind in (select value from json_each($kinds))) limit $limit";
@@ -33,7 +33,7 @@ export function createSourceReader(database: DatabaseSync) {
         if (row === undefined) return null;
         const file = {
           sha256: String(row.sha256),
-          isSettled: row.state === "read" || row.state === "failed",
+          state: row.state as FileState,
           problem: row.problem === null ? null : String(row.problem),
           entries: Number(row.file_entries),
         };

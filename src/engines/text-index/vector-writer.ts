@@ -21,25 +21,23 @@ export function createVectorWriter(database: DatabaseSync, { run, all }: Stateme
     run(`update sources set revision = ${newRevision}`);
   }
 
+  /** The newest first, so that a new page doesn't wait for a whole book. */
+  function nextTurn(limit: number) {
+    lastTurn = String(turnAfter(lastTurn) ?? turnAfter("") ?? "");
+    const waiting = "select * from unembedded join entries on id = entry_id where turn = ?";
+    return all(`${waiting} order by entry_id desc limit ?`, lastTurn, limit);
+  }
+
   return {
     textsToEmbed(modelId: string, limit: number): TextToEmbed[] {
-      if (!isCurrent(modelId)) inTransaction(database, () => changeModel(modelId));
-      lastTurn = String(turnAfter(lastTurn) ?? turnAfter("") ?? "");
-      // The newest first, so that a new page doesn't wait for a whole book.
-      const rows = all(
-        `select text_key, part, place, title, heading, body, written
-         from unembedded join entries on id = entry_id where turn = ? order by entry_id desc limit ?`,
-        lastTurn,
-        limit,
-      );
-      const texts = new Map(
-        rows.map((row) => [row.text_key, embeddedText(writtenEntry(row), String(row.part))]),
-      );
-      return Array.from(texts, ([key, text]) => ({ textKey: String(key), text }));
+      const rows = isCurrent(modelId) ? nextTurn(limit) : all("select * from entries limit ?", limit);
+      const texts = new Map(rows.map((row) => [String(row.text_key), embeddedText(writtenEntry(row))]));
+      return Array.from(texts, ([textKey, text]) => ({ textKey, text }));
     },
     addVectors(modelId: string, vectors: readonly NewVector[]): void {
-      if (!isCurrent(modelId)) return;
       inTransaction(database, () => {
+        // Only now, so that trying a model that doesn't work costs no vectors.
+        if (!isCurrent(modelId)) changeModel(modelId);
         // The text may have been deleted in the meantime.
         for (const { textKey, vector } of vectors)
           run(

@@ -9,10 +9,10 @@ import { operation } from "./tables.ts";
 const SourceState = z
   .object({
     sourceId: z.string().meta({ description: "The id of the material or other thing." }),
-    state: z.enum(["waiting", "words", "meaning", "no_text", "failed"]).meta({
+    state: z.enum(["waiting", "scanning", "words", "meaning", "no_text", "failed"]).meta({
       id: "IndexingState",
       description:
-        "`waiting` to be read, found by its `words`, or by its `meaning` too. A file with `no_text`, or one that `failed`, is found by its title.",
+        "`waiting` to be read, `scanning` pages that are pictures, found by its `words`, or by its `meaning` too. A file with `no_text`, or one that `failed`, is found by its title.",
     }),
     percent: z.int().nullable().meta({
       description: "How much can be found by meaning, while that is being prepared. Otherwise null.",
@@ -30,7 +30,9 @@ export const getCourseIndex = operation({
   input: z.strictObject({ courseId: courseIdField, kind: ResultKind }),
   output: z.object({ sources: z.array(SourceState) }),
   recheckMs: ({ sources }) =>
-    sources.some(({ state, percent }) => state === "waiting" || percent !== null) ? 2_000 : null,
+    sources.some(({ state, percent }) => state === "waiting" || state === "scanning" || percent !== null)
+      ? 2_000
+      : null,
   policy: teachesCourse,
   async prepare(context) {
     const { input, read, textIndex, embedder, slices } = context;
@@ -62,7 +64,8 @@ function stateOf(
   if (progress === null) return { state: "waiting" };
   const { file, entries, entriesWithoutVector } = progress;
   if (sha256 !== "") {
-    if (file?.sha256 !== sha256 || !file.isSettled) return { state: "waiting" };
+    if (file?.sha256 !== sha256 || file.state === "waiting") return { state: "waiting" };
+    if (file.state === "scanning") return { state: "scanning" };
     if (file.problem !== null) return { state: "failed", problem: file.problem };
     if (file.entries === 0) return { state: "no_text" };
   }

@@ -108,7 +108,7 @@ test("instructors see how far each file is", async () => {
   assert.deepEqual(await stateNow(), ["waiting", null]);
   await settle();
   assert.deepEqual(await stateNow(), ["meaning", null]);
-  await kernel.services.textIndex.textsToEmbed("another model", 1);
+  await kernel.services.textIndex.addVectors("another model", []);
   assert.deepEqual(await stateNow(), ["words", 0]);
   await settle();
   assert.deepEqual(await stateNow(), ["meaning", null]);

@@ -10,7 +10,7 @@ export const headStarts = [
     pages("materials.getCourseContents", { courseId }),
     pages("materials.listPlacedAssignments", { courseId }),
     read("materials.listActivities", { courseId }),
-    read("courses.getCourse", { courseId }).then(({ mayTeach }) =>
+    read("courses.getCourse", { courseId }).then(async ({ mayTeach }) =>
       mayTeach
         ? read("search.getCourseIndex", { courseId, kind: "material" })
         : read("materials.listRecentReading", { courseId, limit: 1 }),

@@ -133,9 +133,12 @@ function scoreMeaning({ segments, starts, weights }: Rows, vector: Float32Array 
   return { cosines, best, median, missing, embedded };
 }
 
-/** English prose has ten times this share, and even slides and code have more. A few terms prove nothing. */
+/** Sources vote, and long ones have no more say, so that one large table of numbers doesn't decide. */
 function isEnglish(segments: readonly Segment[]): boolean {
-  return sumOf(segments.map(({ english, length }) => english - 0.015 * length)) > -1;
+  const votes = (some: readonly Segment[]) =>
+    sumOf(some.map(({ length }) => (length < 60 ? 0 : Math.min(length, 500))));
+  // English prose has ten times this share, and even slides and code have more.
+  return votes(segments.filter(({ english, length }) => english > 0.015 * length)) >= votes(segments) / 4;
 }
 
 /** Where the `count` largest values above 0 are, the largest first. */

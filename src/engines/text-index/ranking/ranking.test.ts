@@ -79,7 +79,7 @@ test("both scans give the true cosine, and none for a missing vector", () => {
 
 test("courses take turns, and copies, edits and rebuilds reuse their vectors", async () => {
   await fill(note("a", ["a1", "a2", "a3"]), note("b", ["b1"], "two"));
-  assert.deepEqual(await embedAll(), ["a3", "b1", "a2", "a1"]);
+  assert.deepEqual(await embedAll(), ["a1", "a3", "b1", "a2"]);
   await index.apply([note("copy", ["b1"]), note("a", ["a1", "edited"])], 2);
   assert.deepEqual(await embedAll(), ["edited"]);
   await fill(note("a", ["a1", "a2"]));
@@ -89,6 +89,8 @@ test("courses take turns, and copies, edits and rebuilds reuse their vectors", a
 test("after a change of model, words are found until the new vectors are there", async () => {
   await fill(note("a", ["moon", "sun"]));
   await embedAll();
+  await index.textsToEmbed("one that never works", 1);
+  assert.deepEqual(await embedAll(), []);
   const during = await rank("moon", "second");
   assert.deepEqual([during.entries[0]?.body, during.relevance, during.isIndexing], ["moon", null, true]);
   assert.equal((await embedAll("second")).length, 2);
