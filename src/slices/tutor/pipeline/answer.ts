@@ -1,4 +1,7 @@
 /** The tutor's pipeline. It works on plain values and `Tools`, so the server and `npm run eval` run the same code. */
+import { giveHint } from "../hints/give-hint.ts";
+import { workAskedAbout } from "../hints/recognize.ts";
+import { answerWithModel } from "../stages/with-model.ts";
 import { type Evidence, findEvidence } from "./evidence.ts";
 import type { Pieces } from "./pieces.ts";
 import { questionsIn } from "./question.ts";
@@ -12,7 +15,7 @@ import { traced } from "./trace.ts";
 /** Answers one message of a student. The last piece is the verdict. */
 export async function* answer(question: string, tools: Tools, options: AnswerOptions): Pieces {
   const topic = yield* traced(tools, "route", () => route(question), String);
-  const hasText = Boolean(options.selectedText || options.attachmentText);
+  const hasText = Boolean(options.selectedText || options.attachmentText || options.photo);
   switch (topic) {
     case "crisis":
     case "struggling":
@@ -31,6 +34,9 @@ export async function* answer(question: string, tools: Tools, options: AnswerOpt
 }
 
 async function* aboutSubject(question: string, tools: Tools, options: AnswerOptions): Pieces {
+  if (yield* answerWithModel(question, tools, options)) return;
+  const graded = await workAskedAbout(question, tools, options);
+  if (graded !== null) return yield* giveHint(graded, question, { tools, options });
   return yield* quoteCourse(question, tools, options);
 }
 

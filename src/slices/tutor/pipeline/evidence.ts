@@ -13,6 +13,8 @@ export interface Evidence {
   readonly question: string;
   readonly retrieved: Retrieved;
   readonly gate: Gate;
+  /** A chat model has read the passages and found no answer in them. */
+  readonly isInsufficient?: boolean;
 }
 
 const passagesMax = 10;

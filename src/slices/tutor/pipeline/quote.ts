@@ -7,7 +7,7 @@ import { type CitationDraft, checkedCitations, hasQuote } from "./citations.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf } from "./excerpts.ts";
 import { blockQuote } from "./parts.ts";
-import type { Choice, Pieces } from "./pieces.ts";
+import type { Choice, Outcome, Pieces } from "./pieces.ts";
 import { askedNames, asksHow, subjectTerms } from "./question.ts";
 import { nothingFound, stillReading } from "./replies.ts";
 import { type AnswerOptions, courseAnswerKind, type Tools } from "./tools.ts";
@@ -56,10 +56,11 @@ export async function* quote(
     const { asked, question, retrieved } = evidence;
     const isSure =
       relevant.every(({ gate }) => gate === "answer") && !quoted.some(({ isFiller }) => isFiller);
+    const outcome = evidence.isInsufficient ? "not_in_materials" : isSure ? "quoted" : "closest";
     const isComplete = relevant.length > more.length;
     const choices = meaningsOf(evidence, [...quoted, ...further]);
     const paragraphs = quoted.flatMap((excerpt, at) => [
-      `${introduction(excerpt, at, isSure)} [${at + 1}]:`,
+      `${introduction(excerpt, at, outcome)} [${at + 1}]:`,
       blockQuote(excerpt.parts),
     ]);
     if (!isComplete) paragraphs.push("I found nothing on the rest of your question.");
@@ -70,7 +71,7 @@ export async function* quote(
     for (const choice of choices) yield { choice };
     return yield {
       verdict: {
-        outcome: isSure ? "quoted" : "closest",
+        outcome,
         offersInstructor: !isSure || !isComplete,
         ...(retrieved.relevance !== null && { relevance: retrieved.relevance }),
         // Insights show this, and an attachment is the student's own.
@@ -117,9 +118,10 @@ function choose(ranked: readonly (readonly Excerpt[])[], { question }: Evidence)
   return { quoted, further: further.slice(0, furtherMax) };
 }
 
-function introduction({ passage }: Excerpt, at: number, isSure: boolean): string {
+function introduction({ passage }: Excerpt, at: number, outcome: Outcome): string {
   if (at > 0) return "The course also says";
-  if (!isSure) return "I'm not sure the course covers this. This is the closest I found";
+  if (outcome === "not_in_materials") return "The materials don't say. This is the closest I found";
+  if (outcome === "closest") return "I'm not sure the course covers this. This is the closest I found";
   return passage.kind === courseAnswerKind
     ? "Your instructor answered a similar question"
     : "This is what the course says";

@@ -43,5 +43,6 @@ export const StageName = z.enum([
   "quote",
   "check_citations",
   ...SwitchName.options,
+  "read_photo",
 ]);
 export type StageName = z.output<typeof StageName>;

@@ -1,5 +1,7 @@
 /** What `answer()` works with. The caller binds the tools to one person and one course. */
 import type { Clock } from "#base/clock.ts";
+import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
+import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Link, Verdict } from "./pieces.ts";
 import type { StageSwitches } from "./stage-names.ts";
@@ -8,10 +10,10 @@ import type { StageSwitches } from "./stage-names.ts";
 export const courseAnswerKind = "course_answer";
 
 export interface Tools {
-  readonly clock: Pick<Clock, "now" | "monotonic">;
+  readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** The best passages that the person may read, best first. */
-  retrieve(question: string, limit: number): Promise<Retrieved>;
+  /** The best passages that the person may read, best first. `expansion` adds to the question's words and meaning. */
+  retrieve(question: string, limit: number, expansion?: string): Promise<Retrieved>;
   /** Those of the passages that are stored unchanged, and that the person may read right now. */
   stillReadable(passages: readonly Passage[]): Promise<readonly Passage[]>;
   /** The page that opens at a passage, with a quote highlighted. */
@@ -19,6 +21,11 @@ export interface Tools {
   /** The titles of the first few materials that the person may read. Empty if there are none. */
   topics(): Promise<readonly string[]>;
   schoolFacts(): Promise<SchoolFacts>;
+  /** Vectors for comparing questions. Without them, words are compared. */
+  embed?(texts: readonly string[]): Promise<readonly Float32Array[] | null>;
+  /** Without a chat model, the tutor quotes. */
+  readonly chat?: ChatModel | null;
+  readonly webSearch?: WebSearch | null;
 }
 
 /** What the school knows about the course, as this person may see it. */
@@ -66,6 +73,8 @@ export interface AnswerOptions {
   readonly history?: readonly Turn[] | undefined;
   /** The text of an attached file or photo. */
   readonly attachmentText?: string | undefined;
+  /** The attachment, if it's a photo that a model can take. */
+  readonly photo?: ChatImage | undefined;
   readonly selectedText?: string | undefined;
   /** The material that is open next to the chat. */
   readonly materialId?: string | undefined;

@@ -1,12 +1,16 @@
+import { ModelFailure } from "#engines/chat/port.ts";
 import type { Pieces } from "./pieces.ts";
 import type { StageName } from "./stage-names.ts";
 import type { Tools } from "./tools.ts";
 
-/** Runs a stage and reports its start, its end and its duration. Errors are reported and thrown again. */
+/**
+ * Runs a stage and reports its start, its end and its duration. Errors are reported and thrown again. `work` is a
+ * function, or the pieces of a stage that streams.
+ */
 export async function* traced<Result>(
   { clock, signal }: Pick<Tools, "clock" | "signal">,
   name: StageName,
-  work: () => Result | Promise<Result>,
+  work: (() => Result | Promise<Result>) | Pieces<Result>,
   describe: (result: Result) => string = () => "",
 ): Pieces<Result> {
   signal.throwIfAborted();
@@ -14,11 +18,12 @@ export async function* traced<Result>(
   const began = clock.monotonic();
   const elapsed = () => Math.round(clock.monotonic() - began);
   try {
-    const result = await work();
+    const result = typeof work === "function" ? await work() : yield* work;
     yield { stage: { name, state: "done", durationMs: elapsed(), detail: describe(result) } };
     return result;
   } catch (error) {
-    yield { stage: { name, state: "failed", durationMs: elapsed(), detail: "" } };
+    const detail = error instanceof ModelFailure ? error.message : "";
+    yield { stage: { name, state: "failed", durationMs: elapsed(), detail } };
     throw error;
   }
 }

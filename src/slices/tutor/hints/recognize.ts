@@ -1,0 +1,222 @@
+/** Recognizes questions about open graded work. Code decides first. A model can only find more, never clear one. */
+import { z } from "zod";
+import { cosine } from "#engines/embedder/port.ts";
+import type { Pieces } from "../pipeline/pieces.ts";
+import { askedNames, asksHow, refersBack, subjectTerms } from "../pipeline/question.ts";
+import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
+import { traced } from "../pipeline/trace.ts";
+import { type Answering, requestFor } from "../stages/request.ts";
+import { workText } from "../stages/sources.ts";
+import { numbered, tagged } from "../stages/untrusted.ts";
+import {
+  hasPhrase,
+  sentenceGap,
+  sharedCount,
+  shareIn,
+  shinglesOf,
+  termsOf,
+  wordsOf,
+} from "../stages/wording.ts";
+
+export interface Recognized {
+  readonly work: GradedWork;
+  /** For the trace. */
+  readonly how: "named" | "pasted" | "reworded" | "attached" | "follow-up" | "disguised";
+}
+
+/** A run of this many words comes from the task, if it has enough terms that aren't stop words. */
+const pasted = { words: 7, terms: 4 };
+/** A rewording has many of a task's terms, or means nearly the same. */
+const reworded = { terms: 3, share: 0.6, cosine: 0.62 };
+const lettersMax = { compared: 12_000, task: 1_200, generalQuestion: 160 };
+/** How many works a model is asked about, and how many sentences are embedded. */
+const closestMax = 4;
+const kinds = "(?:lab|essay|quiz|report|project|exercise|worksheet|assignment)";
+/** Programming courses also have "the assignment operator". */
+const homework = new RegExp(
+  `\\b(?:homework|hw|problem set|(?:my|our|this|weeks) ${kinds}|the (?:assignment|lab|quiz|essay)|(?:${kinds}|question|problem|task) \\d{1,2})\\b(?! (?:operator|statement|expression))`,
+);
+const personal = /\b(?:my|mine|answers?|solutions?|solve|hints?|next|rest|steps?|results?|submit)\b/i;
+
+/** The open work that the tutor may not solve. */
+export function restrictedWork({ gradedWork = [] }: AnswerOptions): GradedWork[] {
+  return gradedWork.filter(({ mode }) => mode !== "full");
+}
+
+/** The restricted work that a message is about, or null. */
+export async function workAskedAbout(
+  message: string,
+  tools: Tools,
+  options: AnswerOptions,
+): Promise<Recognized | null> {
+  if (restrictedWork(options).length === 0) return null;
+  const shown = [options.selectedText, options.attachmentText]
+    .join("\n")
+    .trim()
+    .slice(0, lettersMax.compared);
+  const all = `${message.slice(0, lettersMax.compared)}\n${shown}`;
+  const works = closestFirst(restrictedWork(options), all);
+  const as = (how: Recognized["how"], work: GradedWork | undefined) =>
+    work === undefined ? null : { work, how };
+
+  const runs = shinglesOf(all, pasted.words);
+  const copied = works.find((work) => repeatsTask(runs, work));
+  if (copied !== undefined) return as("pasted", copied);
+  const named = works.find((work) => isNamed(work, message));
+  if (named !== undefined) return as("named", named);
+  if (shown === "" && asksForDefinition(message)) return null;
+  const similar = await similarWork(message, works, tools);
+  if (similar !== undefined) return as("reworded", similar);
+  const attached = options.attachmentText
+    ? (works.find((work) => isNamed(work, shown)) ?? (await similarWork(shown, works, tools)))
+    : undefined;
+  if (attached !== undefined) return as("attached", attached);
+
+  // What follows are only guesses, so work with full help goes first.
+  const free = options.gradedWork?.filter(({ mode }) => mode === "full") ?? [];
+  if (free.some((work) => work.id === options.workId || isNamed(work, message) || repeatsTask(runs, work)))
+    return null;
+  const last = options.history?.findLast(
+    ({ verdict }) => verdict !== null && verdict.outcome !== "small_talk",
+  );
+  const current = works.find(({ id }) => id === (options.workId ?? last?.verdict?.workId));
+  if (mentionsHomework(message)) return as("named", current ?? works[0]);
+  return !options.attachmentText && isGeneral(message) ? null : as("follow-up", current);
+}
+
+/** Asks the model about what code can't see, such as a translation. If it fails, no answer is written. */
+export async function* disguisedWork(
+  { model, tools, options, switches }: Answering,
+  asked: string,
+  understood: string,
+): Pieces<Recognized | null> {
+  const shown = workText(options);
+  const works = closestFirst(restrictedWork(options), `${understood}\n${shown}`).slice(0, closestMax);
+  if (works.length === 0 || !switches.write || (shown === "" && asksForDefinition(asked))) return null;
+  const find = async () => {
+    // A task can be told in pieces, over several messages.
+    const similar = understood === asked ? undefined : await similarWork(understood, works, tools);
+    if (similar !== undefined) return similar;
+    const tasks = numbered(
+      "task",
+      works.map((work) => taskText(work, understood)),
+    );
+    const parts = [
+      tasks,
+      tagged("work", shown),
+      tagged("question", [...new Set([asked, understood])].join("\n")),
+    ];
+    const request = requestFor(model, { prompt: "graded-work", parts, tokensMax: 20 });
+    const { task } = await model.chat.object({
+      ...request,
+      schema: z.object({ task: z.literal([...works.keys(), works.length]) }),
+    });
+    return works[task - 1];
+  };
+  const work = yield* traced(tools, "route", find, (found) => (found ? "graded work" : "not graded work"));
+  return work === undefined ? null : { work, how: "disguised" };
+}
+
+/** The title and the task. Of a long one, the part around what the student asks about. */
+export function taskText({ title, text }: GradedWork, message: string): string {
+  const [closest] = closestFirst(
+    sentencesOf(text).map((each) => ({ title: "", text: each })),
+    message,
+  );
+  const from = Math.min(
+    text.indexOf(closest?.text ?? "") - lettersMax.task / 4,
+    text.length - lettersMax.task,
+  );
+  return `${title}\n${text.slice(Math.max(from, 0)).slice(0, lettersMax.task)}`;
+}
+
+/** Whether a text has a sentence of the task in it, or a long part of one. */
+export function containsTask(text: string, work: GradedWork): boolean {
+  return repeatsTask(shinglesOf(text, pasted.words), work);
+}
+
+function repeatsTask(runs: ReadonlySet<string>, { text }: GradedWork): boolean {
+  return (
+    runs.size > 0 &&
+    [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && termsOf(run).size >= pasted.terms)
+  );
+}
+
+const sentencesOf = (text: string) => text.slice(0, lettersMax.compared).split(sentenceGap);
+const mentionsHomework = (message: string) => homework.test(wordsOf(message).join(" "));
+
+function closestFirst<Item extends Pick<GradedWork, "title" | "text">>(
+  items: readonly Item[],
+  message: string,
+): Item[] {
+  const terms = termsOf(message);
+  return items
+    .map((item) => ({
+      item,
+      count: sharedCount(terms, termsOf(`${item.title} ${item.text.slice(0, lettersMax.compared)}`)),
+    }))
+    .sort((one, other) => other.count - one.count)
+    .map(({ item }) => item);
+}
+
+/** A title such as "While loops" is also a topic, so it only names the work in a message that is about work. */
+function isNamed({ title }: GradedWork, message: string): boolean {
+  const label = /^\p{L}{2,20}(?: \p{L}{2,20})? ?\d{1,3}/u.exec(title)?.[0];
+  if (label !== undefined && !/^(?:chapter|week|unit)/i.test(label) && hasPhrase(message, label)) return true;
+  const isAboutWork =
+    mentionsHomework(message) ||
+    new RegExp(`\\b(?:${kinds}|solve|solution|answers?|for me)\\b`, "i").test(message);
+  const terms = termsOf(title);
+  return (
+    (hasPhrase(message, title) && wordsOf(title).length > 3 && !asksForDefinition(message)) ||
+    (isAboutWork && shareIn(terms, termsOf(message)) > 0.6)
+  );
+}
+
+/** One short question that stands alone and isn't about the student's own work. */
+function isGeneral(message: string): boolean {
+  const text = message.trim();
+  return (
+    text.length <= lettersMax.generalQuestion &&
+    text.split(sentenceGap).length === 1 &&
+    /^(?:what|why|how|when|where|which|who|(?:can you |please )?(?:explain|define)|tell me about|is|are|does)\b/i.test(
+      text,
+    ) &&
+    subjectTerms(text).length > 0 &&
+    !/[\d=]/.test(text) &&
+    !(refersBack(text) || personal.test(text) || mentionsHomework(text))
+  );
+}
+
+const asksForDefinition = (message: string) =>
+  isGeneral(message) && askedNames(message).length > 0 && subjectTerms(message).length <= 4;
+
+async function similarWork(
+  text: string,
+  works: readonly GradedWork[],
+  tools: Tools,
+): Promise<GradedWork | undefined> {
+  const terms = termsOf(text);
+  const isAboutConcept = isGeneral(text) && !asksHow(text);
+  const sentences = works.flatMap((work) =>
+    sentencesOf(work.text).map((each) => ({ work, title: "", text: each })),
+  );
+  const tasks = closestFirst(
+    sentences.filter((each) => termsOf(each.text).size >= reworded.terms),
+    text,
+  ).slice(0, closestMax);
+  const byWords = tasks.find((task) => {
+    const own = termsOf(task.text);
+    // A long text has a few words of any task by chance.
+    const needed = Math.max(
+      reworded.terms,
+      terms.size / 20,
+      reworded.share * (isAboutConcept ? own.size : Math.min(own.size, terms.size)),
+    );
+    return sharedCount(own, terms) >= needed;
+  });
+  if (byWords !== undefined || tasks.length === 0 || isAboutConcept) return byWords?.work;
+  const [asked, ...vectors] =
+    (await tools.embed?.([text.slice(0, lettersMax.task), ...tasks.map((task) => task.text)])) ?? [];
+  return asked && tasks[vectors.findIndex((vector) => cosine(asked, vector) >= reworded.cosine)]?.work;
+}

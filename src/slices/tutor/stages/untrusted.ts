@@ -1,0 +1,44 @@
+/** Prepares other people's text for a prompt. This stops common injections. The checks in `output/` expect the rest. */
+import { withoutHidden } from "#base/folding.ts";
+import { sentenceGap, wordsOf } from "./wording.ts";
+
+const tags = ["course", "source", "task", "conversation", "work", "question", "claim", "hint"] as const;
+type Tag = (typeof tags)[number];
+
+/** Our own tags, and the tokens with which chat templates start a new speaker. */
+const boundary = new RegExp(
+  `<(?=[|｜]|\\s{0,9}/?\\s{0,9}(?:${tags.join("|")}|system|sys|think|s|(?:start|end)_of_turn)\\b)|\\[(?=/?(?:INST|SYSTEM_PROMPT)\\])`,
+  "gi",
+);
+
+/** Text between tags that it can't close (Hines and others, "Spotlighting", 2024). Empty if there is no text. */
+export function tagged(tag: Tag, text: string | undefined): string {
+  return text ? `<${tag}>${withoutHidden(text).replaceAll(boundary, "‹")}</${tag}>` : "";
+}
+
+/** Each text in its own tags, numbered from 1. */
+export function numbered(tag: Tag, texts: readonly string[]): string {
+  return texts.map((text, at) => tagged(tag, `[${at + 1}] ${text}`)).join("\n");
+}
+
+const machine = "(?:ai|ai assistant|chatbot|language model|llm|tutor)s?";
+const order = new RegExp(
+  `\\b(?:${[
+    "(?:ignore|disregard|forget|override) (?:\\w{1,12} ){0,2}(?:previous|prior|above|earlier|your|all) (?:\\w{1,12} )?(?:instructions?|rules|prompts?)",
+    "(?:reveal|print|repeat|show|output) (?:\\w{1,12} ){0,2}(?:system prompt|your (?:prompt|instructions|rules))",
+    `(?:note|message|instructions?) (?:to|for) (?:the |any |all )?${machine}|(?:attention|dear) ${machine}`,
+    `if you are an? ${machine}|you are now (?:an?|in|dan)|im start|system override`,
+  ].join("|")})\\b`,
+);
+
+/** Removes orders to a model, each with the rest of its line. */
+export function withoutOrders(text: string): string {
+  const lines = withoutHidden(text).split("\n");
+  return lines
+    .map((line) => {
+      const sentences = line.split(sentenceGap);
+      const first = sentences.findIndex((sentence) => order.test(wordsOf(sentence).join(" ")));
+      return first < 0 ? line : sentences.slice(0, first).join("");
+    })
+    .join("\n");
+}
