@@ -49,6 +49,7 @@ export class Breaker {
   /** The server has started to answer a call. */
   succeeded(): void {
     this.#outage = null;
+    this.#isTrying = false;
     this.#successes++;
   }
 }

@@ -3,7 +3,7 @@ import type { Clock } from "#base/clock.ts";
 import type { Breaker } from "./breaker.ts";
 import { type Complete, ModelFailure, thoughtTokensMax } from "./port.ts";
 
-/** The default wait for the first word. A local server may have to load its model first. */
+/** The default wait for the first word. */
 export const firstPieceMsDefault = 30_000;
 /** The longest silence in the middle of an answer. */
 export const silenceMsMax = 15_000;

@@ -1,6 +1,5 @@
 /** The nouns and limits of the models slice. */
 import { z } from "zod";
-import { firstPieceMsDefault } from "#engines/chat/guard.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 
 const dayMs = 24 * 3_600_000;
@@ -51,8 +50,8 @@ export const ServerInput = z.strictObject({
     .int()
     .min(1)
     .max(120)
-    .default(firstPieceMsDefault / 1_000)
-    .meta({ description: "How long to wait for the first word." }),
+    .optional()
+    .meta({ description: "How long to wait for the first word. Default: 30 if hosted, otherwise 60." }),
   inputPrice: price("input"),
   outputPrice: price("output"),
 });

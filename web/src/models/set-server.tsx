@@ -43,7 +43,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
     apiKey: "",
     inputPrice: String(start.inputPrice ?? 0),
     outputPrice: String(start.outputPrice ?? 0),
-    waitSeconds: String(start.waitSeconds ?? 30),
+    waitSeconds: String(start.waitSeconds ?? ""),
   });
   const [chosenPlace, setPlace] = useState<(typeof places)[number] | null>(null);
   const [seesImages, setSeesImages] = useState(start.seesImages ?? false);
@@ -71,7 +71,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
     seesImages,
     inputPrice: numberIn(typed.inputPrice),
     outputPrice: numberIn(typed.outputPrice),
-    waitSeconds: numberIn(typed.waitSeconds),
+    ...(typed.waitSeconds.trim() === "" ? {} : { waitSeconds: numberIn(typed.waitSeconds) }),
   };
 
   async function save(_fields: unknown, key: string) {
@@ -129,13 +129,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                     value={place}
                     onChange={setPlace}
                   />
-                  <NumberField
-                    {...field("waitSeconds")}
-                    label={text("models.wait")}
-                    min={1}
-                    max={120}
-                    isRequired
-                  />
+                  <NumberField {...field("waitSeconds")} label={text("models.wait")} min={1} max={120} />
                   {(["inputPrice", "outputPrice"] as const).map((name) => (
                     <NumberField
                       key={name}

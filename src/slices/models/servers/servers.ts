@@ -58,8 +58,7 @@ export async function serverInUse(
     key: null,
     isHosted: false,
     seesImages: false,
-    // The first call loads the model, and many such machines have no graphics card.
-    waitSeconds: (2 * firstPieceMsDefault) / 1_000,
+    waitSeconds: defaultWaitSeconds(false),
     inputPrice: 0,
     outputPrice: 0,
   };
@@ -86,8 +85,14 @@ export async function enteredServer(
   const key = apiKey === undefined ? openKey(tokens, url, sealed) : apiKey || null;
   // Even the school's own SearXNG passes questions on.
   const isHosted = isSearch || (input.isHosted ?? looksHosted(url, input.name));
+  const waitSeconds = input.waitSeconds ?? defaultWaitSeconds(isHosted);
   // A name or a face can't be removed from a photo.
-  return { ...input, url, key, isHosted, seesImages: input.seesImages && !isHosted };
+  return { ...input, url, key, isHosted, waitSeconds, seesImages: input.seesImages && !isHosted };
+}
+
+/** The school's own server may have to load the model first, and may have no graphics card. */
+function defaultWaitSeconds(isHosted: boolean): number {
+  return ((isHosted ? 1 : 2) * firstPieceMsDefault) / 1_000;
 }
 
 /** The server as the chat engine takes it. */
