@@ -186,7 +186,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       random,
       publicUrl,
       log,
-      models: modelsOn(modelHost, { config, clock, log }),
+      languageModels: modelsOn(modelHost, { config, clock, log }),
       heavyReader: heavyReaders.read,
       group,
       diskSpace: () => diskSpaceOf(paths.data),

@@ -75,7 +75,7 @@ export interface KernelParts {
   /** What a node of a cluster adds. Missing for a single node and with PostgreSQL. */
   readonly group?: Group | null;
   /** Default: called from this process, with no default model. */
-  readonly models?: Models;
+  readonly languageModels?: Models;
   /** Free disk space, to show to people. */
   readonly diskSpace?: DiskSpace | null;
   /** When the TLS certificate expires, in milliseconds UTC. Null without one. */
@@ -159,7 +159,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     hasOnlyCopies:
       group === null ? null : (nodeId) => hasOnlyCopies({ store, replicas: group.blobs }, nodeId),
     lastUse,
-    models: parts.models ?? createModels(localHost({ clock }), { clock }),
+    languageModels: parts.languageModels ?? createModels(localHost({ clock }), { clock }),
     leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
     logArchive: parts.logArchive ?? null,
     restoredCopy: { closedSince: restoredCopy.closedSince, history: store.history },

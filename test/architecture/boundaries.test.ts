@@ -160,8 +160,7 @@ const sliceCode = Object.keys(sliceMayUse).map((slice) => {
 });
 
 test("only the slice models uses language models and web search without consent and limits", () => {
-  const direct =
-    /\bservices\.models\b|\bmodels\b[^;{}]*\} = (context\.)?services|chat\/(models|host|openai|server-model)\.ts|web-search\/search\.ts/;
+  const direct = /\blanguageModels\b|chat\/(models|host|openai|server-model)\.ts|web-search\/search\.ts/;
   assert.deepEqual(
     sliceCode.filter(({ code }) => direct.test(code)).map(({ slice }) => slice),
     ["models"],

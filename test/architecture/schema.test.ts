@@ -20,6 +20,8 @@ const notPersonal: Readonly<Record<string, string>> = {
   "assignment_markers.place": "first or second marker",
   "marks.place": "first or second marker",
   "followers.name": "the name of a subscriber",
+  "model_servers.name": "the name of a model",
+  "model_requests.name": "the name of a model",
   "jobs.name": "the name of a kind of job",
   "courses.title": "what a course is called",
   "grade_imports.file_name": "a course's file of marks",

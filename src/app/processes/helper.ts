@@ -68,7 +68,7 @@ const kernel = await openKernel({
   random,
   publicUrl: () => config.publicUrl ?? "",
   log,
-  models: modelsOn(modelHost, { config, clock, log }),
+  languageModels: modelsOn(modelHost, { config, clock, log }),
   heavyReader: node.heavyRead,
   mainProcess: {
     command: ({ request: { signal, ...request }, ...call }) => node.command({ ...call, request }, signal),

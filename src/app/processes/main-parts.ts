@@ -65,10 +65,12 @@ export function mainParts(
       append: (id, offset, source) => blobs.appendToUpload(id, offset, chunksOf(source)),
       checkBlob: (blob) => checkBlob(blobs, blob),
       async complete({ id, server, completion }, signal) {
-        for await (const piece of relayed(kernel.services.models.host.complete(server, completion, signal)))
+        for await (const piece of relayed(
+          kernel.services.languageModels.host.complete(server, completion, signal),
+        ))
           answers.deliver(id, piece);
       },
-      findModelServers: kernel.services.models.find,
+      findModelServers: kernel.services.languageModels.find,
       metricsText: doors.http.metricsText,
     },
   };

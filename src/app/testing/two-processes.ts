@@ -8,7 +8,6 @@ import { Agent, request } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import type { TestContext } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { bareEnvironment } from "./environment.ts";
 import { selfSigned } from "./self-signed.ts";
@@ -30,7 +29,11 @@ export async function without<T>(pid: number, work: () => Promise<T>): Promise<T
 }
 
 /** Starts the node. Without `token`, it also sets up the school. */
-export async function serveTwo(t: TestContext, settings: Record<string, string> = {}, token = "") {
+export async function serveTwo(
+  t: { after(cleanUp: () => Promise<void>): void },
+  settings: Record<string, string> = {},
+  token = "",
+) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-processes-"));
   const files = { "tls-cert": join(folder, "cert.pem"), "tls-key": join(folder, "key.pem") };
   const tls = { ca: "", servername: "school.example" };

@@ -31,7 +31,7 @@ const request: ChatRequest = {
 const schema = z.object({ color: z.enum(["red", "blue"]).nullable() });
 
 function modelOn(host: ModelHost, target: OpenAiServer | null = null) {
-  return chatModel(createModels(host, { clock }).chat(target, 2 * idleMs), {
+  return chatModel(createModels(host, { clock }).chat(target, 1_000), {
     name: "test",
     seesImages: true,
   });
@@ -55,7 +55,11 @@ test("a GGUF file streams and follows a schema, and its failures stay in its pro
   assert.partialDeepStrictEqual(pieces.at(-1), { type: "end", isTruncated: true });
   assert.deepEqual(Object.keys(object), ["color"]);
 
-  const unfinished = model.stream({ ...request, tokensMax: 1_000 });
+  const unfinished = host.complete(
+    null,
+    { system: "", messages: request.messages, tokensMax: 100_000 },
+    signal,
+  );
   await unfinished.next();
   clock.advance(idleMs);
   await assert.rejects(Array.fromAsync(unfinished), { kind: "down", detail: /SIGKILL/ });

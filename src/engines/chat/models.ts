@@ -21,8 +21,6 @@ export interface Models extends Pick<ModelHost, "find"> {
   forgetFailures(server: OpenAiServer | SearchServer | null): void;
   /** For the node's helper processes. */
   readonly host: ModelHost;
-  /** For measuring speed. */
-  readonly clock: Clock;
 }
 
 /** `onOutage` is called when a server that worked stops working. */
@@ -44,7 +42,6 @@ export function createModels(
   return {
     defaultName,
     host,
-    clock,
     find: (signal) => host.find(signal),
     chat: (server, firstPieceMs) =>
       guarded((completion, signal) => host.complete(server, completion, signal), {

@@ -61,7 +61,7 @@ export interface Services {
   readonly tokens: TokenSealer;
   readonly limiter: AttemptLimiter;
   /** Language models and web search, without consent or limits. Features get them from the slice that adds those. */
-  readonly models: Models;
+  readonly languageModels: Models;
   readonly inspector: FileInspector;
   readonly mailer: Mailer;
   /** This node's search index. It's derived from the store and can be a moment behind. */

@@ -60,7 +60,7 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
   ) => Promise<z.output<Output>>;
   readonly services: Pick<
     Services,
-    "blobs" | "textIndex" | "embedder" | "inspector" | "limiter" | "models" | "tokens" | "slices"
+    "blobs" | "textIndex" | "embedder" | "inspector" | "limiter" | "languageModels" | "tokens" | "slices"
   >;
 }
 

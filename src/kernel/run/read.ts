@@ -52,7 +52,7 @@ export interface ReadParts {
   readonly embedder?: Embedder | undefined;
   readonly blobs?: Pick<BlobStore, "unfinishedUploads"> | null;
   readonly slices: readonly Slice[];
-  readonly models?: Pick<Models, "defaultName">;
+  readonly languageModels?: Pick<Models, "defaultName">;
   /** Missing in a separate process, which sends nothing. */
   readonly mailer?: Pick<Mailer, "kind">;
   /** Missing in a separate process. The caller has already checked. */
@@ -108,7 +108,7 @@ async function factsOf(
     textIndex: present(textIndex ?? null, `${operation.name} runs where there is an index`),
     embedder: parts.embedder ?? noEmbedder,
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
-    defaultModel: parts.models?.defaultName ?? null,
+    defaultModel: parts.languageModels?.defaultName ?? null,
     read: async (work) => (await store.read((database) => work(tablesOf<never>(database)), options)).value,
   });
 }

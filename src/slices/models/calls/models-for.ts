@@ -43,7 +43,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   const plan = await context.read((database) => planFor(tablesOf<ModelsTables>(database), context, use));
   if (typeof plan === "string") return { chat: null, webSearch: null, reason: plan };
   const { chat, search, account, keepsText } = plan;
-  const { models } = context.services;
+  const models = context.services.languageModels;
   const meter = createMeter({ command: context.command, account, purpose: use.purpose, keepsText });
   let redactor: Promise<Redactor> | null = null;
   const loadRedactor = () => {
@@ -80,7 +80,7 @@ async function planFor(
   const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };
   const obstacle = await obstacleTo(db, charge, chat.isHosted);
   if (obstacle !== null) return obstacle;
-  if (services.models.isDown(chatServerOf(chat))) return "down";
+  if (services.languageModels.isDown(chatServerOf(chat))) return "down";
   const search = await serverInUse(db, services, "search");
   const maySearch = search !== null && (await obstacleTo(db, charge, search.isHosted)) === null;
   return { chat, search: maySearch ? search : null, account, keepsText: (await rulesOf(db)).keepsText };

@@ -18,7 +18,7 @@ export const findServers = operation({
   },
   policy: seesModels,
   async *handle({ services, signal }) {
-    const found = await services.models.find(signal);
+    const found = await services.languageModels.find(signal);
     if (found === null)
       throw new Unavailable("The tutoring server can't be reached. Check tutor-url and tutor-token.");
     for (const server of found) yield { server };

@@ -45,7 +45,7 @@ export function shownServer(row: ModelServersTable): ModelServer {
 /** The saved server, or else the default model, or null. */
 export async function serverInUse(
   db: Kysely<ModelsTables>,
-  { tokens, models }: Pick<Services, "tokens" | "models">,
+  { tokens, languageModels: models }: Pick<Services, "tokens" | "languageModels">,
   kind: ServerKind,
 ): Promise<Server | null> {
   const row = await savedServer(db, kind);

@@ -35,8 +35,8 @@ export const testServer = operation({
   },
   policy: managesModels,
   examples: [{ summary: "The chat model in use", input: {} }],
-  async *handle({ input, read, services, signal }) {
-    const { models, tokens } = services;
+  async *handle({ input, read, services, signal, clock }) {
+    const { languageModels: models, tokens } = services;
     await read(requireTables);
     const server = await read((db) =>
       input.server === undefined
@@ -52,7 +52,7 @@ export const testServer = operation({
         return;
       }
       const model = modelUnderTest(models, server);
-      yield { speed: await measureSpeed(model, models.clock, signal) };
+      yield { speed: await measureSpeed(model, clock, signal) };
       yield { cost: { perThousandAnswers: (1_000 * costOf(server, typicalAnswer)) / million } };
       for (const name of abilities)
         if (name !== "images" || model.seesImages)
