@@ -506,7 +506,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     models: {
       getSettings: {},
       findServers: {},
-      testServer: { server: { kind: "search", url: "http://127.0.0.1:1", name: "searxng" } },
+      testServer: { candidate: { kind: "search", url: "http://127.0.0.1:1", name: "searxng" } },
       setServer: { kind: "search", url: "http://127.0.0.1:1", name: "searxng" },
       removeServer: { kind: "chat" },
       updateRules: {},

@@ -169,7 +169,7 @@ eachCourse("models", [{ ...modelsSlice, operations: [...modelsSlice.operations, 
     await ask();
     const moved = { ...hosted, url: server.url.replace("127.0.0.1", "localhost") };
     server.reply = () => ({ status: 400 });
-    await admin("testServer", { server: moved });
+    await admin("testServer", { candidate: moved });
     await admin("setServer", moved);
     await ask();
     assert.deepEqual(

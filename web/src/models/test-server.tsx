@@ -31,7 +31,7 @@ export function ServerTest({ server, currency }: ServerTestProps) {
         <Button
           icon={isRunning ? "pause" : "play"}
           isDisabled={isIncomplete}
-          onPress={isRunning ? stop : () => start(server === undefined ? {} : { server })}
+          onPress={isRunning ? stop : () => start(server === undefined ? {} : { candidate: server })}
         >
           {text(isRunning ? "models.test.stop" : `models.${kind}.test`)}
         </Button>

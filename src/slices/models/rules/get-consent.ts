@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { personOf } from "#kernel/declare/policy.ts";
-import { ownsConsent } from "../policy.ts";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { consentField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { consentOf, covers, requireTables, rulesOf } from "./rules.ts";
@@ -16,7 +15,7 @@ export const getConsent = operation({
     hosts: z.array(z.string()).meta({ description: "The hosted model and web search that the school uses." }),
     keepsText: z.boolean().meta({ description: "Whether admins can read what is sent there." }),
   }),
-  policy: ownsConsent,
+  policy: signedIn,
   async handle({ db, actor }) {
     await requireTables(db);
     const rules = await rulesOf(db);

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { notByToken, personOf } from "#kernel/declare/policy.ts";
-import { ownsConsent } from "../policy.ts";
+import { notByToken, personOf, signedIn } from "#kernel/declare/policy.ts";
 import { consentField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { requireTables } from "./rules.ts";
@@ -12,7 +11,7 @@ export const setConsent = operation({
   kind: "command",
   input: z.strictObject({ consent: consentField }),
   output: z.object({ consent: consentField }),
-  policy: notByToken(ownsConsent),
+  policy: notByToken(signedIn),
   async handle({ tx, actor, input: { consent } }) {
     await requireTables(tx);
     const { personId } = personOf(actor);

@@ -18,7 +18,7 @@ export const testServer = operation({
   kind: "stream",
   deadlineMs: 600_000,
   input: z.strictObject({
-    server: ServerInput.optional().meta({ description: "Leave out to test the chat model in use." }),
+    candidate: ServerInput.optional().meta({ description: "Leave out to test the chat model in use." }),
   }),
   pieces: {
     speed: z
@@ -39,11 +39,12 @@ export const testServer = operation({
     const { languageModels: models, tokens } = services;
     await read(requireTables);
     const server = await read((db) =>
-      input.server === undefined
+      input.candidate === undefined
         ? serverInUse(db, services, "chat")
-        : enteredServer(db, tokens, input.server),
+        : enteredServer(db, tokens, input.candidate),
     );
-    if (server === null) throw invalidField("server", "The school has no chat model yet. Enter one to test.");
+    if (server === null)
+      throw invalidField("candidate", "The school has no chat model yet. Enter one to test.");
     try {
       if (server.kind === "search") {
         const search = searchServerOf(server);
