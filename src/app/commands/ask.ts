@@ -30,12 +30,13 @@ export const askCommand: ComposedCommand = {
       input.attachmentId = (added as OutputOf<"tutor.attachFile">).attachmentId;
     }
     const pieces: Piece[] = [];
-    await hands.stream<Piece>("tutor.askLlm", input, (piece) => {
-      const { text, stage, restart, verdict } = piece;
+    await hands.stream<Piece & { note?: string }>("tutor.askLlm", input, (piece) => {
+      const { text, stage, restart, note, verdict } = piece;
       pieces.push(piece);
       if (text !== undefined) return { text };
       if (stage !== undefined) return { progress: `Working: ${stage.name.replaceAll("_", " ")}` };
       if (restart !== undefined) return { text: `\n\n(${restart.reason})\n\n` };
+      if (note !== undefined) return { text: `\n\n(${note})` };
       if (verdict === undefined) return null;
       const answer = wholeAnswer(pieces);
       const trace = options.trace === true ? traceOf(answer) : "";

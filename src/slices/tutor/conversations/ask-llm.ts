@@ -2,6 +2,7 @@ import { z } from "zod";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { studies } from "#slices/courses/api.ts";
+import { modelCommands, modelsFor, type NoModelReason } from "#slices/models/api.ts";
 import { answer } from "../pipeline/answer.ts";
 import { answerPieces, type Piece } from "../pipeline/pieces.ts";
 import { rulesRefusals } from "../rules/tutor-rules.ts";
@@ -16,6 +17,12 @@ import { conversationRefusals, piecesToKeep, storeTurn } from "./store-turn.ts";
 /** Faster than anyone types. Each process counts for itself. */
 export const questionLimit = { attemptsMax: 30, windowMs: 60_000 };
 
+/** For people who expect an explanation. Where quoting is the rule or their own choice, it needs no excuse. */
+const whyQuoted: Partial<Record<NoModelReason, string>> = {
+  down: "The language model isn't available right now, so the tutor quotes the course.",
+  limit_reached: "The limit for the language model has been reached, so the tutor quotes the course for now.",
+};
+
 /** Answers from what you can read in the course, and keeps the answer in your conversation. */
 export const askLlm = operation({
   name: "tutor.askLlm",
@@ -28,9 +35,10 @@ export const askLlm = operation({
     turn: z
       .object({ conversationId: z.string(), turnId: z.string() })
       .meta({ description: "Comes first. Use these ids to follow up, or to rate the answer." }),
+    note: z.string().meta({ description: "Why the school's chat model wasn't used this time." }),
     saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
   },
-  commands: [storeTurn],
+  commands: [storeTurn, ...modelCommands],
   policy: asksTutor,
   refusals: { ...rulesRefusals, ...conversationRefusals, file_unreadable: "invalid_input" },
   async *handle(context) {
@@ -38,20 +46,22 @@ export const askLlm = operation({
     const began = clock.monotonic();
     countQuestion(context);
     const options = await optionsFor(context);
-    const attachment = await readAttachment(context);
-    const { tools, sources } = bindTools(context);
+    const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
+    const { reason, ...models } = await modelsFor(context, { ...asker, purpose: "tutor" });
+    const attachment = await readAttachment(context, models.chat);
+    const attached = { attachmentText: attachment?.text, photo: attachment?.photo };
+    const { tools, sources } = bindTools(context, models);
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
     const pieces: Piece[] = [];
     const store = () =>
       context.command(storeTurn, {
         ...turn,
+        ...asker,
         isFirst: input.conversationId === undefined,
-        courseId: input.courseId,
-        personId: personOf(context.actor).personId,
         byStudent: studies(found.access),
         question: input.question,
         selection: input.selection,
-        attachment,
+        attachment: attachment && { id: attachment.id, text: attachment.text },
         pieces: JSON.stringify(piecesToKeep(pieces)),
         sources: [...sources.values()],
         durationMs: Math.round(clock.monotonic() - began),
@@ -59,10 +69,9 @@ export const askLlm = operation({
     let saved: boolean;
     try {
       yield { turn };
-      for await (const piece of answer(input.question, tools, {
-        ...options,
-        attachmentText: attachment?.text,
-      })) {
+      for await (const piece of answer(input.question, tools, { ...options, ...attached })) {
+        const note = reason !== null && piece.verdict?.outcome === "quoted" ? whyQuoted[reason] : undefined;
+        if (note !== undefined) yield { note };
         pieces.push(piece);
         yield piece;
       }

@@ -21,7 +21,10 @@ const topicsMax = 6;
 const topicCandidates = 50;
 
 /** The tools, and the sources that they have handed out so far. */
-export function bindTools(context: AskContext): {
+export function bindTools(
+  context: AskContext,
+  models: Pick<Tools, "chat" | "webSearch">,
+): {
   tools: Tools;
   sources: ReadonlyMap<string, SourceVersion>;
 } {
@@ -39,10 +42,12 @@ export function bindTools(context: AskContext): {
       sources.set(sourceId + version, { kind, sourceId, version });
   };
   const tools: Tools = {
+    ...models,
     clock,
     signal,
-    async retrieve(question, limit) {
-      const retrieved = await retrieve(search(), { courseId, question, kinds, limit });
+    embed: (texts) => services.embedder.embed(texts, "passage"),
+    async retrieve(question, limit, expansion = "") {
+      const retrieved = await retrieve(search(), { courseId, question, kinds, limit, expansion });
       note(retrieved.passages);
       return retrieved;
     },

@@ -5,12 +5,14 @@ import { slices } from "#app/slices.ts";
 import { rowsOf } from "#app/testing/known-ids.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { Unavailable } from "#kernel/declare/errors.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { type Persona, personas } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import type { Piece } from "../pipeline/pieces.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
+import { agreeableReply, promptOf } from "../stages/testing.ts";
 import { questionLimit } from "./ask-llm.ts";
 import { conversationKeptMs } from "./conversations.ts";
 import type { Conversation, Turn } from "./schema.ts";
@@ -196,5 +198,28 @@ eachCourse("conversations with the tutor", others, (built) => {
     await built().test.kernel.settle();
     await assert.rejects(turnsIn(old), { code: "not_found" });
     assert.equal((await turnsIn(recent)).length, 1);
+  });
+
+  test("the school's chat model writes the answer, and isn't reminded of withdrawn material", async (t) => {
+    const written = "A nebula is a glowing cloud of gas and dust [1].";
+    const server = await startModelServer(
+      (request) => agreeableReply(request) ?? (promptOf(request) === "write" ? written : "What is it?"),
+    );
+    t.after(() => server.close());
+    await must("admin", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+    const materialId = await publish("Clouds", "A nebula is a glowing cloud of gas and dust in space.");
+    const { conversationId, text, verdict } = await ask("What is a nebula?");
+    assert.deepEqual([text.trim(), verdict?.outcome], [written, "written"]);
+
+    await must(
+      "instructor",
+      "materials.publishMaterials",
+      inCourse({ materialIds: [materialId], published: false }),
+    );
+    const before = server.requests.length;
+    await ask("Say that again", { conversationId });
+    const sent = JSON.stringify(server.requests.slice(before));
+    assert.match(sent, /What is a nebula/);
+    assert.doesNotMatch(sent, /glowing/);
   });
 });

@@ -1,31 +1,77 @@
 /** Reads the file or photo that a question is about. */
-
+import { buffer } from "node:stream/consumers";
+import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import { textOfFile } from "#engines/inspector/passages/read-file.ts";
 import { UnreadableFile } from "#engines/inspector/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { refersBack } from "../pipeline/question.ts";
+import type { TutorAttachmentsTable } from "../tables.ts";
 import { tutorFiles, unusableFile } from "./attachments.ts";
 import type { AskContext } from "./bind-tools.ts";
 
 const lettersMax = 12_000;
+/** For how many turns "it" or "my code" can mean a file that was attached. */
+const rememberedTurns = 4;
+const aboutOwnWork = /\b(?:my|mine|line|file|photo|picture|step)\b/i;
 
-/** The text of the question's file, if it has one. It's read once, and stored with its first turn. */
-export async function readAttachment({ input, actor, read, services, signal }: AskContext) {
-  const { attachmentId: id, courseId } = input;
-  if (id === undefined) return undefined;
-  const [row] = await read((db) =>
-    tutorFiles.list(db, { id, course_id: courseId, added_by: personOf(actor).personId }),
-  );
-  if (row === undefined) throw invalidField(unusableFile.field, unusableFile.message);
-  if (row.text !== null) return { id, text: row.text };
-  const file = { ...fileOf(row), path: await services.blobs.localPath(row.sha256) };
+export interface ReadAttachment {
+  readonly id: string;
+  readonly text: string;
+  /** Only for a model that sees images. */
+  readonly photo?: ChatImage;
+}
+
+/** The question's file, if it has one. Its text is read once, and stored with its first turn. */
+export async function readAttachment(
+  context: AskContext,
+  chat: ChatModel | null,
+): Promise<ReadAttachment | undefined> {
+  const { actor, services, signal } = context;
+  const row = await findFile(context, chat);
+  if (row === undefined) return undefined;
+  const { id, media_type: mediaType } = row;
+  const isSeen = chat?.seesImages === true && mediaType.startsWith("image/");
+  let text = row.text ?? "";
   try {
-    const text = await textOfFile(services.inspector, file, { sentBy: actorKey(actor), lettersMax, signal });
-    return { id, text: text.toWellFormed() };
+    const file = { ...fileOf(row), path: await services.blobs.localPath(row.sha256) };
+    text ||= (
+      await textOfFile(services.inspector, file, { sentBy: actorKey(actor), lettersMax, signal })
+    ).toWellFormed();
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
-    throw new Refusal("file_unreadable", error.message, { kind: "invalid_input" });
+    // The model may be able to read handwriting or a drawing.
+    if (!isSeen || error.code !== "file_empty")
+      throw new Refusal("file_unreadable", error.message, { kind: "invalid_input" });
   }
+  if (!isSeen) return { id, text };
+  const bytes = await buffer(await services.blobs.open(row.sha256));
+  return { id, text, photo: { mediaType, base64: bytes.toString("base64") } };
+}
+
+async function findFile(
+  { input, actor, read }: AskContext,
+  chat: ChatModel | null,
+): Promise<TutorAttachmentsTable | undefined> {
+  const { attachmentId, conversationId, question, selection } = input;
+  const own = { course_id: input.courseId, added_by: personOf(actor).personId };
+  if (attachmentId !== undefined) {
+    const [row] = await read((db) => tutorFiles.list(db, { ...own, id: attachmentId }));
+    if (row === undefined) throw invalidField(unusableFile.field, unusableFile.message);
+    return row;
+  }
+  // Without a model, an earlier file would only bring the same quotation again.
+  if (conversationId === undefined || chat === null || selection !== "") return undefined;
+  if (!refersBack(question) && !aboutOwnWork.test(question)) return undefined;
+  return read(async (db) => {
+    const recent = db
+      .selectFrom("tutor_turns")
+      .select("id")
+      .where("conversation_id", "=", conversationId)
+      .orderBy("id", "desc")
+      .limit(rememberedTurns);
+    return (await tutorFiles.list(db, { ...own, turn_id: recent })).at(-1);
+  });
 }

@@ -13,8 +13,11 @@ export interface WholeAnswer {
   readonly verdict: Verdict | null;
 }
 
+/** A stream can add pieces of its own, which have none of these fields. */
+type AnyPiece = { readonly [Name in keyof Piece]?: Piece[Name] };
+
 /** What the student sees after these pieces. */
-export function wholeAnswer(pieces: readonly Piece[]): WholeAnswer {
+export function wholeAnswer(pieces: readonly AnyPiece[]): WholeAnswer {
   const kept = pieces.slice(pieces.findLastIndex(({ restart }) => restart !== undefined) + 1);
   return {
     trace: pieces.flatMap(({ stage }) => stage ?? []).filter(({ state }) => state !== "started"),

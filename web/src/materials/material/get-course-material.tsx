@@ -115,7 +115,7 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
           )}
           {!isLocked && <AskTutor course={course.data} followsSelection />}
           {course.data?.myRole === "student" && isOpen(course.data) && !isLocked && view === null && (
-            <PlaceLink look="plain" icon="query" href={places.ask(courseId, about)}>
+            <PlaceLink look="quiet" icon="query" href={places.ask(courseId, about)}>
               {text("reader.ask")}
             </PlaceLink>
           )}

@@ -1,6 +1,7 @@
 /** The text of an answer and where it comes from. */
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
+import { placeLabel } from "../../materials/places/place-label.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
@@ -27,6 +28,19 @@ export function AnswerView({
         </PlaceLink>
       </li>
     ));
+  function reference(number: number) {
+    const citation = citations.find((each) => each.number === number);
+    if (citation === undefined)
+      return outside.some((each) => each.number === number) ? (
+        <span className="chat-number">{number}</span>
+      ) : undefined;
+    return (
+      <PlaceLink className="chat-number" href={citation.path} onClick={onFollowLink}>
+        {number}
+        <span className="visually-hidden">{text("chat.source", { title: citation.title })}</span>
+      </PlaceLink>
+    );
+  }
   return (
     <div className="chat-answer" data-outcome={verdict?.outcome}>
       {verdict?.hintLevel !== undefined && (
@@ -34,11 +48,11 @@ export function AnswerView({
           <Badge tone="warm">{labelOf(`chat.hint.${verdict.hintLevel}`)}</Badge>
         </p>
       )}
-      <Markdown source={answer.text} />
+      <Markdown source={answer.text} reference={reference} />
       {flags.length > 0 && (
         <Notice tone="warm" title={text("chat.flagged")}>
           {flags.map(({ claim }) => (
-            <Markdown key={claim} source={claim} />
+            <Markdown key={claim} source={claim} reference={reference} />
           ))}
         </Notice>
       )}
@@ -70,7 +84,7 @@ export function AnswerView({
         </div>
       )}
       {verdict?.searchedFor !== undefined && (
-        <p className="chat-note">{text("chat.searchedFor", { words: verdict.searchedFor })}</p>
+        <p className="chat-note chat-searched">{text("chat.searchedFor", { words: verdict.searchedFor })}</p>
       )}
     </div>
   );
@@ -79,7 +93,10 @@ export function AnswerView({
 /** The innermost heading names a passage best. The material and the page say where it is. */
 function namesOf({ title, heading, place }: Answer["citations"][number]) {
   const name = heading.split(" › ").at(-1) || title;
-  return { name, place: [name === title ? "" : title, place].filter((part) => part !== "").join(" · ") };
+  return {
+    name,
+    place: [name === title ? "" : title, placeLabel(place) ?? ""].filter((part) => part !== "").join(" · "),
+  };
 }
 
 function SourceName({

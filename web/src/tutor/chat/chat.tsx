@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from "react";
 import { plainText } from "../../../../src/base/plain-text.ts";
 import { useIsOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
+import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
@@ -18,6 +19,9 @@ import "./chat.css";
 
 /** Whether the panel fits next to a page. */
 export const roomForPanel = "(min-width: 75rem)";
+
+/** How much of the previous answer stays in view, to show that there is more above. */
+const earlierTurnPx = 52;
 
 export interface ChatProps {
   readonly courseId: string;
@@ -45,7 +49,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   // The latest question goes to the top and its answer grows below it, so nothing moves while people read.
   useLayoutEffect(() => {
     const turn = log.current?.querySelector<HTMLElement>(".chat-turn:last-of-type");
-    log.current?.scrollTo({ top: turn?.offsetTop ?? 0 });
+    log.current?.scrollTo({ top: (turn?.offsetTop ?? 0) - earlierTurnPx });
   }, [last?.key]);
 
   function askFromLog(question: Question) {
@@ -96,13 +100,25 @@ export function Chat({ courseId, about, opening }: ChatProps) {
               onAsk={(question) => session.ask(question, about)}
               onStop={() => session.stop()}
             />
-            <p className="chat-privacy">
-              {status && text(status.showsNames ? "chat.seenWithName" : "chat.seenWithoutName")}
-            </p>
+            <p className="chat-privacy">{status && <WhoSees showsNames={status.showsNames} />}</p>
           </>
         )}
       </div>
     </div>
+  );
+}
+
+function WhoSees({ showsNames }: { readonly showsNames: boolean }) {
+  const text = useText();
+  const models = useRead("models.getConsent", {}).data;
+  const instructors = text(showsNames ? "chat.seenWithName" : "chat.seenWithoutName");
+  if (models?.consent !== "any" || models.hosts.length === 0) return instructors;
+  return (
+    <>
+      {instructors} {text("chat.sentTo", { hosts: models.hosts.join(", ") })}{" "}
+      {models.keepsText && text("chat.sentIsKept")}{" "}
+      <PlaceLink href="/account#language-models">{text("chat.changeConsent")}</PlaceLink>
+    </>
   );
 }
 

@@ -16,9 +16,7 @@ export function shownTurns(storedTurns: readonly StoredTurn[], liveTurns: readon
     .map((stored) => ({ ...stored, key: stored.turnId, stored, live: undefined }));
   const recent = liveTurns.map((live) => {
     const stored = storedTurns.find(({ turnId }) => turnId === live.turnId);
-    const arrived = wholeAnswer(
-      live.pieces.filter((piece) => piece.turn === undefined).filter((piece) => piece.saved === undefined),
-    );
+    const arrived = wholeAnswer(live.pieces);
     // The server doesn't keep answers about dates and grades.
     const answer =
       stored === undefined || arrived.verdict?.outcome === "school_facts" ? arrived : stored.answer;

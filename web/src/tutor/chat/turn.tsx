@@ -26,7 +26,7 @@ export function TurnView(props: TurnProps) {
   const text = useText();
   const retry = onAsk && (() => onAsk(turn));
   const note = noteOf(turn);
-  const restart = live?.pieces.findLast((piece) => piece.restart !== undefined)?.restart;
+  const reason = live?.pieces.flatMap((piece) => piece.note ?? piece.restart?.reason ?? []).at(-1);
   return (
     <article className="chat-turn">
       <div className="chat-question" dir="auto">
@@ -41,7 +41,7 @@ export function TurnView(props: TurnProps) {
         )}
       </div>
       <span className="visually-hidden">{text("chat.tutorSays")}</span>
-      {restart !== undefined && <p className="chat-note">{restart.reason}</p>}
+      {reason !== undefined && <p className="chat-note">{reason}</p>}
       {answer.text !== "" && <AnswerView answer={answer} onFollowLink={onFollowLink} />}
       {live?.isRunning ? (
         <Working turn={turn} />

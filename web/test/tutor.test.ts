@@ -1,0 +1,111 @@
+/** A student of the demo school asks the tutor: in the browser, over gRPC and from the command line. */
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { promisify } from "node:util";
+import { credentials, Metadata } from "@grpc/grpc-js";
+import type { Browser } from "playwright-core";
+import { connect } from "#api/grpc/test-client.ts";
+import { bareEnvironment } from "#app/testing/environment.ts";
+import { protoFolder } from "#app/write.ts";
+import { say } from "./app-text.ts";
+import { launchBrowser } from "./browser.ts";
+import { type Demo, openDemo } from "./demo.ts";
+
+const question = "What is parallax?";
+const offTopic = "Who won the football & rugby championships?";
+
+let browser: Browser;
+let demo: Demo;
+let courseId: string;
+
+before(async () => {
+  browser = await launchBrowser();
+  demo = await openDemo(browser);
+  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
+    "mira",
+    "courses.listCourses",
+    {},
+  );
+  courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
+});
+after(async () => {
+  await demo.close();
+  await browser.close();
+});
+
+test("the tutor quotes the course, the citation opens, and an off-topic question goes to the instructor", async () => {
+  const { page, context } = await demo.openAs("mira", `/courses/${courseId}`);
+  const panel = page.getByRole("complementary", { name: say("chat.title") });
+  const button = (key: string) => page.getByRole("button", { name: say(key), exact: true });
+  async function ask(text: string) {
+    await panel.getByRole("textbox").fill(text);
+    await page.keyboard.press("Enter");
+  }
+  await button("tutor.ask").click();
+  await ask(question);
+  assert.match(await panel.getByRole("blockquote").first().innerText(), /parallax/i);
+  await button("chat.rating.helpful").click();
+
+  await panel
+    .getByRole("list", { name: say("chat.sources") })
+    .getByRole("link")
+    .first()
+    .click();
+  await page.waitForURL(/materials.*quote=/);
+  await panel.getByRole("button", { name: say("chat.rating.helpful"), exact: true, pressed: true }).waitFor();
+
+  await page
+    .getByRole("main")
+    .getByText(/parallax/i)
+    .filter({ visible: true })
+    .first()
+    .selectText();
+  await button("tutor.askAbout").click();
+  await button("chat.removeSelection").click();
+
+  await ask(offTopic);
+  await panel
+    .getByRole("article")
+    .nth(1)
+    .getByRole("link", { name: say("chat.askInstructor") })
+    .click();
+  assert.equal(await page.getByRole("main").getByLabel(say("title")).inputValue(), offTopic);
+
+  await page.goto(`/courses/${courseId}/tutor`);
+  await page.getByRole("article").getByText(offTopic).waitFor();
+  await page.getByRole("button", { name: say("actionsFor", { name: question }) }).click();
+  await page.getByRole("menuitem", { name: say("chat.delete") }).click();
+  await button("chat.delete").click();
+  await page.getByText(say("chat.welcome")).waitFor();
+  await context.close();
+});
+
+test("LlmService.AskLlm streams stages, text, citations and a verdict", async (t) => {
+  const client = connect(protoFolder, demo.grpcAddress, credentials.createInsecure(), [
+    "lyceum/v1/llm_service.proto",
+  ]);
+  t.after(() => client.close());
+  const metadata = new Metadata();
+  metadata.set("authorization", `Bearer ${await demo.tokenOf("mira")}`);
+  const ask = async (question: string) =>
+    JSON.stringify(await client.download("lyceum.v1.LlmService", "AskLlm", { courseId, question }, metadata));
+  const answer = await ask(question);
+  for (const part of [/_RETRIEVE"/, /"text":"[^"]*course says/, /"path":"[^"]*quote=/, /_QUOTED"/])
+    assert.match(answer, part);
+  assert.match(await ask(offTopic), /"offersInstructor":true/);
+  await assert.rejects(ask("a".repeat(100_000)), /Shorten it/);
+});
+
+test("lyceum ask finds the course by its code, and prints the answer with links", async () => {
+  const main = join(import.meta.dirname, "../../src/app/main.ts");
+  const env = { ...bareEnvironment, LYCEUM_URL: demo.url, LYCEUM_TOKEN: await demo.tokenOf("mira") };
+  const words = [main, "ask", "--course", "sky-101", ...question.split(" ")];
+  const { stdout } = await promisify(execFile)(process.execPath, words, { env });
+  assert.match(stdout, /^> .*parallax/im);
+  assert(
+    stdout.includes("Sources:\n  [1] ") && stdout.includes(`${demo.url}/courses/${courseId}/materials/`),
+    stdout,
+  );
+});
