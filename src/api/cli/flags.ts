@@ -51,8 +51,8 @@ function flagOf(field: string, schema: z.ZodType): Flag {
   const element = list ? (bare as z.ZodArray<z.ZodType>).element : bare;
   return {
     field,
-    // Every command has `--input` for a file with the whole input.
-    name: field === "input" ? "the-input" : kebabCase(field),
+    // Every command has options with these names.
+    name: ["input", "server", "profile"].includes(field) ? `the-${field}` : kebabCase(field),
     kind: kindOf(field, element),
     list,
     required,
