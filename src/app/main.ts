@@ -7,6 +7,7 @@ import { flushCompileCache } from "node:module";
 import { confirm } from "#api/cli/composed-command.ts";
 import { CliFailure } from "#api/cli/failure.ts";
 import { runCli } from "#api/cli/program.ts";
+import { mcpCommand } from "#api/mcp/over-stdio.ts";
 import type { JsonValue } from "#base/json.ts";
 import { JoinRefused } from "#engines/peer/port.ts";
 import { JoinTokenInvalid } from "#engines/peer/trust/join-token.ts";
@@ -142,7 +143,7 @@ function cliParts() {
     nodes: { operation: registry.byName("cluster.getLeader") ?? null, addressesIn: nodeAddresses },
     version,
     nodeCommands,
-    composedCommands: [askCommand, ...clusterCommands],
+    composedCommands: [askCommand, mcpCommand(registry, version, process), ...clusterCommands],
     agent: `lyceum-cli/${version}`,
     fetch,
     sessions: sessionOperations,

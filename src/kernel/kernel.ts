@@ -45,6 +45,7 @@ import {
   redeem,
   ticketedRead,
   whoIs,
+  whoUploads,
 } from "./run/call.ts";
 import type { HeavyReader } from "./run/read.ts";
 import type { GivenFile, TicketedRead } from "./run/read-tickets.ts";
@@ -108,7 +109,9 @@ export interface Kernel {
   drainStreams(): Promise<void>;
   /** Checks who asks and whether they may, without doing it. For doors that accept files first. */
   admit(request: CallRequest): Promise<Actor>;
-  /** Who a token belongs to. For doors that accept files before a call. */
+  /** Who a token belongs to. */
+  authenticate(token: string | null): Promise<Actor>;
+  /** The same, but refuses those who can only read. For doors that accept files before a call. */
   identify(token: string | null): Promise<Actor>;
   /** A read, as answered at `position`, that links to its files can carry. */
   ticketedRead(
@@ -210,7 +213,8 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     ticketedRead: (request, position) => ticketedRead(kernel, callParts, request, position),
     demandStillGiven: (file) => demandStillGiven(kernel, callParts, file),
     redeem: (ticket, asked) => redeem(kernel, callParts, ticket, asked),
-    identify: (token) => whoIs(callParts, token),
+    authenticate: (token) => whoIs(callParts, token),
+    identify: (token) => whoUploads(callParts, token),
     readInstants: (operation, input) =>
       readInstants(operation.input, input, () => timeZoneOf(parts, input as JsonObject)),
     callAs: (actor, operation, input) =>

@@ -520,6 +520,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     search: {
       search: { text: "cell" },
       rebuildIndex: {},
+      readPassages: { courseId, sourceId: materialId },
       findSimilar: { courseId, text: "Why are cells small?" },
       getCourseIndex: { courseId, kind: "material" },
       getIndexState: {},
@@ -589,6 +590,10 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       updateCourseAnswer: { courseAnswerId, version: 1 },
       removeCourseAnswer: { courseAnswerId },
       getCourseAnswer: { courseAnswerId },
+      getInsights: { courseId },
+      listTopics: { courseId },
+      listAskedQuestions: { courseId },
+      exportRatings: { courseId },
       listCourseAnswers: { courseId },
     },
   } satisfies Record<string, Record<string, JsonObject>>;

@@ -81,7 +81,10 @@ before(async () => {
 
   const students = [people.student.id, people.classmate.id];
   const now = kernel.clock.now();
+  const sources = idsIn(await rowsOf(kernel.kernel.store, ["materials", "assignments", "course_answers"]));
   values = {
+    sourceId: ["material", "assignment", "courseAnswer"].flatMap((kind) => sources.get(kind) ?? []),
+    period: ["year"],
     ...{ studentId: students, personId: students, asPersonId: [undefined, ...students] },
     ...{ text: [commonWord], from: [now - 50 * dayMs], to: [now + 49 * dayMs] },
     ...{ revision: [undefined, 1, 2], version: [undefined, 1], courseId: [undefined, courseId] },

@@ -131,6 +131,11 @@ export async function pagesOf(
   );
   const assignmentId =
     assignments.items.find(({ title }) => title === "Measure the Earth")?.assignmentId ?? "";
+  const answers = await demo.call<{ items: { courseAnswerId: string }[] }>(
+    "ines",
+    "tutor.listCourseAnswers",
+    { courseId },
+  );
   const todo = assignments.items.find(({ title }) => title === "How far is the thumb?")?.assignmentId ?? "";
   const work = await demo.call<{ blobs: Record<string, { submissionId: string }> }>(
     "ines",
@@ -216,6 +221,11 @@ export async function pagesOf(
       who: "mira",
       path: `${at}/queries/new?materialId=${contents.items[0]?.materialId}&page=2`,
     },
+    { name: "tutor-insights", who: "ines", path: `${at}/tutor/insights` },
+    { name: "tutor-answers", who: "ines", path: `${at}/tutor/answers` },
+    { name: "tutor-answer", who: "ines", path: `${at}/tutor/answers/${answers.items[0]?.courseAnswerId}` },
+    { name: "tutor-course-rules", who: "ines", path: `${at}/tutor/rules` },
+    { name: "tutor-school-rules", who: "rowan", path: "/tutor-rules" },
     { name: "tutor", who: "mira", path: `${at}/tutor` },
     { name: "calendar-student", who: "mira", path: "/calendar" },
     { name: "calendar-instructor", who: "ines", path: "/calendar" },

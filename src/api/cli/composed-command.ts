@@ -43,6 +43,8 @@ export interface Hands {
     input: JsonObject,
     forPeople: (piece: Piece) => JsonObject | null,
   ): Promise<void>;
+  /** Calls a stream and returns all its pieces. After `signal`, it throws at the next one. */
+  collect(operation: string, input: JsonObject, signal: AbortSignal): Promise<JsonObject[]>;
   /** The address of the school, for links. */
   readonly server: string;
   /** Prints the result: `value` for programs, `text` (or a card of `value`) for people. */
@@ -87,6 +89,8 @@ async function handsFor(
   const run = await openRun(parts, options);
   const { client, session, server } = run;
   const named = (name: string) => present(parts.registry.byName(name), `there is an operation ${name}`);
+  const request = (name: string, input: JsonObject) =>
+    requestOperation(client, session, named(name), { input, idempotencyKey: randomUUID() });
   return {
     server,
     async call(name, input, path) {
@@ -97,10 +101,7 @@ async function handsFor(
       return output;
     },
     async stream(name, input, forPeople) {
-      const response = await requestOperation(client, session, named(name), {
-        input,
-        idempotencyKey: randomUUID(),
-      });
+      const response = await request(name, input);
       const view = viewFor(terminal, options);
       await showStream(terminal, response, {
         ...view,
@@ -109,6 +110,16 @@ async function handsFor(
           if (shown !== null) view.show(shown);
         },
       });
+    },
+    async collect(name, input, signal) {
+      const pieces: JsonObject[] = [];
+      await showStream(terminal, await request(name, input), {
+        show(piece) {
+          signal.throwIfAborted();
+          pieces.push(piece);
+        },
+      });
+      return pieces;
     },
     show(value, text) {
       terminal.stdout.write(

@@ -15,6 +15,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { largestInput, requireModest } from "#kernel/run/input-limits.ts";
+import { addMcp, mcpPath } from "../mcp/over-http.ts";
 import { silenceMsMax, silentConnections } from "../silent-connections.ts";
 import { addArchives } from "./files/archives.ts";
 import { cachedFileUrls } from "./files/file-urls.ts";
@@ -156,6 +157,13 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     clock,
     fileUrl: cachedFileUrls(kernel, clock),
   });
+  addMcp(app, {
+    kernel,
+    cookies,
+    version: options.version,
+    publicUrl,
+    onBug: (request, cause) => logBug(log, request, cause),
+  });
   addArchives(app, kernel);
   addFiles(app, {
     blobs: kernel.services.blobs,
@@ -180,6 +188,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     }),
   );
   const methodOf = new Map(publicOperations(kernel).map(({ path, method }) => [path, method]));
+  methodOf.set(mcpPath, "POST");
   app.setNotFoundHandler((request, reply) => {
     const path = request.url.split("?")[0] ?? "";
     const method = methodOf.get(path);

@@ -305,5 +305,10 @@ export async function makeMarkedCourse(
     const { eventId } = present(event.items[0], "one week makes one event");
     if (state === "removed") await must("teacher", "calendar.removeEvent", { eventId });
   }
+  await must("teacher", "tutor.createCourseAnswer", {
+    courseId,
+    question: mark("course answer", "published", "question", everyone),
+    answer: mark("course answer", "published", "answer", everyone),
+  });
   return { courseId, markers };
 }

@@ -154,6 +154,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
     sources: (question) => ask("sources", question),
     rank: (question) => whenLoaded(() => ask("rank", question)),
     typos: (words, sources) => whenLoaded(() => ask("typos", words, sources)),
+    entries: (source, range) => ask("entries", source, range),
     neighbors: (entry) => ask("neighbors", entry),
     progress: (sources) => ask("progress", sources),
     textsToEmbed: (modelId, limit) => write("textsToEmbed", modelId, limit),

@@ -210,6 +210,11 @@ export interface TextIndex {
   typos(words: string, sources: readonly AllowedSource[]): Promise<ReadonlyMap<string, string>>;
   /** The entries with text before and after one, in the same part. */
   neighbors(entry: EntryAddress): Promise<Neighbors>;
+  /** The entries of a source that have a body, part by part, in the order in which they were added. */
+  entries(
+    source: Required<AllowedSource>,
+    range: { readonly offset: number; readonly limit: number },
+  ): Promise<readonly StoredEntry[]>;
   /** Null for a source that isn't in the index yet. */
   progress(sources: readonly Source[]): Promise<readonly (SourceProgress | null)[]>;
   /** Texts without a vector from this model. Courses take turns. */

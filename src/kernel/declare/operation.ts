@@ -138,6 +138,8 @@ export interface ReadSpec<
   readonly kind: "read";
   /** `heavy`: can take long, so it runs in a separate process that can be stopped. */
   readonly cost?: "heavy";
+  /** Offers it to other assistants over MCP. */
+  readonly tool?: true;
   /** For which inputs the answer must include everything that any node has confirmed. See `CallRequest.strong`. */
   strong?(input: z.output<Input>): boolean;
   /** For an answer that can soon change without a commit: when to look again for open pages. Null if it can't. */
@@ -215,6 +217,8 @@ export interface Operation {
   readonly whileClosed: "open" | null;
   readonly heavy: boolean;
   readonly isPrivate: boolean;
+  /** Makes the result for MCP from the output, or from all pieces. Null if it isn't offered there. */
+  readonly toolResult: ((output: never) => object) | null;
   readonly strong: (input: never) => boolean;
   readonly clockFields: readonly string[];
   readonly recheckMs: (output: never) => number | null;
@@ -303,6 +307,9 @@ export function operationFor<Tables>() {
       examples: spec.examples ?? [],
       underView: spec.underView ?? null,
       whileClosed: spec.whileClosed ?? null,
+      toolResult:
+        (spec.kind === "stream" ? spec.tool?.bind(spec) : undefined) ??
+        (spec.kind === "read" && spec.tool ? (output: object) => output : null),
       heavy: spec.kind === "read" && spec.cost === "heavy",
       isPrivate: spec.kind === "command" && spec.isPrivate === true,
       strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),

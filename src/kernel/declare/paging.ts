@@ -108,3 +108,18 @@ export async function pageById<Tables, From extends keyof Tables, Row extends { 
     (row) => row,
   );
 }
+
+/** A page of a list that is calculated as a whole, such as a ranking. The cursor is a position in it. */
+export function pageOfList<Item>(
+  all: readonly Item[],
+  { limit, cursor }: { readonly limit: number; readonly cursor?: string | undefined },
+): { items: Item[]; nextCursor: string | null } {
+  const from = offsetOf({ cursor });
+  const to = from + limit;
+  return { items: all.slice(from, to), nextCursor: to < all.length ? encodeCursor([to]) : null };
+}
+
+/** Where a page starts, if cursors are positions in a list. */
+export function offsetOf({ cursor }: { readonly cursor?: string | undefined }): number {
+  return cursor === undefined ? 0 : Math.max(0, decodeCursor(cursor, ["integer"])[0]);
+}

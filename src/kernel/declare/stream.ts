@@ -34,6 +34,8 @@ export interface StreamSpec<Tables, Input extends z.ZodObject, Pieces extends Pi
    * commands is refused where commands are: in archived courses, in views, and for tokens that only read.
    */
   readonly commands?: readonly Operation[];
+  /** Offers it to other assistants over MCP, where an answer is one object: makes that from all pieces. */
+  tool?(pieces: readonly NoInfer<z.output<PieceSchema<Pieces>>>[]): object;
   /** Yields the pieces. Each `yield` waits for the client. If the stream ends early, `finally` blocks still run. */
   handle(
     context: StreamContext<Tables, z.output<Input>, Found>,

@@ -179,7 +179,7 @@ export async function admission(kernel: Kernel, parts: CallParts, request: CallR
   });
 }
 
-/** Who a token belongs to. For doors that do something outside any operation, such as accepting files. */
+/** Who a token belongs to. For doors that do something outside any operation. */
 export async function whoIs(parts: CallParts, token: string | null): Promise<Actor> {
   if (token === null) return anonymous;
   const now = parts.clock.now();
@@ -190,12 +190,17 @@ export async function whoIs(parts: CallParts, token: string | null): Promise<Act
       options,
     );
     parts.restoredCopy.demandOpen({ whileClosed: null }, read.value);
-    // Files are only uploaded to change something, which a view can't.
-    if (isView(read.value)) throw refusalOfDecision(readOnly);
-    if (read.value.kind === "person" && read.value.limits?.readOnly === true)
-      throw new Refusal(tokenLimited, "This access token can only read.", { kind: "forbidden" });
     return read.value;
   });
+}
+
+/** The same for accepting files. They are only uploaded to change something, which views and some tokens can't. */
+export async function whoUploads(parts: CallParts, token: string | null): Promise<Actor> {
+  const actor = await whoIs(parts, token);
+  if (isView(actor)) throw refusalOfDecision(readOnly);
+  if (actor.kind === "person" && actor.limits?.readOnly === true)
+    throw new Refusal(tokenLimited, "This access token can only read.", { kind: "forbidden" });
+  return actor;
 }
 
 /** Checks the input against the operation's schema, and the token. */

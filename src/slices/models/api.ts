@@ -2,7 +2,8 @@
 import { beginCall } from "./calls/begin-call.ts";
 import { settleCall } from "./calls/settle-call.ts";
 
-export { modelsFor, type NoModelReason } from "./calls/models-for.ts";
+export { modelsFor, type NoModelReason, namesAround } from "./calls/models-for.ts";
+export { Redactor } from "./calls/redactor.ts";
 
 /** A stream that calls `modelsFor` lists these in its `commands`. */
 export const modelCommands = [beginCall, settleCall] as const;

@@ -12,6 +12,7 @@ import {
   loadCourseAccess,
   teaches,
 } from "#slices/courses/api.ts";
+import { closedAmong } from "./closed-books.ts";
 import type { SearchEngines } from "./rank.ts";
 
 export interface Search extends SearchEngines {
@@ -27,13 +28,13 @@ export type Readable = ReadonlyMap<string, ReadonlyMap<string, ReadableSource>>;
 /** Databases limit the values in one query. */
 const idsAtOnce = 500;
 
-/** Those of `sources` that the person may read now. The slices that own them decide. */
+/** Those of `sources` that the person may read now. The slices that own them decide, except during closed-book work. */
 export async function readableOf(
   database: Database,
   { actor, now, slices }: Pick<Search, "actor" | "now" | "slices">,
   sources: readonly Source[],
 ): Promise<Readable> {
-  const readable = new Map<string, ReadonlyMap<string, ReadableSource>>();
+  const readable = new Map<string, Map<string, ReadableSource>>();
   for (const { kind, readable: decide } of searchable.of(slices)) {
     const ids = [...new Set(sources.filter((each) => each.kind === kind).map(({ sourceId }) => sourceId))];
     const found: [string, ReadableSource][] = [];
@@ -41,6 +42,10 @@ export async function readableOf(
       found.push(...(await decide({ database, actor, now }, ids.slice(from, from + idsAtOnce))));
     readable.set(kind, new Map(found));
   }
+  const all = [...readable.values()].flatMap((ofKind) => [...ofKind.values()]);
+  for (const closed of await closedAmong({ database, actor, now, slices }, all))
+    for (const ofKind of readable.values())
+      for (const [id, { courseId }] of ofKind) if (courseId === closed.courseId) ofKind.delete(id);
   return readable;
 }
 

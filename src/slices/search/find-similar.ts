@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { courseIdField } from "#slices/courses/api.ts";
+import { closedBookRefusals, requireOpenBook } from "./closed-books.ts";
 import { find, placed, resultsOf, scopeOf } from "./find.ts";
 import { kindNames } from "./kinds.ts";
 import { searches } from "./policy.ts";
@@ -22,6 +23,7 @@ export const findSimilar = operation({
   }),
   output: z.object({ items: z.array(SearchResult) }),
   policy: searches,
+  refusals: closedBookRefusals,
   async prepare({ input, actor, now, read, textIndex, embedder, slices }) {
     const { text: words, courseId } = input;
     const one = { read, textIndex, embedder, actor, now, slices };
@@ -29,7 +31,9 @@ export const findSimilar = operation({
     const { found } = await find(one, await scopeOf(one, { kinds, courseId }), { words, manner: "similar" });
     return placed(one, found.slice(0, input.limit), words);
   },
-  handle: async ({ input, actor, db, now, facts, slices }) => ({
-    items: await resultsOf({ database: db, actor, now, slices }, facts, input.courseId),
-  }),
+  async handle({ input, actor, db, now, facts, slices }) {
+    const asking = { database: db, actor, now, slices };
+    await requireOpenBook(asking, input.courseId);
+    return { items: await resultsOf(asking, facts, input.courseId) };
+  },
 });

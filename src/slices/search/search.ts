@@ -1,6 +1,8 @@
 import { z } from "zod";
-import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { encodeCursor, offsetOf, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { coursesOf } from "#slices/courses/api.ts";
 import type { Search } from "./access.ts";
+import { closedAmong, closedBookRefusals, requireOpenBook } from "./closed-books.ts";
 import { find, placed, progressOf, resultsOf, type Scope, scopeOf } from "./find.ts";
 import { searches } from "./policy.ts";
 import { IndexProgress, inCourseField, kindsField, SearchResult, textField } from "./schema.ts";
@@ -11,6 +13,7 @@ export const search = operation({
   name: "search.search",
   summary: "Searches the courses, materials, assignments, announcements and questions that you can see.",
   kind: "read",
+  tool: true,
   input: z.strictObject({
     text: textField,
     courseId: inCourseField,
@@ -29,9 +32,13 @@ export const search = operation({
       description: "A correction for a search with few results. It always finds something.",
     }),
     index: IndexProgress,
+    paused: z
+      .array(z.string())
+      .meta({ description: "Says why, for each of your courses that was left out." }),
   }),
   recheckMs: ({ index }) => (index.isReading || !index.isCurrent ? 4_000 : null),
   policy: searches,
+  refusals: closedBookRefusals,
   examples: [
     { summary: "Everything about shadows", input: { text: "shadow" } },
     { summary: "A phrase, only in materials", input: { text: '"size of the Earth"', kinds: ["material"] } },
@@ -41,12 +48,11 @@ export const search = operation({
     const kinds = input.kinds ?? null;
     const one: Search = { read, textIndex, embedder, actor, now, slices };
     const index = await progressOf(one, input);
-    const [skipped] = input.cursor === undefined ? [0] : decodeCursor(input.cursor, ["integer"]);
     const scope = await scopeOf(one, { kinds, courseId });
     const { found, match, corrected } = await find(one, scope, { words, manner: "search" });
     const isPoor = found.length === 0 || match === "some";
     // The number of shown results. The number of checked ones would reveal hidden ones.
-    const from = Math.max(0, skipped);
+    const from = offsetOf(input);
     return {
       placed: await placed(one, found.slice(from, from + limit), corrected ?? words),
       nextCursor: found.length > from + limit ? encodeCursor([from + limit]) : null,
@@ -57,7 +63,11 @@ export const search = operation({
   },
   async handle({ input, actor, db, now, facts, slices }) {
     const { placed: shown, ...rest } = facts;
-    return { items: await resultsOf({ database: db, actor, now, slices }, shown, input.courseId), ...rest };
+    const asking = { database: db, actor, now, slices };
+    if (input.courseId !== undefined) await requireOpenBook(asking, input.courseId);
+    const closed = input.courseId === undefined ? await closedAmong(asking, await coursesOf(db, actor)) : [];
+    const paused = closed.map(({ message }) => message);
+    return { items: await resultsOf(asking, shown, input.courseId), paused, ...rest };
   },
 });
 

@@ -7,6 +7,7 @@ import { getCourseIndex } from "./get-course-index.ts";
 import { getIndexState } from "./get-index-state.ts";
 import { indexEvents } from "./index-events.ts";
 import { readFiles, readScans } from "./read-files.ts";
+import { readPassages } from "./read-passages.ts";
 import { rebuildIndex } from "./rebuild-index.ts";
 import { search } from "./search.ts";
 
@@ -14,7 +15,7 @@ export const searchSlice = {
   name: "search",
   grpcService: "SearchService",
   summary: "Search in everything that you can see.",
-  operations: [search, findSimilar, getCourseIndex, getIndexState, rebuildIndex],
+  operations: [search, readPassages, findSimilar, getCourseIndex, getIndexState, rebuildIndex],
   migrations: [],
   tables: {},
   subscribers: [indexEvents],

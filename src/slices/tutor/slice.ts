@@ -18,6 +18,10 @@ import { listCourseAnswers } from "./course-answers/list-course-answers.ts";
 import { removeCourseAnswer } from "./course-answers/remove-course-answer.ts";
 import { updateCourseAnswer } from "./course-answers/update-course-answer.ts";
 import { tutorLife } from "./course-life.ts";
+import { exportRatings } from "./insights/export-ratings.ts";
+import { getInsights } from "./insights/get-insights.ts";
+import { listAskedQuestions } from "./insights/list-asked-questions.ts";
+import { listTopics } from "./insights/list-topics.ts";
 import { conversations } from "./migrations/0001-conversations.ts";
 import { teaching } from "./migrations/0002-teaching.ts";
 import { tutorPerson } from "./person-life.ts";
@@ -56,6 +60,10 @@ export const tutorSlice = {
     removeCourseAnswer,
     getCourseAnswer,
     listCourseAnswers,
+    getInsights,
+    listTopics,
+    listAskedQuestions,
+    exportRatings,
   ],
   migrations: [conversations, teaching],
   tables: tutorTables,

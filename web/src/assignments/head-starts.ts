@@ -12,6 +12,7 @@ export const headStarts = [
     }),
     read("assignments.getAssignment", { assignmentId }),
     read("assignments.getRubric", { assignmentId }),
+    read("tutor.listWorkModes", { courseId }),
     import("./assignment/get-assignment.tsx"),
   ]),
 ];

@@ -146,6 +146,11 @@ function Results({ address, onGo }: ResultsProps) {
               ? text("search.foundMore", { count: results.length })
               : text("search.found", { count: results.length })}
           </p>
+          {first?.paused.map((reason) => (
+            <Notice key={reason} tone="warm">
+              {reason}
+            </Notice>
+          ))}
           {suggestion !== null && (
             <p>
               {text("search.suggestion")}{" "}

@@ -31,6 +31,10 @@ export function createRanker(database: DatabaseSync, vocabulary: Vocabulary) {
       `select ${fields} from entries where kind = ? and source_id = ? and part = ? and body <> '' and ${where} limit 1`,
     );
   const [previous, next] = [beside("id < ? order by id desc"), beside("id > ? order by id")];
+  const ofSource = database.prepare(
+    `select ${fields} from entries where kind = ? and source_id = ? and body <> ''
+     and sha256 in (select value from json_each(?)) order by part, id limit ? offset ?`,
+  );
   const occurs = database.prepare(
     "select 1 from texts where texts match ? and rowid in (select value from json_each(?)) limit 1",
   );
@@ -87,6 +91,10 @@ export function createRanker(database: DatabaseSync, vocabulary: Vocabulary) {
         }
         return typos;
       }),
+    entries: (
+      { kind, sourceId, versions }: Required<AllowedSource>,
+      { offset, limit }: { offset: number; limit: number },
+    ) => ofSource.all(kind, sourceId, JSON.stringify(versions), limit, offset).map(entryOf),
     neighbors: ({ textKey, kind, sourceId, sha256 }: EntryAddress): Neighbors =>
       inSnapshot(database, () => {
         const entry = byAddress.get(textKey, kind, sourceId, sha256);

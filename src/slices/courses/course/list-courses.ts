@@ -12,6 +12,7 @@ export const listCourses = operation({
   name: "courses.listCourses",
   summary: "Lists your courses, newest first.",
   kind: "read",
+  tool: true,
   input: z.strictObject({
     view: z
       .enum(["mine", "all"])

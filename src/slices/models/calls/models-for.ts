@@ -87,7 +87,10 @@ async function planFor(
 }
 
 /** The names of the person and of everyone who is or was in the course. */
-async function namesAround(database: Database, { personId, courseId }: ModelUse): Promise<string[]> {
+export async function namesAround(
+  database: Database,
+  { personId, courseId }: Pick<ModelUse, "personId" | "courseId">,
+): Promise<string[]> {
   const people = namesQuery(database).clearSelect().select("name");
   const rows = await people
     .where("id", "in", everEnrolledQuery(database, courseId))

@@ -91,6 +91,13 @@ export class Redactor {
     });
   }
 
+  /** The text with a gap for each name and address. Numbered placeholders would link the texts of one person. */
+  blank(text: string): string {
+    return this.redact(text).replace(placeholders, (found, key?: string) =>
+      key === undefined ? found : "[…]",
+    );
+  }
+
   /** Puts back what `redact` has removed, even if a model dropped the brackets. */
   restore(text: string): string {
     return text.replace(

@@ -5,6 +5,7 @@ import { studies } from "#slices/courses/api.ts";
 import { modelCommands, modelsFor, type NoModelReason } from "#slices/models/api.ts";
 import { answer } from "../pipeline/answer.ts";
 import { answerPieces, type Piece } from "../pipeline/pieces.ts";
+import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { rulesRefusals } from "../rules/tutor-rules.ts";
 import { operation } from "../tables.ts";
 import { optionsFor } from "./answer-options.ts";
@@ -39,6 +40,10 @@ export const askLlm = operation({
     saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
   },
   commands: [storeTurn, ...modelCommands],
+  tool(pieces) {
+    const { trace: _trace, ...whole } = wholeAnswer(pieces as readonly Piece[]);
+    return { ...pieces[0]?.turn, ...whole };
+  },
   policy: asksTutor,
   refusals: { ...rulesRefusals, ...conversationRefusals, file_unreadable: "invalid_input" },
   async *handle(context) {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { requireOpenBook, rulesRefusals } from "../rules/tutor-rules.ts";
+import { closedBookRefusals, requireOpenBook } from "#slices/search/api.ts";
 import { operation } from "../tables.ts";
 import { conversationOf } from "./conversations.ts";
 import { ownsConversation } from "./policy.ts";
@@ -14,7 +14,7 @@ export const getConversation = operation({
   input: z.strictObject({ conversationId: conversationIdField }),
   output: Conversation.extend({ turns: z.array(Turn).meta({ description: "Oldest first." }) }),
   policy: ownsConversation,
-  refusals: rulesRefusals,
+  refusals: closedBookRefusals,
   underView: "closed",
   async handle({ found: { row }, actor, db, now, slices }) {
     const reading = { database: db, actor, now, slices };

@@ -54,7 +54,8 @@ export const indexedCourseAnswers = searchable({
   },
 });
 
-function rowsOf(database: Database, ids: readonly string[]) {
+async function rowsOf(database: Database, ids: readonly string[]) {
+  if (!(await hasTeachingTables(database))) return [];
   return tablesOf<TutorTables>(database)
     .selectFrom("course_answers")
     .selectAll()

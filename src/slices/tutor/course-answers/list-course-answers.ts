@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { belongsToCourse, courseIdField } from "#slices/courses/api.ts";
-import { requireOpenBook, rulesRefusals } from "../rules/tutor-rules.ts";
+import { closedBookRefusals, requireOpenBook } from "#slices/search/api.ts";
 import { operation } from "../tables.ts";
 import { CourseAnswer, courseAnswerOf } from "./course-answers.ts";
 
@@ -13,7 +13,7 @@ export const listCourseAnswers = operation({
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(CourseAnswer),
   policy: belongsToCourse,
-  refusals: { closed_book: rulesRefusals.closed_book },
+  refusals: closedBookRefusals,
   async handle({ input, actor, db, now, slices }) {
     await requireOpenBook({ database: db, actor, now, slices }, input.courseId);
     const rows = db.selectFrom("course_answers").selectAll().where("course_id", "=", input.courseId);

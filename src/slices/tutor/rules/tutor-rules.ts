@@ -12,6 +12,7 @@ import {
   type Viewing,
 } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
+import { closedBookRefusals } from "#slices/search/api.ts";
 import { defaultSwitches, type StageSwitches } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
 import type { WorkMode } from "./schema.ts";
@@ -21,7 +22,7 @@ type Asking = Viewing & { readonly slices: Contributors };
 
 export const rulesRefusals = {
   tutor_off: "failed_precondition",
-  closed_book: "failed_precondition",
+  ...closedBookRefusals,
 } as const;
 
 export interface TutorRules {
@@ -73,12 +74,6 @@ export async function requireTutor(asking: Asking, courseId: string): Promise<Tu
   const rules = await tutorRules(asking, courseId);
   if (rules.closed !== null) throw rules.closed;
   return rules;
-}
-
-/** Refuses during closed-book work. For earlier answers, which stay readable if the tutor is only turned off. */
-export async function requireOpenBook(asking: Asking, courseId: string): Promise<void> {
-  const [closed] = await closedBooksAmong(asking, [courseId]);
-  if (closed !== undefined) throw refusal("closed_book", closed.message);
 }
 
 /** The courses in which the person has closed-book work open. Most have none at all, which one query shows. */

@@ -11,6 +11,7 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
+import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Badge, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
@@ -111,6 +112,7 @@ export function AssignmentPage() {
               course.data?.myRole === "student" ? <MyWork key="work" assignment={found} /> : null,
               isDone(found),
             )}
+            <WorkMode courseId={courseId} workId={assignmentId} />
           </div>
           {isExtending && <ExtensionsDialog assignment={found} onClose={() => setExtending(false)} />}
           {isEditing && (

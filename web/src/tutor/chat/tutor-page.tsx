@@ -6,12 +6,22 @@ import { useMe } from "../../frame/me.ts";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { TutorNav } from "../tutor-nav.tsx";
 import { Chat } from "./chat.tsx";
 import { showPanel } from "./dock.tsx";
 import { Conversations } from "./list-conversations.tsx";
 import { useChatSession } from "./session.ts";
 
 export function TutorPage() {
+  return (
+    <div className="stack">
+      <TutorNav />
+      <ChatWithHistory />
+    </div>
+  );
+}
+
+function ChatWithHistory() {
   const text = useText();
   const { courseId, mayTeach, myRole } = useCourse();
   const { view } = useMe();

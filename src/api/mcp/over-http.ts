@@ -1,0 +1,75 @@
+/** MCP over Streamable HTTP, on the port of the HTTP door. */
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { Refusal, toFailure } from "#kernel/declare/errors.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { originOf } from "../http/routes.ts";
+import { clientLeft } from "../http/send-stream.ts";
+import type { SessionCookies } from "../http/session-cookie.ts";
+import type { ToolServerParts } from "./tool-server.ts";
+
+export const mcpPath = "/mcp";
+
+interface McpParts {
+  readonly kernel: Kernel;
+  readonly cookies: SessionCookies;
+  readonly version: string;
+  readonly publicUrl: () => string;
+  readonly onBug: (request: FastifyRequest, cause: unknown) => void;
+}
+
+/** Adds the endpoint. Cookies don't count here, so no other site can use it through someone's browser. */
+export function addMcp(app: FastifyInstance, parts: McpParts): void {
+  const { kernel, cookies, version } = parts;
+  app.post(mcpPath, { compress: false }, async (request, reply) => {
+    const { token, fromCookie } = cookies.credentialsOf(request);
+    const actor = await kernel.authenticate(fromCookie ? null : token);
+    if (actor.kind !== "person")
+      throw new Refusal("unauthenticated", "Send an access token in the header Authorization: Bearer TOKEN.");
+    // A batch would count as one request for the rate limit. MCP dropped batches in its version 2025-06-18.
+    if (Array.isArray(request.body)) throw new Refusal("invalid_input", "Send one message per request.");
+    const { createMcpHandler } = await import("@modelcontextprotocol/server");
+    const { createToolServer } = await import("./tool-server.ts");
+    const left = clientLeft(reply);
+    const tools = {
+      registry: kernel.registry,
+      version,
+      publicUrl: parts.publicUrl(),
+      courseIds: actor.limits?.courseIds ?? [],
+      run: runner(parts, { request, token, left }),
+    };
+    // The tools never change, so there is nothing to keep a connection open for.
+    const handler = createMcpHandler(() => createToolServer(tools), { maxSubscriptions: 0 });
+    const headers = Object.entries(request.headers).map(([name, value]): [string, string] => [
+      name,
+      String(value),
+    ]);
+    const asked = new Request(new URL(mcpPath, tools.publicUrl), { method: "POST", headers, signal: left });
+    return reply.send(await handler.fetch(asked, { parsedBody: request.body }));
+  });
+}
+
+function runner(
+  { kernel, onBug }: McpParts,
+  { request, token, left }: { request: FastifyRequest; token: string | null; left: AbortSignal },
+): ToolServerParts["run"] {
+  return async (operation, input, signal) => {
+    const call = {
+      operation: operation.name,
+      input,
+      token,
+      idempotencyKey: null,
+      atLeast: null,
+      requestId: request.id,
+      origin: originOf(request),
+      signal: AbortSignal.any([signal, left]),
+    };
+    try {
+      if (operation.kind !== "stream") return (await kernel.call(call)).output;
+      return await Array.fromAsync((await kernel.stream(call)).pieces);
+    } catch (cause) {
+      const { kind, code, message } = toFailure(cause);
+      if (kind === "bug") onBug(request, cause);
+      throw new Error(`${message} (${kind === "bug" ? request.id : code})`);
+    }
+  };
+}

@@ -1,0 +1,110 @@
+/** Earlier questions to the tutor and a course answer, so that the demo's insights have something to show. */
+import { placeAddress } from "#base/place-address.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import { materialSubject } from "#slices/materials/api.ts";
+import type { Piece } from "#slices/tutor/pipeline/pieces.ts";
+import type { DemoCourse, PersonKey } from "./school.ts";
+import type { DemoCalls } from "./seed-talk.ts";
+
+const log = "sky/03-keeping-an-observation-log.md";
+const interpreting = {
+  place: "heading=3",
+  heading: "Observation and interpretation",
+  quote: "Put it in brackets or in a second column, so that it can be wrong without spoiling the rest.",
+};
+const repeating = {
+  place: "heading=4",
+  heading: "Three habits",
+  quote: "Three rough values with their spread are worth more than one fine value.",
+};
+
+const asked: readonly {
+  readonly by: PersonKey;
+  readonly question: string;
+  /** Missing if the materials have no answer. */
+  readonly passage?: typeof repeating;
+  readonly rating?: "helpful" | "unhelpful";
+  readonly comment?: string;
+}[] = [
+  {
+    by: "jonas",
+    question: "Where do I write my guess of what I saw?",
+    passage: interpreting,
+    rating: "helpful",
+  },
+  {
+    by: "amina",
+    question: "Can I put the planet's name in my log?",
+    passage: interpreting,
+    rating: "helpful",
+  },
+  { by: "jonas", question: "Is one careful measurement enough?", passage: repeating, rating: "helpful" },
+  {
+    by: "lena",
+    question: "How do I work out the spread?",
+    passage: repeating,
+    rating: "unhelpful",
+    comment: "I need an example with numbers.",
+  },
+  { by: "amina", question: "How do I work out the spread?", passage: repeating, rating: "unhelpful" },
+  { by: "lena", question: "Which binoculars should I buy?" },
+  { by: "jonas", question: "Which binoculars should I buy?" },
+  { by: "amina", question: "Why should I measure more than once?", passage: repeating },
+  { by: "lena", question: "What goes in the brackets?", passage: interpreting },
+];
+
+/** Stores the turns directly. Really asking would make the first start wait until every file is read. */
+export async function seedTutor(
+  { kernel, call, now, idOf }: DemoCalls & { kernel: Kernel; idOf: (who: PersonKey) => string },
+  course: DemoCourse,
+  { courseId, materialIds }: { readonly courseId: string; readonly materialIds: readonly string[] },
+): Promise<void> {
+  const at = course.materials.findIndex(({ file }) => file === log);
+  const [sourceId, title] = [materialIds[at], course.materials[at]?.title];
+  if (sourceId === undefined || title === undefined) return;
+  const quoted = (passage: typeof repeating): Piece[] => {
+    const path = placeAddress(materialSubject.path({ courseId, id: sourceId }), passage.place, passage.quote);
+    return [
+      { text: `> ${passage.quote} [1]` },
+      {
+        citation: {
+          ...passage,
+          number: 1,
+          role: "source",
+          kind: materialSubject.kind,
+          sourceId,
+          title,
+          path,
+        },
+      },
+      { verdict: { outcome: "quoted", offersInstructor: false } },
+    ];
+  };
+  const unanswered: Piece[] = [
+    { text: "The course materials don't say." },
+    { verdict: { outcome: "not_in_materials", offersInstructor: true } },
+  ];
+  for (const { by, question, passage, rating, comment = "" } of asked) {
+    const turnId = kernel.newId(now);
+    await kernel.callAs({ kind: "system", name: "demo" }, "tutor.storeTurn", {
+      turnId,
+      conversationId: kernel.newId(now),
+      isFirst: true,
+      courseId,
+      personId: idOf(by),
+      byStudent: true,
+      question,
+      selection: "",
+      pieces: JSON.stringify(passage === undefined ? unanswered : quoted(passage)),
+      sources: [{ kind: materialSubject.kind, sourceId, version: "" }],
+      durationMs: 100,
+    });
+    if (rating !== undefined) await call(by, "tutor.rateAnswer", { turnId, rating, comment });
+  }
+  await call(course.instructor, "tutor.createCourseAnswer", {
+    courseId,
+    question: "Can I take notes on my phone?",
+    answer:
+      "Please use **paper**. After one look at a bright screen, your eyes need 20 minutes to adjust again.",
+  });
+}

@@ -1,0 +1,110 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
+import { teachesCourse } from "#slices/courses/api.ts";
+import { wholeAnswer } from "../pipeline/whole-answer.ts";
+import { operation, type TutorTables } from "../tables.ts";
+import { askedQuestions } from "./asked-questions.ts";
+import { AskedPlace, placesOf, sharedKinds } from "./places.ts";
+import { countStudents, follows, type SharedTurn, scopeFields, sharedTurns } from "./shared-turns.ts";
+
+const examplesMax = 10;
+
+const Asked = z
+  .object({
+    key: z.string().meta({ description: "For `createCourseAnswer`." }),
+    question: z.string(),
+    students: z.int(),
+    names: z.array(z.string()).meta({ description: `Up to ${examplesMax}, if the school allows names.` }),
+    unhelpful: z.int(),
+    comments: z.array(z.string()).meta({ description: `Up to ${examplesMax} comments from ratings.` }),
+    answer: z.string().meta({ description: "The tutor's latest answer, in Markdown. Can be empty." }),
+    place: AskedPlace.nullable(),
+    courseAnswerId: z.string().nullable().meta({ description: "The course answer that was written for it." }),
+  })
+  .meta({ id: "TutorAskedQuestion" });
+
+const lists = {
+  unanswered: ({ result }) => result === "unanswered",
+  unhelpful: ({ rating }) => rating === "unhelpful",
+  // What isn't about the course is often personal. By rating the answer, a student asks for a look at it.
+  all: ({ result, rating }) => result !== "off_topic" || rating !== null,
+} satisfies Record<string, (turn: SharedTurn) => boolean>;
+
+/** Those that most students asked come first, and those with a course answer last. */
+export const listAskedQuestions = operation({
+  name: "tutor.listAskedQuestions",
+  summary: "Lists what students asked the tutor: everything, what it couldn't answer, or what didn't help.",
+  kind: "read",
+  input: z.strictObject({
+    ...scopeFields,
+    list: z.enum(["all", "unanswered", "unhelpful"]).default("all"),
+    topic: z
+      .string()
+      .max(500)
+      .optional()
+      .meta({ description: "Only questions about the place with this `path`." }),
+    ...pageFields,
+  }),
+  output: pageOf(Asked),
+  policy: teachesCourse,
+  async handle({ input, actor, db, now, slices }) {
+    const { courseId, topic } = input;
+    const listed = (await sharedTurns(db, input, now)).turns.filter(lists[input.list]);
+    const placeOf = await placesOf({ database: db, actor, now, slices }, courseId, listed);
+    const chosen = listed.filter((turn) => topic === undefined || placeOf(turn)?.path === topic);
+    const { questions, redact } = await askedQuestions(db, courseId, chosen);
+    const written = await db
+      .selectFrom("course_answers")
+      .select(["id", "question_key"])
+      .where("course_id", "=", courseId)
+      .orderBy("id")
+      .execute();
+    const answerIds = new Map(written.map(({ id, question_key }) => [question_key, id]));
+    const ranked = questions
+      .map((asked) => ({ ...asked, students: countStudents(asked.turns) }))
+      .sort(
+        (one, other) =>
+          Number(answerIds.has(one.key)) - Number(answerIds.has(other.key)) || other.students - one.students,
+      );
+    const page = pageOfList(ranked, input);
+    const latest = page.items.map(({ turns }) => turns[0]).filter((turn) => placeOf(turn) !== null);
+    const answers = await answersOf(db, courseId, latest);
+    const items = page.items.map(({ key, question, students, names, comments, turns }) => ({
+      key,
+      question,
+      students,
+      names: names.slice(0, examplesMax),
+      unhelpful: turns.filter(lists.unhelpful).length,
+      comments: comments.slice(0, examplesMax),
+      answer: redact(answers.get(turns[0].id) ?? ""),
+      place: placeOf(turns[0]),
+      courseAnswerId: answerIds.get(key) ?? null,
+    }));
+    return { items, nextCursor: page.nextCursor };
+  },
+});
+
+/** The texts of answers by the turn's id, without those that could repeat a student's work, grades or private source. */
+async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: readonly SharedTurn[]) {
+  const texts = new Map<string, string>();
+  const ids = turns.filter(({ result }) => result === "answered").map(({ id }) => id);
+  if (ids.length === 0) return texts;
+  const rows = await db
+    .selectFrom("tutor_turns")
+    .select(["id", "pieces"])
+    .where("id", "in", ids)
+    .where((each) => each.not(follows(each, courseId, "school_facts")))
+    .execute();
+  for (const { id, pieces } of rows) {
+    const { text, citations } = wholeAnswer(JSON.parse(pieces));
+    if (citations.every(({ kind, role }) => role === "further" || sharedKinds.includes(kind)))
+      texts.set(id, withoutMarks(text));
+  }
+  return texts;
+}
+
+/** Citation marks such as [1] mean nothing without their list. In code, the same characters must stay. */
+function withoutMarks(text: string): string {
+  return text.replace(/(```[^`]*```|`[^`\n]*`)| ?\[\d{1,2}\]/g, "$1");
+}

@@ -1,0 +1,136 @@
+/**
+ * Decides which of the students' questions instructors learn about, and with whose name. All insights start here, and
+ * none returns the time or id of a turn, or keeps their order: those could be matched with who was online.
+ */
+import { type ExpressionBuilder, type Kysely, sql } from "kysely";
+import { z } from "zod";
+import { courseIdField } from "#slices/courses/api.ts";
+import type { Outcome } from "../pipeline/pieces.ts";
+import { schoolRow } from "../rules/stored-rules.ts";
+import type { TutorTables, TutorTurnsTable } from "../tables.ts";
+
+/** Insights cover this many of the latest questions. */
+export const turnsMax = 3_000;
+/** A question without a name could be from any of this many students (k-anonymity; Sweeney, 2002). */
+const crowdMin = 3;
+const questionLengthMax = 500;
+const dayMs = 86_400_000;
+
+const Period = z.enum(["week", "month", "year"]).meta({ id: "TutorPeriod" });
+const daysOf = { week: 7, month: 30, year: 365 };
+
+/** The input fields of all insights. */
+export const scopeFields = { courseId: courseIdField, period: Period.default("month") };
+export interface Scope {
+  readonly courseId: string;
+  readonly period: z.output<typeof Period>;
+}
+
+export type Result = "answered" | "hinted" | "unanswered" | "off_topic";
+
+/** What each outcome counts as. Those with null stay between the student and the tutor. */
+const results: Readonly<Record<string, Result | null>> = {
+  quoted: "answered",
+  written: "answered",
+  hint: "hinted",
+  closest: "unanswered",
+  outside: "unanswered",
+  not_in_materials: "unanswered",
+  no_materials: "unanswered",
+  off_topic: "off_topic",
+  asked_back: null,
+  small_talk: null,
+  declined: null,
+  school_facts: null,
+  distress: null,
+} satisfies Record<Outcome, Result | null>;
+
+const columns = [
+  "id",
+  "person_id",
+  "verdict",
+  "source_kind",
+  "source_id",
+  "source_place",
+  "source_heading",
+  "work_id",
+  "rating",
+  "rating_comment",
+  "duration_ms",
+  "asked_at",
+] as const;
+
+export interface SharedTurn extends Pick<TutorTurnsTable, (typeof columns)[number] | "question"> {
+  readonly result: Result;
+  readonly isNamed: boolean;
+}
+
+/** The turns of a course that instructors may learn about, newest first, and whether older ones were left out. */
+export async function sharedTurns(db: Kysely<TutorTables>, { courseId, period }: Scope, now: number) {
+  // In whole days, or the moment at which a question disappears would tell when it was asked.
+  const today = now - (now % dayMs);
+  const namesSince = (await schoolRow(db)).names_shown_at;
+  const withFiles = db
+    .selectFrom("tutor_attachments")
+    .select("conversation_id")
+    .where("course_id", "=", courseId)
+    .where("conversation_id", "is not", null);
+  const rows = await db
+    .selectFrom("tutor_turns")
+    .select(columns)
+    .select(sql<string>`substr(question, 1, ${sql.lit(questionLengthMax)})`.as("question"))
+    .where("course_id", "=", courseId)
+    .where("asked_at", ">=", today - daysOf[period] * dayMs)
+    .where("by_student", "=", 1)
+    .where((each) => each.not(follows(each, courseId, "distress")))
+    .where("conversation_id", "not in", withFiles)
+    .orderBy("asked_at", "desc")
+    .orderBy("id", "desc")
+    .limit(turnsMax)
+    .execute();
+  const turns = rows.flatMap((row): SharedTurn[] => {
+    const result = results[row.verdict] ?? null;
+    // A question about graded work can contain that work, which may be graded anonymously.
+    const isNamed = namesSince !== null && row.asked_at > namesSince && row.work_id === null;
+    return result === null ? [] : [{ ...row, result, isNamed }];
+  });
+  return {
+    turns: inCrowd(turns, today),
+    isPartial: rows.length === turnsMax,
+    showsNames: namesSince !== null,
+  };
+}
+
+/** A question without a name waits until enough others have asked after it. From the next day, before it will do. */
+function inCrowd(turns: readonly SharedTurn[], today: number): SharedTurn[] {
+  const hasCrowd = countStudents(turns.filter(({ isNamed }) => !isNamed)) >= crowdMin;
+  const askedSince = new Set<string>();
+  return turns.filter(({ isNamed, person_id, asked_at }) => {
+    if (isNamed) return true;
+    askedSince.add(person_id);
+    return askedSince.size >= crowdMin || (hasCrowd && asked_at < today);
+  });
+}
+
+/** The turns of each student. Those with a name count apart, so that no count ties it to an anonymous question. */
+export function byStudent(turns: readonly SharedTurn[]): SharedTurn[][] {
+  return [...Map.groupBy(turns, ({ person_id, isNamed }) => `${person_id} ${isNamed}`).values()];
+}
+
+export function countStudents(turns: readonly SharedTurn[]): number {
+  return byStudent(turns).length;
+}
+
+type Turns = ExpressionBuilder<TutorTables, "tutor_turns">;
+
+/** Whether the conversation had this outcome by then. What comes after it can be about it. */
+export function follows({ exists, selectFrom }: Turns, courseId: string, outcome: Outcome) {
+  return exists(
+    selectFrom("tutor_turns as earlier")
+      .select("earlier.id")
+      .where("earlier.course_id", "=", courseId)
+      .whereRef("earlier.conversation_id", "=", "tutor_turns.conversation_id")
+      .whereRef("earlier.id", "<=", "tutor_turns.id")
+      .where("earlier.verdict", "=", outcome),
+  );
+}

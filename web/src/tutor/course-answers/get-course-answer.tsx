@@ -1,0 +1,69 @@
+/** One course answer. Citations and search results open this page. */
+import { useNavigate, useParams } from "@tanstack/react-router";
+import { useState } from "react";
+import { isOpen, useCourse } from "../../courses/course-context.ts";
+import { useCommand, useRead } from "../../data.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { Markdown } from "../../materials/pages/markdown.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ConfirmDialog } from "../../ui/dialog.tsx";
+import { dateTimeText } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { TutorNav } from "../tutor-nav.tsx";
+import { AnswerDialog } from "./answer-dialog.tsx";
+
+export function CourseAnswerPage() {
+  const text = useText();
+  const course = useCourse();
+  const navigate = useNavigate();
+  const { courseAnswerId = "" } = useParams({ strict: false });
+  const answer = useRead("tutor.getCourseAnswer", { courseAnswerId });
+  const removal = useCommand("tutor.removeCourseAnswer");
+  const [dialog, setDialog] = useState<"edit" | "remove" | null>(null);
+  async function remove(key: string) {
+    await removal.run({ courseAnswerId }, key);
+    toast(text("courseAnswers.removed"));
+    await navigate({ to: "/courses/$courseId/tutor/answers", params: { courseId: course.courseId } });
+  }
+  return (
+    <div className="stack">
+      <TutorNav />
+      <Loaded of={answer}>
+        {(found) => (
+          <article className="card stack" aria-labelledby="question">
+            <header>
+              <h2 id="question">{found.question}</h2>
+              <p className="faint">
+                {text("courseAnswers.byline", { date: dateTimeText(found.updatedAt, true) })}
+              </p>
+            </header>
+            <Markdown source={found.answer} />
+            {course.mayTeach && isOpen(course) && (
+              <div className="row">
+                <Button onPress={() => setDialog("edit")}>{text("edit")}</Button>
+                <Button look="quiet" onPress={() => setDialog("remove")}>
+                  {text("remove")}
+                </Button>
+              </div>
+            )}
+            {dialog === "edit" && (
+              <AnswerDialog start={found} saved={found} onClose={() => setDialog(null)} />
+            )}
+            <ConfirmDialog
+              title={text("courseAnswers.removeTitle")}
+              isOpen={dialog === "remove"}
+              onClose={() => setDialog(null)}
+              confirmLabel={text("courseAnswers.remove")}
+              cancelLabel={text("cancel")}
+              onConfirm={remove}
+              isDanger
+            >
+              <p>{text("courseAnswers.removeHint", { question: found.question })}</p>
+            </ConfirmDialog>
+          </article>
+        )}
+      </Loaded>
+    </div>
+  );
+}

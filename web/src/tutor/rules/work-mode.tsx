@@ -1,0 +1,26 @@
+/** Says on the page of an assignment how the tutor helps with it. */
+import { isOpen } from "../../courses/course-context.ts";
+import { useRead } from "../../data.ts";
+import { useText } from "../../ui/text.ts";
+import { ChangeWorkMode } from "./set-work-mode.tsx";
+
+export function WorkMode({ courseId, workId }: { readonly courseId: string; readonly workId: string }) {
+  const text = useText();
+  const course = useRead("courses.getCourse", { courseId }).data;
+  const work = useRead("tutor.listWorkModes", { courseId }).data?.items.find(
+    (item) => item.workId === workId,
+  );
+  if (course === undefined || work === undefined) return null;
+  return (
+    <section className="section" aria-labelledby="work-mode">
+      <h2 id="work-mode">{text("workMode.title")}</h2>
+      <div className="row">
+        <div className="grow">
+          <p className="item-title">{text(`workMode.name.${work.mode}`)}</p>
+          <p className="soft">{text(`workMode.hint.${work.mode}`)}</p>
+        </div>
+        {course.mayManage && isOpen(course) && <ChangeWorkMode courseId={courseId} work={work} />}
+      </div>
+    </section>
+  );
+}
