@@ -144,7 +144,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     },
     async upload(owner, fileName, bytes) {
       const upload = await blobs.beginUpload({ owner, fileName, bytesExpected: bytes.length });
-      await blobs.appendToUpload(upload.id, 0, Readable.from([bytes]));
+      if (bytes.byteLength > 0) await blobs.appendToUpload(upload.id, 0, Readable.from([bytes]));
       return upload.id;
     },
     async events(position = 0) {

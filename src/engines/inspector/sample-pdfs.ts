@@ -24,6 +24,35 @@ export function samplePdf(pages: number, pageBytes = 0, seed = 1): Buffer {
   return pdfOf(objects, "");
 }
 
+/** A line of text, a gray picture that fills the page, or any drawing commands. */
+export type SamplePage =
+  | string
+  | { readonly width: number; readonly height: number; readonly filter: string; readonly bytes: Uint8Array }
+  | { readonly commands: Buffer };
+
+export function pdfWith(...pages: readonly SamplePage[]): Buffer {
+  const font = "/Font << /F << /Type /Font /Subtype /Type1 /BaseFont /Helvetica >> >>";
+  const contentOf = (page: SamplePage) => {
+    if (typeof page === "string")
+      return [stream("", Buffer.from(`BT /F 11 Tf 50 700 Td (${page}) Tj ET`)), "null"];
+    if ("commands" in page)
+      return [stream("/Filter /FlateDecode ", deflateSync(page.commands, { level: 1 })), "null"];
+    const picture = `/Subtype /Image /Width ${page.width} /Height ${page.height} /ColorSpace /DeviceGray /BitsPerComponent 8`;
+    return [
+      stream("", Buffer.from("595 0 0 842 0 0 cm /P Do")),
+      stream(`${picture} /Filter /${page.filter} `, page.bytes),
+    ];
+  };
+  const objects = pages.flatMap((page, at) => [
+    `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents ${4 + at * 3} 0 R
+        /Resources << ${font} /XObject << /P ${5 + at * 3} 0 R >> >> >>`,
+    ...contentOf(page),
+  ]);
+  const kids = pages.map((_, at) => `${3 + at * 3} 0 R`).join(" ");
+  const tree = `<< /Type /Pages /Kids [${kids}] /Count ${pages.length} >>`;
+  return pdfOf(["<< /Type /Catalog /Pages 2 0 R >>", tree, ...objects], "");
+}
+
 /** A PDF that needs a password. */
 export function lockedPdf(): Buffer {
   const junk = "ab".repeat(32);
