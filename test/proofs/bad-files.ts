@@ -46,7 +46,7 @@ async function tryFile(built: BuiltCourse, { name, make, outcome, finds }: BadFi
   let isRight = outcome.test(story);
   for (const [word, expected] of Object.entries(finds)) {
     const place = await placeOf(built, materialId, word);
-    story += `; "${word}" ${place === null ? "not found" : "found"}${place ? ` at ${place}` : ""}`;
+    story = `${story.replace(/\.$/, "")}; "${word}" ${place === null ? "not found" : "found"}${place ? ` at ${place}` : ""}`;
     isRight &&= place === expected;
   }
   return { story, isRight };

@@ -9,8 +9,8 @@ interface Picture {
   readonly data: Uint8Array;
 }
 
-/** Narrower pictures are logos and icons. */
-const widthMin = 400;
+/** Smaller pictures are logos and icons. */
+const longSideMin = 400;
 /** About a page at 350 dpi. More only costs time and memory. */
 const pixelsMax = 12_000_000;
 
@@ -18,9 +18,10 @@ const pixelsMax = 12_000_000;
 export async function scanIdsOf(page: PDFPageProxy): Promise<string[]> {
   const { fnArray, argsArray } = await page.getOperatorList();
   const ids = fnArray.flatMap((operator, at): unknown[] => {
-    if (operator === OPS.paintImageXObject && argsArray[at][1] >= widthMin) return [argsArray[at][0]];
+    if (operator === OPS.paintImageXObject && Math.max(argsArray[at][1], argsArray[at][2]) >= longSideMin)
+      return [argsArray[at][0]];
     const mask = operator === OPS.paintImageMaskXObject ? argsArray[at][0] : null;
-    return mask?.width >= widthMin ? [mask.data] : [];
+    return mask && Math.max(mask.width, mask.height) >= longSideMin ? [mask.data] : [];
   });
   return [...new Set(ids)].filter((id) => typeof id === "string");
 }

@@ -66,7 +66,7 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
     case "list_item":
       return <li>{inner}</li>;
     case "checkbox":
-      return token.checked ? "☑ " : "☐ ";
+      return token.raw;
     case "code":
       return <pre dir="ltr">{token.text}</pre>;
     case "codespan":
