@@ -2,16 +2,24 @@
  * Scores entries by their words (BM25) and by their meaning (cosine). Both are scaled so that the best entry has 1,
  * and then added. That works better than fusing ranks (Bruch, Gai and Ingber, TOIS 2023).
  */
+
+import { present } from "#base/assert.ts";
 import type { Ranking, RankQuestion, Scores } from "../port.ts";
 import { termCode } from "./analysis.ts";
 import { scanFor } from "./scan.ts";
 import { eachPosting, entriesWith, type Segment } from "./segments.ts";
 import { questionTerms } from "./terms.ts";
+import { unpackVector } from "./vectors.ts";
 
 /** The usual values (Robertson and Zaragoza, 2009). */
 const bm25 = { k1: 1.2, b: 0.75 };
 /** A model that doesn't know the language of the texts still recognizes names and parts of words. */
-const meaningShare = { understood: 0.6, foreign: 0.2 };
+const wordShare = { understood: 0.5, foreign: 0.8 };
+/** A good match has this share of the highest possible BM25, for up to this many terms of a question. */
+const goodMatch = { share: 0.6, terms: 4 };
+/** A passage is more likely about the question if the one next to it is too. */
+const neighborShare = 0.2;
+const feedback = { entries: 3, weight: 0.5 };
 const expansionWeight = 0.3;
 const termsMax = 64;
 /** With fewer vectors, the best passages may be among those that have none. */
@@ -34,24 +42,28 @@ interface Rows {
 
 export function fuse(segments: readonly Segment[], question: RankQuestion): Fused {
   const rows = rowsOf(segments, question);
-  const { entryIds, weights } = rows;
+  const { entryIds } = rows;
   const words = scoreWords(rows, question);
-  const { cosines, best, median, missing, embedded } = scoreMeaning(rows, question.meaning?.vector ?? null);
+  const vector = question.meaning?.vector ?? null;
+  const meaning = scoreMeaning(rows, vector);
+  const { cosines, best, missing, embedded } = meaning;
   const isUnderstood = question.meaning?.isEnglishOnly !== true || isEnglish(segments);
-  const share = meaningShare[isUnderstood ? "understood" : "foreign"];
-  const range = Math.max((best[0] ?? 0) - median, 0.01);
-  const scores = new Float32Array(entryIds.length);
-  for (let at = 0; at < scores.length; at++) {
-    const byWords = (words.scores[at] ?? 0) / words.best;
-    const cosine = cosines[at] ?? Number.NaN;
-    const byMeaning = Number.isNaN(cosine) ? byWords : Math.max(0, cosine - median) / range;
-    scores[at] = ((1 - share) * byWords + share * byMeaning) * (weights[at] ?? 0);
+  // If even the best entry has few of the words, the student has used their own, and shared ones are chance.
+  const share = isUnderstood ? wordShare.understood * words.strength : wordShare.foreign;
+  const scores = combine(rows, { words, meaning, share });
+  const first = largest(scores, question.limit);
+  let chosen = first;
+  // After a good match, entries that are like the best ones move up, but not to the top (Rocchio, 1971).
+  if (vector !== null && isUnderstood && words.strength === 1 && missing === 0) {
+    const moved = scoreMeaning(rows, movedTowards(vector, rows, first.slice(0, feedback.entries)));
+    const second = largest(combine(rows, { words, meaning: moved, share }), question.limit);
+    chosen = [...new Set([...first.slice(0, 1), ...second])].slice(0, first.length);
   }
-  const chosen = largest(scores, question.limit);
   const isMeasured = isUnderstood && embedded > 0 && embedded >= embeddedShareMin * (embedded + missing);
-  const scored = chosen.map((at) => ({
+  const scored = chosen.map((at, rank) => ({
     entryId: entryIds[at] ?? 0,
-    score: scores[at] ?? 0,
+    // Feedback only changes the order. Its scores would hide how far the best entry is ahead.
+    score: scores[first[rank] ?? at] ?? 0,
     hasWords: words.scores[at] !== 0,
     cosine: isUnderstood && !Number.isNaN(cosines[at]) ? (cosines[at] ?? null) : null,
   }));
@@ -63,6 +75,54 @@ export function fuse(segments: readonly Segment[], question: RankQuestion): Fuse
     unknownTerms: words.unknownTerms,
     lacksVectors: missing > 0,
   };
+}
+
+interface Parts {
+  readonly words: ReturnType<typeof scoreWords>;
+  readonly meaning: ReturnType<typeof scoreMeaning>;
+  /** How much the words count. */
+  readonly share: number;
+}
+
+function combine({ starts, weights }: Rows, { words, meaning, share }: Parts): Float32Array {
+  const { cosines, median, best } = meaning;
+  const range = Math.max((best[0] ?? 0) - median, 0.01);
+  const scores = new Float32Array(weights.length);
+  for (let at = 0; at < scores.length; at++) {
+    const byWords = (words.scores[at] ?? 0) / words.best;
+    const cosine = cosines[at] ?? Number.NaN;
+    const byMeaning = Number.isNaN(cosine) ? byWords : Math.max(0, cosine - median) / range;
+    scores[at] = share * byWords + (1 - share) * byMeaning;
+  }
+  for (const [index, start] of starts.entries()) {
+    const end = starts[index + 1] ?? scores.length;
+    for (let at = start, before = -1; at < end; at++) {
+      if (weights[at] === 0) continue;
+      const own = scores[at] ?? 0;
+      // -1 stands for no neighbor.
+      const beside = Math.max(before, at + 1 < end && weights[at + 1] !== 0 ? (scores[at + 1] ?? 0) : -1);
+      const support = own > 0 && beside >= 0 ? neighborShare * (beside - own) : 0;
+      scores[at] = (own + support) * (weights[at] ?? 0);
+      before = own;
+    }
+  }
+  return scores;
+}
+
+function movedTowards(
+  vector: Float32Array,
+  { segments, starts }: Rows,
+  best: readonly number[],
+): Float32Array {
+  const others = best.map((at) => {
+    const index = starts.findLastIndex((start) => start <= at);
+    const { vectors, entryIds } = present(segments[index], "each entry is in a segment");
+    const bytes = vectors.length / entryIds.length;
+    const from = (at - (starts[index] ?? 0)) * bytes;
+    return unpackVector(vectors.subarray(from, from + bytes));
+  });
+  const weight = feedback.weight / others.length;
+  return vector.map((value, at) => others.reduce((sum, other) => sum + weight * (other[at] ?? 0), value));
 }
 
 function rowsOf(segments: readonly Segment[], { withBareTitles }: RankQuestion): Rows {
@@ -105,8 +165,10 @@ function scoreWords({ segments, starts, weights }: Rows, { words, expansion = ""
         best = Math.max(best, scores[at] ?? 0);
       });
   }
+  const good = goodMatch.share * idfSum * Math.min(1, goodMatch.terms / own.length);
   return {
     scores,
+    strength: own.length === 0 ? 0 : Math.min(1, best / good),
     coverage,
     best,
     idf: new Map(asked.map(({ term, idf }) => [term, idf])),

@@ -23,6 +23,14 @@ export function packVector(vector: Float32Array): Uint8Array {
   return new Uint8Array(packed.buffer);
 }
 
+export function unpackVector({ buffer, byteOffset, length }: Uint8Array): Float32Array {
+  const scale = new DataView(buffer).getFloat32(byteOffset, true);
+  return Float32Array.from(
+    new Int8Array(buffer, byteOffset + scaleBytes, length - scaleBytes),
+    (step) => step * scale,
+  );
+}
+
 /** Packed vectors, one after the other. The cosine of a missing one will be NaN. Empty if all are missing. */
 export function joinVectors(vectors: readonly (Uint8Array | null)[]): Uint8Array {
   const bytes = vectors.find((vector) => vector !== null)?.length ?? 0;
