@@ -1,6 +1,7 @@
 // Starts programs with the pinned Node that comes with Lyceum, whatever Node the system has. Everything starts here,
 // because npm doesn't reliably link a command to the pinned Node. Written in plain JavaScript, so that old Nodes can run it.
 import { spawn, spawnSync } from "node:child_process";
+import { accessSync, constants as fileConstants } from "node:fs";
 import { createRequire } from "node:module";
 import { constants } from "node:os";
 import { delimiter, dirname, join } from "node:path";
@@ -28,7 +29,7 @@ export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 export function runPinnedNode(words, { environment = {}, isServer = false } = {}) {
   const node = chooseNode();
   // The path is for programs with "#!/usr/bin/env node".
-  const env = { ...environment, ...process.env, ...pathWith(dirname(node)) };
+  const env = { ...environment, ...compileCache(), ...process.env, ...pathWith(dirname(node)) };
   if (isServer && process.execve !== undefined && process.platform !== "win32")
     process.execve(node, [node, quickImports, ...words], {
       ...env,
@@ -133,4 +134,25 @@ function pathWith(folder) {
 function giveUp(message) {
   process.stderr.write(`${message}\n`);
   process.exit(69);
+}
+
+/**
+ * Keeps compiled code, because compiling takes half the time of a short command. It's in the program's folder if the user
+ * can write there, otherwise in the user's cache folder if there is one.
+ */
+function compileCache() {
+  const { NODE_COMPILE_CACHE, XDG_CACHE_HOME, HOME } = process.env;
+  if (NODE_COMPILE_CACHE !== undefined) return {};
+  if (isWritable(root)) return { NODE_COMPILE_CACHE: join(root, ".cache", "compiled") };
+  const caches = XDG_CACHE_HOME || (HOME ? join(HOME, ".cache") : root);
+  return isWritable(caches) ? { NODE_COMPILE_CACHE: join(caches, "lyceum") } : {};
+}
+
+function isWritable(folder) {
+  try {
+    accessSync(folder, fileConstants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -2,38 +2,55 @@
  * `npm test` runs all tests, or the given files. Node's runner counts a file as passed if its process ends with status
  * 0, even if tests never ran. Here, each file must run tests and finish.
  */
-import { globSync, readFileSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
-import { run } from "node:test";
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type EventData, run } from "node:test";
 import { spec } from "node:test/reporters";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
 import { findBrowser, noBrowser } from "../web/test/browser.ts";
+import { inBatches, programOf } from "./batches.ts";
 
 const root = join(import.meta.dirname, "..");
 const all = ["src", "test", "sim", "nemesis", "web"].map((folder) => `${folder}/**/*.test.ts`);
 /** The slowest files are listed at the end, so that we notice when the tests get slow. */
 const slowestListed = 10;
+/** V8 then collects garbage less often, which saves a quarter of the time to load Lyceum. */
+const roomForGarbage = "--min-semi-space-size=32";
 
 /** Runs these files, prints the results, and returns the exit status. */
 export async function runTests(files: readonly string[]): Promise<number> {
   if (files.length === 0) return 0;
-  const unfinished = new Set(files.map((file) => resolve(file)));
+  const folder = mkdtempSync(join(tmpdir(), "lyceum-batches-"));
+  const programs = inBatches(files).map((batch, at) => {
+    const program = join(folder, `${at}.mjs`);
+    writeFileSync(program, programOf(batch));
+    return program;
+  });
+  const unfinished = new Set(files);
   const durationsMs = new Map<string, number>();
   let hasFailed = false;
-  const events = run({ files: [...unfinished], concurrency: 2 });
-  events.on("test:fail", () => {
+  let testsInFile = 0;
+  // Results come in order: the tests of a file, then its suite.
+  const count = ({ name, nesting, skip, details }: EventData.TestPass | EventData.TestFail) => {
+    if (nesting > 0) {
+      if (details.type !== "suite" && !skip) testsInFile++;
+      return;
+    }
+    if (testsInFile > 0 && unfinished.delete(name)) durationsMs.set(name, details.duration_ms);
+    testsInFile = 0;
+  };
+  const events = run({ files: programs, concurrency: 2, execArgv: [roomForGarbage] });
+  events.on("test:pass", count);
+  events.on("test:fail", (result) => {
     hasFailed = true;
-  });
-  events.on("test:summary", ({ file, counts, duration_ms }) => {
-    if (file !== undefined) durationsMs.set(relative(root, file), duration_ms);
-    // Without a file, it is the summary of the whole run.
-    if (file !== undefined && counts.tests > counts.skipped) unfinished.delete(resolve(file));
+    count(result);
   });
   for await (const text of events.compose(spec)) process.stdout.write(text);
+  rmSync(folder, { recursive: true });
   for (const [file, ms] of [...durationsMs].sort(([, a], [, b]) => b - a).slice(0, slowestListed))
     say(`ℹ ${file} took ${Math.round(ms / 1_000)} s`);
-  for (const file of unfinished)
-    say(`✖ ${relative(root, file)} ran no test, or its process ended before its tests did`);
+  for (const file of unfinished) say(`✖ ${file} ran no test, or its process ended before its tests did`);
   return hasFailed || unfinished.size > 0 ? 1 : 0;
 }
 
@@ -53,8 +70,6 @@ function say(line: string): void {
 if (import.meta.main) {
   const named = process.argv.slice(2);
   process.chdir(root);
-  // Most files load most of the program, so they can share what V8 has compiled.
-  process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules/.cache/lyceum-compiled");
   const files = globSync(named.length === 0 ? all : named).sort();
   if (files.length === 0) throw new Error(`No file is named ${named.join(" ")}.`);
   if (named.length === 0) {

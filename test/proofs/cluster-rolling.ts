@@ -12,7 +12,7 @@ import { RealCluster } from "../../nemesis/real-cluster.ts";
 import { MixedLoad } from "./cluster/mixed-load.ts";
 import type { ProofOptions } from "./run.ts";
 
-/** 500 are an hour. The sample's 8 are a minute. */
+/** 500 are an hour. */
 const minutesPerCount = 60 / 500;
 /** Restarts each of the three nodes once. */
 const sampleMinutes = 0.75;

@@ -9,6 +9,7 @@ import type { ChildNode } from "../../src/app/cluster/local/child-node.ts";
 import { type LocalCluster, startLocalCluster } from "../../src/app/cluster/local/local-cluster.ts";
 import { schoolClient } from "../../src/app/cluster/school-client.ts";
 import { people } from "../../src/app/demo/school.ts";
+import { copyDemoSchoolForCluster } from "../../src/app/testing/demo-school.ts";
 import { beginningOf, say } from "./app-text.ts";
 import { launchBrowser } from "./browser.ts";
 
@@ -20,11 +21,12 @@ const children: ChildNode[] = [];
 before(async () => {
   folder = await mkdtemp(join(tmpdir(), "lyceum-cluster-"));
   browser = await launchBrowser();
+  await copyDemoSchoolForCluster(folder);
   cluster = await startLocalCluster({
     parent: folder,
     count: 3,
     shared: {},
-    demoPassword: "seven quiet otters",
+    demoPassword: null,
     signal: new AbortController().signal,
     say: () => {},
     onStarted: (child) => children.push(child),

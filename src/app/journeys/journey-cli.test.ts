@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
 import { bareEnvironment } from "../testing/environment.ts";
+import { type Outcome, runInScript } from "../testing/run-cli.ts";
 import { adminEmail, openTestNode, password, type TestNode } from "../testing/test-node.ts";
 
 const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
@@ -27,21 +28,20 @@ after(async () => {
   await rm(home, { recursive: true, force: true });
 });
 
-interface Outcome {
-  readonly status: number;
-  readonly out: string;
-  readonly err: string;
+/** Each person has their own profile. */
+function environmentOf(who: string) {
+  return { HOME: home, XDG_CONFIG_HOME: join(home, who), LYCEUM_URL: opened.addresses.http.url };
 }
 
-/** Runs `lyceum` as a person with their own profile and password. */
+/** Runs `lyceum` as a person. Files are named from the current folder, so those commands get their own process. */
 function lyceum(who: string, words: readonly string[]): Promise<Outcome> {
+  if (words.includes("--file") || words.includes("--output")) return launch(who, words);
+  return runInScript(words, environmentOf(who), `${password}\n`);
+}
+
+function launch(who: string, words: readonly string[]): Promise<Outcome> {
   return new Promise((resolve) => {
-    const environment = {
-      ...bareEnvironment,
-      HOME: home,
-      XDG_CONFIG_HOME: join(home, who),
-      LYCEUM_URL: opened.addresses.http.url,
-    };
+    const environment = { ...bareEnvironment, ...environmentOf(who) };
     const child = execFile(
       process.execPath,
       [launcher, ...words],
@@ -188,10 +188,10 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
 });
 
 test("the launcher passes the exit status on and says what there is", async () => {
-  assert.equal((await lyceum("nobody", ["nonsense"])).status, 64);
-  assert.match((await lyceum("nobody", ["--help"])).out, /backup[\s\S]*doctor/);
+  assert.equal((await launch("nobody", ["nonsense"])).status, 64);
+  assert.match((await launch("nobody", ["--help"])).out, /backup[\s\S]*doctor/);
   assert.match(
-    (await lyceum("nobody", ["restore", "--help"])).out,
+    (await launch("nobody", ["restore", "--help"])).out,
     /restore <file>[\s\S]*--to[\s\S]*--log-archive/,
   );
 });

@@ -1,19 +1,15 @@
-/** Two-step sign-in on the command line: the real program, with standard input and on a terminal. */
+/** Two-step sign-in on the command line, with standard input and on a terminal. */
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { after, before, test } from "node:test";
 import { Secret, TOTP } from "otpauth";
-import { type CliParts, runCli } from "#api/cli/program.ts";
 import type { JsonObject } from "#base/json.ts";
-import { sessionOperations } from "../session-operations.ts";
-import { bareEnvironment } from "../testing/environment.ts";
+import { runAt, runInScript } from "../testing/run-cli.ts";
 import { adminEmail, openTestNode, password, type TestNode } from "../testing/test-node.ts";
 
-const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
 let opened: TestNode;
 let home: string;
 let recoveryCodes: readonly string[] = [];
@@ -48,13 +44,7 @@ after(async () => {
 });
 
 function lyceum(words: readonly string[], stdin: string) {
-  return new Promise<{ status: number; out: string; err: string }>((resolve) => {
-    const env = { ...bareEnvironment, HOME: home, LYCEUM_URL: opened.addresses.http.url };
-    const child = execFile(process.execPath, [launcher, ...words], { cwd: home, env }, (error, out, err) => {
-      resolve({ status: error === null ? 0 : Number(error.code ?? -1), out, err });
-    });
-    child.stdin?.end(stdin);
-  });
+  return runInScript(words, { HOME: home, LYCEUM_URL: opened.addresses.http.url }, stdin);
 }
 
 test("a script gives the password and the code as lines of standard input", async () => {
@@ -90,26 +80,9 @@ test("at a terminal both are asked for, and neither is shown", async () => {
   stdout.on("data", (piece: Buffer) => {
     shown += piece.toString();
   });
-  const parts: CliParts = {
-    registry: opened.node.kernel.registry,
-    version: "test",
-    nodeCommands: [],
-    composedCommands: [],
-    agent: "lyceum-cli/test",
-    fetch,
-    sessions: sessionOperations,
-    nodes: { operation: null, addressesIn: () => [] },
-    terminal: {
-      stdin: keyboard,
-      stdout,
-      stderr,
-      environment: { HOME: join(home, "terminal"), LYCEUM_URL: opened.addresses.http.url },
-      wait: async () => {},
-      timeLimit: (durationMs) => AbortSignal.timeout(durationMs),
-      now: () => 0,
-    },
-  };
-  const status = await runCli(parts, ["identity", "sign-in", "--email", adminEmail]);
+  const environment = { HOME: join(home, "terminal"), LYCEUM_URL: opened.addresses.http.url };
+  const terminal = { stdin: keyboard, stdout, stderr, environment };
+  const status = await runAt(terminal, ["identity", "sign-in", "--email", adminEmail]);
   assert.equal(status, 0, shown);
   assert.equal(answered, 2);
   assert.doesNotMatch(shown, new RegExp(`${password}|${code}`));

@@ -12,7 +12,8 @@ const run = promisify(execFile);
 
 async function version(environment: Readonly<Record<string, string>>): Promise<string> {
   const env = { PATH: process.env.PATH, HOME: tmpdir(), ...environment };
-  const { stdout } = await run(process.execPath, [join(root, "bin", "lyceum.js"), "--version"], { env });
+  const program = `require(${JSON.stringify(join(root, "src/app/version.ts"))}).version`;
+  const { stdout } = await run(process.execPath, [join(root, "bin", "node.js"), "--print", program], { env });
   return stdout;
 }
 

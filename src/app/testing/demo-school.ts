@@ -3,7 +3,7 @@
  * first test, or by a single file when it needs one.
  */
 import { rmSync } from "node:fs";
-import { cp, mkdtemp } from "node:fs/promises";
+import { cp, mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openNode } from "../compose.ts";
@@ -22,6 +22,13 @@ let made: Promise<string> | null = null;
 export async function copyDemoSchool(data: string): Promise<void> {
   made ??= Promise.resolve(process.env[madeForRun] ?? makeDemoSchool());
   await cp(await made, data, { recursive: true });
+}
+
+/** Makes the first node of a local cluster in `parent` start with a copy, so that it creates no school. */
+export async function copyDemoSchoolForCluster(parent: string): Promise<void> {
+  const data = join(parent, "node-1");
+  await copyDemoSchool(data);
+  await writeFile(join(data, "demo-password"), demoPassword);
 }
 
 /** Creates it for all processes that this one starts. Deleted when this process ends. */

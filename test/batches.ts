@@ -1,0 +1,50 @@
+/**
+ * Test files share processes. Loading Lyceum and warming up V8 takes seconds, which is more than most files need for
+ * their tests. Each file is a suite, so its hooks only apply to its own tests.
+ */
+import { dirname } from "node:path";
+import { describe } from "node:test";
+import { pathToFileURL } from "node:url";
+
+/** Larger batches save little more, and leave a core idle at the end. */
+const filesMax = 24;
+/** Browser tests take seconds each, so they come in smaller batches. */
+const browserFilesMax = 6;
+
+/** Splits sorted files into batches of neighbors, which load the same code. The slowest kind comes first. */
+export function inBatches(files: readonly string[]): string[][] {
+  const inBrowser = (file: string) => /^web.test$/.test(dirname(file));
+  const others = files.filter((file) => !inBrowser(file));
+  return [...split(files.filter(inBrowser), browserFilesMax), ...split(others, filesMax)];
+}
+
+function split(files: readonly string[], size: number): string[][] {
+  const length = Math.ceil(files.length / size);
+  return Array.from({ length }, (_, at) => files.slice(at * size, (at + 1) * size));
+}
+
+/** The text of a test file that runs a batch. */
+export function programOf(batch: readonly string[]): string {
+  return `import { describeFiles } from ${JSON.stringify(import.meta.url)};
+await describeFiles(${JSON.stringify(batch)});`;
+}
+
+/** Declares a suite for each file, named after it. They run one after the other. */
+export async function describeFiles(files: readonly string[]): Promise<void> {
+  // Its hook cleans up after the whole process, so it must not become part of the first suite that imports it.
+  await import("#engines/store/testing/postgres-cluster.ts");
+  const loads: Promise<unknown>[] = [];
+  const load = async (file: string) => {
+    // Files that load at the same time would declare their tests in each other's suites.
+    await Promise.allSettled(loads);
+    await import(pathToFileURL(file).href);
+  };
+  for (const file of files)
+    describe(file, async () => {
+      const loaded = load(file);
+      loads.push(loaded);
+      await loaded;
+      // Loading blocks the process, which would disturb running tests.
+      await Promise.allSettled(loads);
+    });
+}
