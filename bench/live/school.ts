@@ -6,6 +6,7 @@ import type { ChildNode } from "#app/cluster/local/child-node.ts";
 import { startLocalCluster } from "#app/cluster/local/local-cluster.ts";
 import { schoolClient } from "#app/cluster/school-client.ts";
 import { people } from "#app/demo/school.ts";
+import { copyDemoSchoolForCluster } from "#app/testing/demo-school.ts";
 import { present } from "#base/assert.ts";
 import { sessionConnectionsMax } from "#kernel/live/live.ts";
 
@@ -28,6 +29,7 @@ export async function withLiveSchool<T>(
   const parent = await mkdtemp(join(tmpdir(), "lyceum-live-"));
   const children: ChildNode[] = [];
   try {
+    await copyDemoSchoolForCluster(parent);
     const { nodes, password } = await startLocalCluster({
       parent,
       count,

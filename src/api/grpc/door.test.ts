@@ -37,7 +37,7 @@ before(async () => {
     host: "127.0.0.1",
     port: 0,
     log: () => {},
-    clock: opened.clock,
+    clock: systemClock,
     fieldNumbers: {},
   });
   const { port } = await door.start();
@@ -381,7 +381,7 @@ describe("the protocols of gRPC itself", () => {
       host: "127.0.0.1",
       port: 0,
       log: () => {},
-      clock: opened.clock,
+      clock: systemClock,
       fieldNumbers: {},
     });
     const { port } = await secure.start();

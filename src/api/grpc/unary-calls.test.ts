@@ -33,7 +33,7 @@ before(async () => {
 });
 
 after(async () => {
-  session.close();
+  session.destroy();
   await door.close();
   await opened.close();
 });

@@ -5,7 +5,8 @@ import { closeSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { NodeFolder } from "./node-folder.ts";
 
-const program = join(import.meta.dirname, "../../main.ts");
+/** Through the launcher, so that a node has the same memory settings as anywhere else. */
+const program = join(import.meta.dirname, "../../../../bin/lyceum.js");
 const readyMsMax = 120_000;
 const betweenMs = 50;
 /** Longer than a node needs to finish its requests. */
