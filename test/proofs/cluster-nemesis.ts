@@ -19,7 +19,7 @@ export async function prove(options: ProofOptions): Promise<void> {
   const isSample = count <= sampleCountMax;
   const words = [
     ...["--minutes", String(count / countPerMinute), "--nodes", isSample ? "3" : "3,5"],
-    ...["--seed", String(seed), "--upload-mb", isSample ? "30" : "200"],
+    ...["--seed", String(seed), "--upload-mb", isSample ? "0" : "200"],
   ];
   const program = join(import.meta.dirname, "../../nemesis/run.ts");
   const child = spawn(process.execPath, [program, ...words], { stdio: ["ignore", "pipe", "inherit"] });

@@ -14,14 +14,15 @@ import type { ProofOptions } from "./run.ts";
 
 /** 500 are an hour. */
 const minutesPerCount = 60 / 500;
-/** Restarts each of the three nodes once. */
-const sampleMinutes = 0.75;
 const betweenMs = 60_000;
-const sampleBetweenMs = 15_000;
+/** A sample restarts each of the three nodes about once. */
+const sampleCountMax = 8;
+const sampleMs = 15_000;
+const sampleBetweenMs = 5_000;
 
 export async function prove(options: ProofOptions): Promise<void> {
   const { count, seed, print } = options;
-  const durationMs = Math.max(sampleMinutes, count * minutesPerCount) * 60_000;
+  const durationMs = count <= sampleCountMax ? sampleMs : count * minutesPerCount * 60_000;
   const everyMs = Math.min(betweenMs, Math.max(sampleBetweenMs, durationMs / 10));
   const folder = fs.mkdtempSync(join(os.tmpdir(), "lyceum-prove-rolling-"));
   const cluster = await RealCluster.start({ folder, nodes: 3 });

@@ -1,4 +1,7 @@
-/** Every page of the journey, in light and dark: axe has no findings, text is drawn, and nothing fails in the console. */
+/**
+ * On every page, axe has no findings, text is drawn, and nothing fails in the console. In `npm test`, the pages take
+ * turns in the two looks. `npm run prove -- pages` checks each in both.
+ */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
@@ -35,10 +38,11 @@ test("every page can be read by everyone: wide and light, narrow and dark", { co
   const pages = Map.groupBy(await pagesOf(demo), ({ who }) => who);
   await Promise.all(
     [...pages].flatMap(([who, theirs]) =>
-      looks.map(async (look) => {
+      looks.map(async (look, turn) => {
+        const chosen = theirs.filter((_, at) => process.env.ALL_PAGES === "1" || at % looks.length === turn);
         // One tab for each person and look: they sign in once, and the app's files are there after their first page.
         const page = await (await demo.profileOf(who, look)).newPage();
-        for (const { name, path } of theirs)
+        for (const { name, path } of chosen)
           await t.test(`${name}, ${look.width} wide, ${look.scheme}`, () => lookAt(page, path));
       }),
     ),

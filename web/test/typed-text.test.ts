@@ -1,7 +1,8 @@
 /**
  * Nothing that was typed is lost. Goes over every form and dialog of the app in a real browser: types into all fields, presses
  * Escape, loads the page again, opens the form again, and expects to find everything. Forms are found by pressing every
- * button, with commands refused on the way, so that a new form is covered without being listed here.
+ * button, with commands refused on the way, so that a new form is covered without being listed here. That takes
+ * minutes, so `npm test` visits a few pages and `npm run prove -- pages` all of them.
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -15,6 +16,9 @@ import { openSettled, visitSettled } from "./settled.ts";
 const keepsNothing = ["sign-in"];
 /** A list in a dialog may open a form in its turn. */
 const pressesMax = 3;
+/** They have each kind of form: on the page, in a dialog, behind a menu, and with a password. */
+const sample = ["account", "announcements", "assignment-to-do", "grade"];
+const isSample = process.env.ALL_PAGES !== "1";
 
 let browser: Browser;
 let demo: Demo;
@@ -29,8 +33,9 @@ after(async () => {
 });
 
 test("no form loses what was typed, by Escape or by a reload, and none keeps a secret", async (t) => {
+  const chosen = (await pagesOf(demo)).filter(({ name }) => !isSample || sample.includes(name));
   // One page of each kind: the forms around a PDF are those around a picture.
-  const distinct = new Map((await pagesOf(demo)).map((page) => [`${page.who} ${routeOf(page.path)}`, page]));
+  const distinct = new Map(chosen.map((page) => [`${page.who} ${routeOf(page.path)}`, page]));
   const pages = Map.groupBy(distinct.values(), ({ who }) => who);
   // The same form can be opened from several pages.
   const seen = new Set<string>();
@@ -45,7 +50,7 @@ test("no form loses what was typed, by Escape or by a reload, and none keeps a s
       await context.close();
     }),
   );
-  assert(seen.size > 40, `only ${seen.size} forms were found`);
+  assert(seen.size > (isSample ? sample.length : 40), `only ${seen.size} forms were found`);
 });
 
 /** So that pressing every button changes nothing. Done in the page, because Playwright's routes turn off the cache. */

@@ -8,11 +8,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, before, test } from "node:test";
-import { bareEnvironment } from "../../testing/environment.ts";
-import { schoolClient } from "../school-client.ts";
+import { schoolClient } from "#app/cluster/school-client.ts";
+import { bareEnvironment } from "#app/testing/environment.ts";
 
-const runner = join(import.meta.dirname, "run.ts");
-const program = join(import.meta.dirname, "../../main.ts");
+const runner = join(import.meta.dirname, "../../../src/app/cluster/local/run.ts");
+const program = join(import.meta.dirname, "../../../src/app/main.ts");
 
 interface NodeLine {
   readonly id: string;

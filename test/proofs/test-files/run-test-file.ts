@@ -1,0 +1,16 @@
+/** For proofs that are tests at a size that takes too long for `npm test`. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { text } from "node:stream/consumers";
+
+/** Runs a file of tests, without those for PostgreSQL. Returns how long it took, in words. Throws if a test fails. */
+export async function runTestFile(file: string, environment: Record<string, string> = {}): Promise<string> {
+  const begun = performance.now();
+  const tests = spawn(process.execPath, ["--test", "--test-name-pattern=/^(?!.*postgres)/", file], {
+    env: { ...process.env, ...environment },
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const [output, [status]] = await Promise.all([text(tests.stdout), once(tests, "exit")]);
+  if (status !== 0) throw new Error(`${file} fails:\n${output}`);
+  return `${((performance.now() - begun) / 1_000).toFixed(1)} s`;
+}
