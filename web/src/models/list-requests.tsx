@@ -87,9 +87,9 @@ export function RequestsSection() {
 
 function TwoLines({ first, second }: { readonly first: string; readonly second: string }) {
   return (
-    <div className="model-text">
+    <div>
       {first}
-      <p className="faint">{second}</p>
+      <p className="faint model-text">{second}</p>
     </div>
   );
 }

@@ -1,0 +1,79 @@
+/**
+ * A school and its tutoring server, as real processes. A question goes from a helper process through the main process
+ * and gRPC to a model. The tutoring server is killed in the middle of an answer, and the school quotes until it's back.
+ */
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { bareEnvironment } from "#app/testing/environment.ts";
+import { eventually, serveTwo } from "#app/testing/two-processes.ts";
+import { type SeenRequest, startModelServer } from "#engines/chat/testing/model-server.ts";
+import type { ProofOptions } from "./run.ts";
+
+const main = join(import.meta.dirname, "../../src/app/main.ts");
+const token = "t".repeat(32);
+const fact = "A gnomon is the part of a sundial that casts the shadow";
+
+export async function prove({ print }: ProofOptions): Promise<void> {
+  await using cleanUp = new AsyncDisposableStack();
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-tutor-"));
+  cleanUp.defer(() => rm(folder, { recursive: true }));
+  const answers = ({ body }: SeenRequest) =>
+    body.response_format === undefined ? `${fact} [1].` : { json: { enough: "yes", supported: [true] } };
+  const model = await startModelServer(answers);
+  cleanUp.defer(model.close);
+
+  async function startTutor(port: number) {
+    const child = spawn(process.execPath, [main, "serve", "--roles", "tutor", "--grpc-port", String(port)], {
+      cwd: folder,
+      env: { ...bareEnvironment, LYCEUM_TUTOR_TOKEN: token, LYCEUM_MODEL_URL: model.url },
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    cleanUp.defer(() => void child.kill("SIGKILL"));
+    for await (const line of createInterface(child.stdout))
+      return { child, port: Number(JSON.parse(line).grpc.port) };
+    assert.fail("the tutoring server didn't start");
+  }
+
+  const first = await startTutor(0);
+  const settings = { "tutor-url": `http://127.0.0.1:${first.port}`, "tutor-token": token };
+  const { helper } = await serveTwo({ after: (close) => cleanUp.defer(close) }, settings);
+  const { courseId } = (await helper.post("courses/create-course", { code: "A", term: "Now", title: "Time" }))
+    .json;
+  await helper.post("materials/create-page", {
+    courseId,
+    title: "Sundials",
+    text: `${fact}.`,
+    published: true,
+  });
+  await eventually(
+    async () => (await helper.get(`search/search?text=gnomon&courseId=${courseId}`)).json.items?.length,
+  );
+
+  async function expect(outcome: string, when: string): Promise<void> {
+    const startedAt = performance.now();
+    const { text } = await helper.post("tutor/ask-llm", { courseId, question: "What is a gnomon?" });
+    assert(text.includes(`"outcome":"${outcome}"`), `${when}: ${text}`);
+    print(`${when}: ${outcome} in ${Math.round(performance.now() - startedAt)} ms`);
+  }
+
+  await expect("written", "with the tutoring server");
+  model.reply = () => {
+    first.child.kill("SIGKILL");
+    return { text: "A gnomon", end: "hang" };
+  };
+  await expect("quoted", "killed during a call");
+  await expect("quoted", "while it's down");
+  model.reply = answers;
+  const { child } = await startTutor(first.port);
+  // An admin's test ends the pause after a failure.
+  assert.match((await helper.post("models/test-server", {})).text, /"firstWordMs"/);
+  await expect("written", "when it's back");
+  child.kill("SIGTERM");
+  assert.deepEqual(await once(child, "exit"), [0, null]);
+  assert.deepEqual(await readdir(folder), [], "the tutoring server stores nothing");
+}
