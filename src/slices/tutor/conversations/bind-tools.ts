@@ -45,7 +45,7 @@ export function bindTools(
     ...models,
     clock,
     signal,
-    embed: (texts) => services.embedder.embed(texts, "passage"),
+    embed: (texts) => services.embedder.embed(texts, "question"),
     async retrieve(question, limit, expansion = "") {
       const retrieved = await retrieve(search(), { courseId, question, kinds, limit, expansion });
       note(retrieved.passages);
