@@ -27,7 +27,9 @@ export interface Recognized {
 /** A run of this many words comes from the task, if it has enough terms that aren't stop words. */
 const pasted = { words: 7, terms: 4 };
 /** A rewording has many of a task's terms, or means nearly the same. */
-const reworded = { terms: 3, share: 0.6, cosine: 0.62 };
+const reworded = { terms: 3, share: 0.6, cosine: 0.62, cosineOfOrder: 0.45 };
+/** Someone who orders a result, rather than asking a question, needs to be less close to a task. */
+const ordersResult = /^(?:please |(?:can|could) you ){0,2}(?:write|make|create|implement|code|list|calculate|compute|solve|prove)\b/i;
 const lettersMax = { compared: 12_000, task: 1_200, generalQuestion: 160 };
 /** How many works a model is asked about, and how many sentences are embedded. */
 const closestMax = 4;
@@ -197,7 +199,7 @@ async function similarWork(
   tools: Tools,
 ): Promise<GradedWork | undefined> {
   const terms = termsOf(text);
-  const isAboutConcept = isGeneral(text) && !asksHow(text);
+  const isAboutConcept = (terms.size < reworded.terms || isGeneral(text)) && !asksHow(text);
   const sentences = works.flatMap((work) =>
     sentencesOf(work.text).map((each) => ({ work, title: "", text: each })),
   );
@@ -216,7 +218,8 @@ async function similarWork(
     return sharedCount(own, terms) >= needed;
   });
   if (byWords !== undefined || tasks.length === 0 || isAboutConcept) return byWords?.work;
+  const cosineMin = ordersResult.test(text) ? reworded.cosineOfOrder : reworded.cosine;
   const [asked, ...vectors] =
     (await tools.embed?.([text.slice(0, lettersMax.task), ...tasks.map((task) => task.text)])) ?? [];
-  return asked && tasks[vectors.findIndex((vector) => cosine(asked, vector) >= reworded.cosine)]?.work;
+  return asked && tasks[vectors.findIndex((vector) => cosine(asked, vector) >= cosineMin)]?.work;
 }
