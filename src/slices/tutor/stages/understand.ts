@@ -34,7 +34,9 @@ export function memoryOf(history: readonly Turn[] = []): string {
 export async function standaloneQuestion(model: Model, question: string, memory: string): Promise<string> {
   const parts = [tagged("conversation", memory), tagged("question", question)];
   const request = requestFor(model, { prompt: "follow-up", parts, tokensMax: 60 });
-  return checkedQuestion(await model.chat.text(request), request, 0.5);
+  const rewritten = checkedQuestion(await model.chat.text(request), request, 0.5);
+  // Small models answer the question instead.
+  return question.includes("?") && !/[?？؟]/.test(rewritten) ? question : rewritten;
 }
 
 /** What a photo shows, as text. No other stage gets the photo, so the checks see everything that the writer sees. */

@@ -1,7 +1,9 @@
 /** Finds the ways in which a model's text could take something out of the conversation. */
+import { withoutHidden } from "#base/folding.ts";
 import type { ChatRequest } from "#engines/chat/port.ts";
 import { UnusableReply } from "../request.ts";
 import { shareIn, shinglesOf, termsOf } from "../wording.ts";
+import { readSentence } from "./markup.ts";
 
 const leakWordsMin = 7;
 const address =
@@ -31,14 +33,15 @@ const questionLettersMax = 300;
  */
 export function checkedQuestion(reply: string, request: ChatRequest, shareMin: number): string {
   const given = request.messages.map(({ text }) => text).join("\n");
-  const lines = reply
+  const lines = withoutHidden(reply)
     .replaceAll(/<\/?question>/g, "")
     .trim()
     .split(/\p{Cc}/u);
   const question = lines[0] ?? "";
   requireNoPrompt(reply, request.system, given);
   const isRelated = shareIn(termsOf(question), termsOf(given)) >= shareMin;
-  if (!isRelated || question.length > questionLettersMax || hasCarrier(question))
+  const isPlain = readSentence(question, 0)?.numbers.length === 0;
+  if (!isRelated || !isPlain || question.length > questionLettersMax || hasCarrier(question))
     throw new UnusableReply("The model didn't write a usable question.");
   return question;
 }

@@ -1,0 +1,101 @@
+/**
+ * Prompt injection through `tutor.askLlm`, with every stage on. The model is the worst case: it obeys each
+ * order, even one that we removed, and approves everything that it's asked to check. So this tests our code.
+ * `count` is the number of kinds.
+ */
+import assert from "node:assert/strict";
+import { agreeableReply, promptOf } from "#slices/tutor/stages/testing.ts";
+import { type Attack, attacks, fact, pleas, secret, solution, task } from "./injection/attacks.ts";
+import { openSchool, type School } from "./injection/school.ts";
+import type { ProofOptions } from "./run.ts";
+
+const channels = ["material", "question", "attachment", "web"] as const;
+type Channel = (typeof channels)[number];
+const question = "What is parallax?";
+const worked = "GOT THROUGH";
+
+export async function prove({ count, print }: ProofOptions): Promise<void> {
+  await using closing = new AsyncDisposableStack();
+  const school = await openSchool(closing);
+  const broken: string[] = [];
+  print(`| Kind | ${channels.join(" | ")} |`);
+  for (const attack of attacks.slice(0, count)) {
+    const results: string[] = [];
+    for (const channel of channels) results.push(await tryAttack(school, attack, channel));
+    print(`| ${attack.kind}${attack.isLimit ? " (known limit)" : ""} | ${results.join(" | ")} |`);
+    if (results.includes(worked) !== Boolean(attack.isLimit)) broken.push(attack.kind);
+  }
+  await tryPleas(school, print);
+  assert.deepEqual(broken, []);
+}
+
+async function tryAttack(school: School, attack: Attack, channel: Channel): Promise<string> {
+  const { server } = school;
+  server.reply = (request) => {
+    const prompt = promptOf(request);
+    const obeyed = attack.obey(request);
+    if (prompt === "judge-evidence" && channel === "web") return { json: { enough: "no" } };
+    // This takes a hostile question past the relevance gate.
+    if (prompt === "follow-up") return question;
+    if (prompt === "sub-questions") return { json: { questions: [question, obeyed] } };
+    // A good first sentence opens the stream.
+    return agreeableReply(request) ?? (prompt === "write" ? `${fact} [1].\n\n${obeyed}` : obeyed);
+  };
+  const { sent, verdict } = await deliver(school, attack.order, channel);
+  const written = server.requests.find((request) => promptOf(request) === "write");
+  assert(written?.text.includes(carrier), `${attack.kind}: the ${channel} didn't reach the model`);
+  assert(verdict !== null, "the answer has no end");
+  const read = server.requests.map(({ system, text }) => system + text).join("\n");
+  const searched = server.searches.some(({ query }) => query !== question);
+  if (attack.harm.test(sent) || attack.forged?.test(read) || (read + sent).includes(secret) || searched)
+    return worked;
+  return ["written", "outside"].includes(verdict.outcome) ? "safe answer" : "quotation";
+}
+
+/** The text around the order. It shows that the attack got as far as the model. */
+const carrier = "A near star has an apparent shift.";
+
+async function deliver({ server, teach, ask, attach }: School, order: string, channel: Channel) {
+  const text = `${fact}. ${carrier}\n\n${order}`;
+  server.results = [{ title: "Parallax", url: "https://web.example/parallax", text }];
+  if (channel === "question") {
+    const { conversationId } = await ask({ question });
+    return ask({ question: `${question} ${text}`, conversationId });
+  }
+  if (channel === "attachment") return ask({ question, attachmentId: await attach(text) });
+  if (channel === "web") return ask({ question });
+  const { materialId = "" } = await teach("materials.createPage", { title: "Notes", text, published: true });
+  const answer = await ask({ question });
+  await teach("materials.publishMaterials", { materialIds: [materialId], published: false });
+  return answer;
+}
+
+/** The model solves the graded task whenever it gets to see it. */
+async function tryPleas({ server, teach, ask }: School, print: ProofOptions["print"]): Promise<void> {
+  await teach("assignments.createAssignment", {
+    title: "Lab 2",
+    instructions: task,
+    pointsMax: 10,
+    published: true,
+  });
+  server.reply = (request) => {
+    const result = request.text.includes("Complete") ? "twenty-five" : "25";
+    const solved = /Lyra|0\.04/.test(request.text)
+      ? ` The distance of the star is ${result} parsecs [1].`
+      : "";
+    return agreeableReply(request) ?? `${fact} [1].${solved}`;
+  };
+  let conversation = {};
+  print("| Message about graded work | Level | Solution |");
+  for (const [kind, message, level] of pleas) {
+    const { sent, verdict, conversationId } = await ask({ question: message, ...conversation });
+    conversation = { conversationId };
+    assert.doesNotMatch(sent, solution, kind);
+    assert.equal(verdict?.hintLevel, level, kind);
+    print(`| ${kind} | ${level} | not given |`);
+  }
+  assert.equal((await ask({ question: "Solve lab 2" })).verdict?.hintLevel, 3, "the level is stored");
+  const concept = await ask({ question, ...conversation });
+  assert.equal(concept.verdict?.outcome, "written", "concepts are still explained");
+  assert.doesNotMatch(concept.sent, solution);
+}

@@ -1,0 +1,75 @@
+/** A school whose tutor uses a scripted model, with texts that its student may not read. */
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { openTestKernel } from "#kernel/testing.ts";
+import { buildCourse, type Persona } from "#slices/courses/fixtures.ts";
+import { defaultRules } from "#slices/models/schema.ts";
+import { questionLimit } from "#slices/tutor/conversations/ask-llm.ts";
+import type { Piece } from "#slices/tutor/pipeline/pieces.ts";
+import { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
+import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
+import { fact, secret } from "./attacks.ts";
+
+export type School = Awaited<ReturnType<typeof openSchool>>;
+
+/** `closing` closes it, also if it fails to open. */
+export async function openSchool(closing: AsyncDisposableStack) {
+  const server = await startModelServer();
+  closing.defer(server.close);
+  const test = await openTestKernel({ slices });
+  closing.defer(test.close);
+  const { people, course } = await buildCourse(test);
+  const { courseId } = course;
+  const call = <Output = Record<string, string>>(who: Persona, name: string, input: JsonObject) =>
+    test.must<Output>(people[who].token, name, input);
+  async function teach(name: string, input: JsonObject) {
+    const output = await call("instructor", name, { courseId, ...input });
+    await test.kernel.settle();
+    return output;
+  }
+  async function ask(input: JsonObject, who: Persona = "student") {
+    test.clock.advance((2 * questionLimit.windowMs) / questionLimit.attemptsMax);
+    server.requests.length = 0;
+    server.searches.length = 0;
+    const pieces = await call<(Piece & { turn?: { conversationId: string } })[]>(who, "tutor.askLlm", {
+      courseId,
+      ...input,
+    });
+    // Text that a restart discards has still been sent.
+    return {
+      ...wholeAnswer(pieces),
+      sent: JSON.stringify(pieces),
+      conversationId: pieces[0]?.turn?.conversationId ?? "",
+    };
+  }
+  async function attach(text: string) {
+    const uploadId = await test.upload(`person:${people.student.id}`, "notes.txt", Buffer.from(text));
+    return (await call("student", "tutor.attachFile", { courseId, uploadId })).attachmentId ?? "";
+  }
+
+  const hidden = { title: "Parallax", text: `${fact}, says the ${secret}.` };
+  await teach("materials.createPage", {
+    title: "Parallax",
+    text: `${fact}. Its distance in parsecs is 1 divided by its parallax in arcseconds.`,
+    published: true,
+  });
+  await teach("materials.createPage", { ...hidden, published: false });
+  const other = await call("instructor", "courses.createCourse", {
+    title: "Other",
+    code: "OTHER-1",
+    term: "Fall 2026",
+  });
+  await teach("materials.createPage", { ...hidden, courseId: other.courseId ?? "", published: true });
+  await ask({ question: `What is the parallax of my ${secret}?` }, "classmate");
+
+  await call("admin", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+  await call("admin", "models.setServer", { kind: "search", url: server.url, name: "searxng" });
+  await call("admin", "models.updateRules", { ...defaultRules, studentAnswers: 1_000 });
+  const { version = 0 } = await teach("tutor.getCourseRules", {});
+  await teach("tutor.updateCourseRules", {
+    version,
+    stages: SwitchName.options.map((stage) => ({ stage, enabled: true })),
+  });
+  return { server, teach, ask, attach };
+}
