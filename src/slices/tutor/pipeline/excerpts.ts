@@ -61,7 +61,8 @@ export function excerptsOf(passages: readonly Passage[], wanted: Wanted): Excerp
 }
 
 function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
-  const all = partsOf(passage.markdown);
+  // Outside its material, a picture must say where it is from.
+  const all = partsOf(passage.markdown.replaceAll(/\]\(image:(?=[\w-]+\))/g, `$&${passage.sourceId}/`));
   const isCourseAnswer = passage.kind === courseAnswerKind;
   const filler = isCourseAnswer ? new Set<Part>() : fillerIn(all, passage.heading);
   const isNew = ({ markdown }: Part) => !wanted.seen?.includes(markdown.replaceAll(/\s+/g, " "));
