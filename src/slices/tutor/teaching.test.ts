@@ -7,12 +7,13 @@ import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { materialsSlice } from "../materials/slice.ts";
+import { modelsSlice } from "../models/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import type { Outcome } from "./pipeline/pieces.ts";
 import { tutorRules } from "./rules/tutor-rules.ts";
 import { tutorSlice } from "./slice.ts";
 
-const slices = [materialsSlice, assignmentsSlice, searchSlice, tutorSlice];
+const slices = [materialsSlice, assignmentsSlice, searchSlice, modelsSlice, tutorSlice];
 const hourMs = 3_600_000;
 const students = ["student", "classmate", "former"] as const;
 let built: BuiltCourse;
@@ -53,7 +54,7 @@ async function ask(
   { sourceId, workId, ...more }: JsonObject = {},
 ) {
   const { kernel, clock } = built.test;
-  clock.advance(1);
+  clock.advance(50);
   const ids = { turnId: kernel.newId(clock.now()), conversationId: kernel.newId(clock.now()) };
   const citation = sourceId && {
     role: "source",
@@ -198,6 +199,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
   test("names only appear for what was asked while the school allowed them", async () => {
     for (const each of students) await ask(each, "Before", "quoted");
     await setSchool({ showsNames: true });
+    await ask("student", "Before", "quoted", { durationMs: 60 });
     await ask("student", "During", "quoted");
     await ask("student", "Hint", "hint", { workId: "essay" });
     built.test.clock.advance(24 * hourMs);

@@ -90,8 +90,10 @@ export async function sharedTurns(db: Kysely<TutorTables>, { courseId, period }:
     .execute();
   const turns = rows.flatMap((row): SharedTurn[] => {
     const result = results[row.verdict] ?? null;
+    // A turn is stored when its answer ends. What counts is what the student was told before it.
+    const began = row.asked_at - row.duration_ms;
     // A question about graded work can contain that work, which may be graded anonymously.
-    const isNamed = namesSince !== null && row.asked_at > namesSince && row.work_id === null;
+    const isNamed = namesSince !== null && began > namesSince && row.work_id === null;
     return result === null ? [] : [{ ...row, result, isNamed }];
   });
   return {

@@ -9,7 +9,7 @@ import {
 } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { WorkMode } from "./schema.ts";
-import { modesIn } from "./stored-rules.ts";
+import { courseRulesRow, hasTeachingTables, modesIn, schoolRow } from "./stored-rules.ts";
 
 /** Students can read this too, so that closed-book work doesn't surprise them. */
 export const listWorkModes = operation({
@@ -18,6 +18,7 @@ export const listWorkModes = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({
+    enabled: z.boolean().meta({ description: "False if the tutor is off. Closed book still pauses search." }),
     items: z.array(
       z.object({
         workId: z.string(),
@@ -30,6 +31,8 @@ export const listWorkModes = operation({
   }),
   policy: belongsToCourse,
   async handle({ input: { courseId }, actor, db, now, slices }) {
+    if (!(await hasTeachingTables(db))) return { enabled: false, items: [] };
+    const rules = [await schoolRow(db), await courseRulesRow(db, courseId)];
     const modeOf = await modesIn(db, courseId);
     const items = await gather(attemptedWork.of(slices), async ({ about, inCourse }) => {
       const all = await inCourse(db, courseId);
@@ -46,6 +49,6 @@ export const listWorkModes = operation({
           mode: modeOf(work),
         }));
     });
-    return { items };
+    return { enabled: rules.every(({ enabled }) => enabled === 1), items };
   },
 });

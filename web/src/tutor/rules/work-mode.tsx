@@ -7,10 +7,10 @@ import { ChangeWorkMode } from "./set-work-mode.tsx";
 export function WorkMode({ courseId, workId }: { readonly courseId: string; readonly workId: string }) {
   const text = useText();
   const course = useRead("courses.getCourse", { courseId }).data;
-  const work = useRead("tutor.listWorkModes", { courseId }).data?.items.find(
-    (item) => item.workId === workId,
-  );
+  const modes = useRead("tutor.listWorkModes", { courseId }).data;
+  const work = modes?.items.find((item) => item.workId === workId);
   if (course === undefined || work === undefined) return null;
+  if (!modes?.enabled && work.mode !== "closed_book") return null;
   return (
     <section className="section" aria-labelledby="work-mode">
       <h2 id="work-mode">{text("workMode.title")}</h2>

@@ -2,10 +2,10 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import { originOf } from "../http/routes.ts";
-import { clientLeft } from "../http/send-stream.ts";
-import type { SessionCookies } from "../http/session-cookie.ts";
-import type { ToolServerParts } from "./tool-server.ts";
+import type { ToolServerParts } from "../mcp/tool-server.ts";
+import { originOf } from "./routes.ts";
+import { clientLeft } from "./send-stream.ts";
+import type { SessionCookies } from "./session-cookie.ts";
 
 export const mcpPath = "/mcp";
 
@@ -28,7 +28,7 @@ export function addMcp(app: FastifyInstance, parts: McpParts): void {
     // A batch would count as one request for the rate limit. MCP dropped batches in its version 2025-06-18.
     if (Array.isArray(request.body)) throw new Refusal("invalid_input", "Send one message per request.");
     const { createMcpHandler } = await import("@modelcontextprotocol/server");
-    const { createToolServer } = await import("./tool-server.ts");
+    const { createToolServer } = await import("../mcp/tool-server.ts");
     const left = clientLeft(reply);
     const tools = {
       registry: kernel.registry,
