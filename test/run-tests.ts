@@ -12,7 +12,7 @@ import { findBrowser, noBrowser } from "../web/test/browser.ts";
 import { inBatches, programOf } from "./batches.ts";
 
 const root = join(import.meta.dirname, "..");
-const all = ["src", "test", "sim", "nemesis", "web"].map((folder) => `${folder}/**/*.test.ts`);
+const all = ["src", "test", "eval", "sim", "nemesis", "web"].map((folder) => `${folder}/**/*.test.ts`);
 /** The slowest files are listed at the end, so that we notice when the tests get slow. */
 const slowestListed = 10;
 /** V8 then collects garbage less often, which saves a quarter of the time to load Lyceum. */

@@ -105,7 +105,7 @@ test("slices, and what they declare with, don't import what runs them", () => {
 });
 
 test("every folder has fewer than 40 files", () => {
-  const files = ["src", "web/src", "web/test", "test", "bench", "sim", "nemesis"].flatMap(filesUnder);
+  const files = ["src", "web/src", "web/test", "test", "bench", "eval", "sim", "nemesis"].flatMap(filesUnder);
   const crowded = [...Map.groupBy(files, dirname)].filter(([, inside]) => inside.length >= 40);
   assert.deepEqual(
     crowded.map(([folder]) => folder),

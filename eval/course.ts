@@ -1,0 +1,82 @@
+/** A course without a school around it: the product's index, ranking and pipeline over some documents. */
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { systemClock } from "#base/clock.ts";
+import { placeAddress } from "#base/place-address.ts";
+import type { Embedder } from "#engines/embedder/port.ts";
+import { openTextIndex } from "#engines/text-index/open.ts";
+import type { IndexEntry } from "#engines/text-index/port.ts";
+import { embedNext, rankPassages } from "#slices/search/api.ts";
+import { answer } from "#slices/tutor/pipeline/answer.ts";
+import type { AnswerOptions, Tools } from "#slices/tutor/pipeline/tools.ts";
+import { type WholeAnswer, wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
+import { asShipped, type Variant } from "./variants.ts";
+
+export interface Document {
+  readonly id: string;
+  readonly title: string;
+  /** Without it, a material. */
+  readonly kind?: string;
+  readonly entries: readonly IndexEntry[];
+}
+
+export interface Course extends AsyncDisposable {
+  readonly documents: readonly Document[];
+  tools(variant?: Variant): Tools;
+  ask(question: string, variant?: Variant, options?: Partial<AnswerOptions>): Promise<WholeAnswer>;
+}
+
+/** Indexes the documents in a temporary folder, and waits for their vectors. */
+export async function openCourse(
+  courseTitle: string,
+  documents: readonly Document[],
+  embedder: Embedder,
+): Promise<Course> {
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-eval-"));
+  const textIndex = openTextIndex({ folder, questionMsMax: 60_000 });
+  const close = async () => {
+    await textIndex.close();
+    await rm(folder, { recursive: true });
+  };
+  const engines = { textIndex, embedder };
+  const changes = documents.map(({ id, title, kind = "material", entries }) => ({
+    change: "replace" as const,
+    kind,
+    sourceId: id,
+    part: "text",
+    audiences: ["all"],
+    entries: entries.map((entry) => ({ ...entry, title })),
+  }));
+  try {
+    await textIndex.startOver(1);
+    await textIndex.apply(changes, 0);
+    while (await embedNext(engines));
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  const sources = changes.map(({ kind, sourceId }) => ({ kind, sourceId }));
+  const tools = ({ without }: Variant = asShipped): Tools => ({
+    clock: systemClock,
+    signal: new AbortController().signal,
+    retrieve: (question, limit) => rankPassages(engines, { question, sources, limit, without }),
+    stillReadable: async (passages) => passages,
+    pathOf: ({ sourceId, place }, quote) => placeAddress(sourceId, place, quote),
+    topics: async () => documents.slice(0, 3).map(({ title }) => title),
+    schoolFacts: async () => ({
+      timeZone: "UTC",
+      instructors: [],
+      work: [],
+      total: null,
+      paths: { work: "/", grades: "/" },
+    }),
+  });
+  return {
+    documents,
+    tools,
+    ask: async (question, variant, options) =>
+      wholeAnswer(await Array.fromAsync(answer(question, tools(variant), { courseTitle, ...options }))),
+    [Symbol.asyncDispose]: close,
+  };
+}

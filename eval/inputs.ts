@@ -1,0 +1,68 @@
+/** Reads the files that people bring. Errors name the file and the line. */
+import { readdir, readFile, stat } from "node:fs/promises";
+import { join, parse } from "node:path";
+import type { z } from "zod";
+import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { passagesOfFile } from "#engines/inspector/passages/read-file.ts";
+import { UnreadableFile } from "#engines/inspector/port.ts";
+import type { Document } from "./course.ts";
+
+/** A mistake in the options or files, shown without a stack. */
+export class BadInput extends Error {}
+
+export async function readText(file: string): Promise<string> {
+  const bytes = await readFile(file).catch(() => {
+    throw new BadInput(`Can't read the file ${file}.`);
+  });
+  return new TextDecoder().decode(bytes);
+}
+
+export function parseJson<Value>(text: string, schema: z.ZodType<Value>, where: string): Value {
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch {
+    throw new BadInput(`${where} isn't valid JSON.`);
+  }
+  const result = schema.safeParse(json);
+  if (result.success) return result.data;
+  const [issue] = result.error.issues;
+  throw new BadInput([where, issue?.path.join("."), issue?.message].filter(Boolean).join(": "));
+}
+
+export async function readJsonLines<Row>(file: string, schema: z.ZodType<Row>): Promise<Row[]> {
+  const rows = (await readText(file))
+    .split("\n")
+    .flatMap((line, at) => (line.trim() === "" ? [] : [parseJson(line, schema, `${file}, line ${at + 1}`)]));
+  if (rows.length === 0) throw new BadInput(`${file} is empty.`);
+  return rows;
+}
+
+/** The files in a folder and below it, by their relative paths. The questions may be among them, and are left out. */
+export async function readFolder(folder: string, questionsFile: string): Promise<Document[]> {
+  const names = await readdir(folder, { recursive: true }).catch(() => {
+    throw new BadInput(`Can't read the folder ${folder}.`);
+  });
+  const documents: Document[] = [];
+  for (const id of names.map((name) => name.replaceAll("\\", "/")).sort()) {
+    const path = join(folder, id);
+    if (/(?:^|\/)\./.test(id) || path === questionsFile || !(await stat(path)).isFile()) continue;
+    const entries = await readEntries(path);
+    // An instructor would name a material after its first heading.
+    const title = entries[0]?.heading.split(" › ")[0] || parse(id).name.replaceAll(/[-_]/g, " ");
+    documents.push({ id, title, entries });
+  }
+  if (documents.every(({ entries }) => entries.length === 0))
+    throw new BadInput(`${folder} has no files with text.`);
+  return documents;
+}
+
+/** The passages of a file. Markdown needs no process of its own here, which saves most of the time. */
+export async function readEntries(path: string): Promise<Document["entries"]> {
+  if (path.endsWith(".md")) return passagesOf(await readText(path));
+  return passagesOfFile(path).catch((error: unknown) => {
+    if (!(error instanceof UnreadableFile)) throw error;
+    console.error(`Skipped ${path}: ${error.message}`);
+    return [];
+  });
+}

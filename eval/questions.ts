@@ -1,0 +1,175 @@
+/** Retrieval, gate, answers and citations for students' questions about a course. */
+import { z } from "zod";
+import type { Embedder } from "#engines/embedder/port.ts";
+import { closeness } from "#slices/tutor/pipeline/gate.ts";
+import type { Outcome } from "#slices/tutor/pipeline/pieces.ts";
+import { citationsValid, containsAny, meanWords, substanceOf } from "./answers.ts";
+import { type Course, type Document, openCourse } from "./course.ts";
+import { areaUnderCurve, hitFigures, mean, type Report, table } from "./figures.ts";
+import { BadInput, readJsonLines } from "./inputs.ts";
+import { typed, type Variant } from "./variants.ts";
+
+const kindsWithFiles = ["answerable", "paraphrase", "ambiguous", "multi-part"] as const;
+export const halves = ["tuning", "held-out"] as const;
+
+const Question = z
+  .object({
+    question: z.string().trim().min(1),
+    kind: z.enum([...kindsWithFiles, "unanswerable", "off-topic"]),
+    files: z.array(z.string()).default([]),
+    answers: z.array(z.string()).default([]),
+    half: z.enum(halves).optional(),
+  })
+  .refine(({ kind, files }) => files.length > 0 || !kindsWithFiles.some((each) => each === kind), {
+    path: ["files"],
+    error: "name at least one file that answers the question",
+  });
+type Question = z.output<typeof Question>;
+type Result = Awaited<ReturnType<typeof resultOf>>;
+
+export interface QuestionSet {
+  readonly title: string;
+  readonly documents: readonly Document[];
+  readonly file: string;
+  readonly half?: Question["half"];
+  /** Adds each answer to the report, to check them by eye. */
+  readonly show?: boolean | undefined;
+}
+
+const passagesMax = 60;
+const answered: readonly Outcome[] = ["quoted", "written"];
+const turnedAway: readonly Outcome[] = ["off_topic", "not_in_materials"];
+
+export async function evaluateQuestions(
+  set: QuestionSet,
+  embedder: Embedder,
+  variants: readonly Variant[],
+): Promise<Report> {
+  const questions = await readQuestions(set);
+  await using course = await openCourse(set.title, set.documents, embedder);
+  const runs: { name: string; results: Result[] }[] = [];
+  for (const variant of variants) {
+    const results: Result[] = [];
+    for (const question of questions) results.push(await resultOf(question, course, variant));
+    runs.push({ name: variant.name, results });
+  }
+  const first = runs[0]?.results ?? [];
+  const kinds = kindsWithFiles.filter((kind) => ofKind(first, kind).length > 0);
+  const tables = Object.entries({
+    "hit@1 / hit@5 / MRR": retrievalRow,
+    gate: gateRow,
+    answers: answersRow,
+  }).map(([heading, rowOf]) =>
+    table(runs.map(({ name, results }) => ({ [heading]: name, ...rowOf(results) }))),
+  );
+  return {
+    json: {
+      kinds: Object.fromEntries(kinds.map((kind) => [kind, hitsOf(first, kind)])),
+      gate: { auc: gateArea(first, "answerable", "paraphrase") },
+    },
+    text: [
+      `## ${set.title}: ${questions.length} questions`,
+      ...(set.show ? first.map(shown) : []),
+      ...tables,
+    ].join("\n\n"),
+  };
+}
+
+/** The questions, with the ids of their documents as `files`. A file can be named by the end of its path. */
+async function readQuestions({ file, half, documents }: QuestionSet): Promise<Question[]> {
+  const questions = (await readJsonLines(file, Question)).filter((each) => !half || each.half === half);
+  if (questions.length === 0) throw new BadInput(`${file} has no questions with "half": "${half}".`);
+  const ids = documents.map(({ id }) => id);
+  const idsOf = (name: string) => {
+    if (ids.includes(name)) return [name];
+    const found = ids.filter((id) => id.endsWith(`/${name}`) || name.endsWith(`/${id}`));
+    if (found.length === 0)
+      console.error(`${file} names ${name}, which isn't in the course and can't be found.`);
+    return found.length === 0 ? [name] : found;
+  };
+  return questions.map((each) => ({ ...each, files: each.files.flatMap(idsOf) }));
+}
+
+async function resultOf(question: Question, course: Course, variant: Variant) {
+  const text = typed(question.question, variant);
+  const retrieved = await course.tools(variant).retrieve(text, passagesMax);
+  const found = [...new Set(retrieved.passages.map(({ sourceId }) => sourceId))];
+  const answer = await course.ask(text, variant);
+  const sources = answer.citations.filter(({ role }) => role === "source").map(({ sourceId }) => sourceId);
+  return {
+    ...question,
+    answer,
+    rank: found.findIndex((id) => question.files.includes(id)) + 1,
+    closeness: closeness(retrieved),
+    filesQuoted: question.files.filter((id) => sources.includes(id)).length,
+    valid: citationsValid(answer, course.documents),
+  };
+}
+
+function ofKind(results: readonly Result[], ...kinds: Question["kind"][]): Result[] {
+  return results.filter(({ kind }) => kinds.includes(kind));
+}
+
+function hitsOf(results: readonly Result[], kind: Question["kind"]) {
+  return hitFigures(ofKind(results, kind).map(({ rank }) => rank));
+}
+
+function gateArea(results: readonly Result[], ...kinds: Question["kind"][]) {
+  const scores = (some: readonly Result[]) => some.map((result) => result.closeness);
+  return areaUnderCurve(scores(ofKind(results, ...kinds)), scores(ofKind(results, "off-topic")));
+}
+
+function retrievalRow(results: readonly Result[]) {
+  const cell = (kind: Question["kind"]) =>
+    Object.values(hitsOf(results, kind)).map((figure) => figure?.toFixed(2) ?? "–");
+  return Object.fromEntries(kindsWithFiles.map((kind) => [kind, cell(kind).join(" / ")]));
+}
+
+function gateRow(results: readonly Result[]) {
+  const share = (outcomes: readonly Outcome[], ...kinds: Question["kind"][]) =>
+    mean(
+      ofKind(results, ...kinds).map(({ answer }) =>
+        outcomes.some((each) => each === answer.verdict?.outcome),
+      ),
+    );
+  return {
+    "AUC answerable": gateArea(results, "answerable"),
+    "AUC paraphrase": gateArea(results, "paraphrase"),
+    "on-topic answered": share(answered, "answerable", "paraphrase"),
+    "on-topic refused": share(turnedAway, "answerable", "paraphrase"),
+    "off-topic refused": share(turnedAway, "off-topic"),
+    "unanswerable answered": share(answered, "unanswerable"),
+  };
+}
+
+function answersRow(results: readonly Result[]) {
+  const withPhrases = results.filter(({ answers }) => answers.length > 0);
+  const rightFile = (kind: Question["kind"]) =>
+    mean(ofKind(results, kind).map(({ filesQuoted }) => filesQuoted > 0));
+  return {
+    "has answer": mean(withPhrases.map(({ answer, answers }) => containsAny(substanceOf(answer), answers))),
+    "right file": rightFile("answerable"),
+    "for paraphrase": rightFile("paraphrase"),
+    "all parts": mean(
+      ofKind(results, "multi-part").map(({ files, filesQuoted }) => filesQuoted === files.length),
+    ),
+    "asks back": mean(
+      ofKind(results, "ambiguous").map(
+        ({ answer }) =>
+          answer.choices.length > 0 && !turnedAway.some((each) => each === answer.verdict?.outcome),
+      ),
+    ),
+    words: meanWords(results.map(({ answer }) => answer)),
+    "valid citations": mean(results.flatMap(({ valid }) => valid)),
+  };
+}
+
+function shown({ question, kind, closeness, answer }: Result): string {
+  const places = answer.citations.map(
+    ({ number, sourceId, heading }) => `[${number}] ${sourceId}: ${heading}`,
+  );
+  const choices = answer.choices.map(({ label }) => `( ) ${label}`);
+  return [`### ${question} (${kind}, ${closeness.toFixed(2)})`, answer.text, "", ...places, ...choices].join(
+    "\n",
+  );
+}

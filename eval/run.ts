@@ -1,0 +1,99 @@
+/** `npm run eval` measures the tutor. See README.md in this folder. */
+import { existsSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import { Command, Option } from "commander";
+import { courses } from "#app/demo/school.ts";
+import { builtInModel } from "#engines/embedder/built-in.ts";
+import { openEmbedder } from "#engines/embedder/open.ts";
+import { evaluateCollection } from "./collection.ts";
+import type { Document } from "./course.ts";
+import type { Report } from "./figures.ts";
+import { BadInput, readEntries, readFolder } from "./inputs.ts";
+import { evaluateQuestions, halves } from "./questions.ts";
+import { evaluateSquad } from "./squad.ts";
+import { asShipped, variants } from "./variants.ts";
+import { withVectorCache } from "./vector-cache.ts";
+
+const root = resolve(import.meta.dirname, "..");
+/** npm runs scripts in the project's folder, but paths are meant from where it was called. */
+const path = (typed: string) =>
+  resolve((process.env.npm_lifecycle_event === "eval" && process.env.INIT_CWD) || "", typed);
+
+const options = new Command("npm run eval --")
+  .description("Measures the tutor's retrieval, gate, answers and citations. Without a set, it uses its own.")
+  .option("--collection <dir>", "a collection in BEIR's layout", path)
+  .option("--course <dir>", "a folder of course files", path)
+  .option("--questions <file>", "JSON lines with question, kind and files, for --course", path)
+  .option("--squad <file>", "a reading test in SQuAD's format", path)
+  .option("--json", "print one JSON object instead of tables")
+  .addOption(new Option("--half <half>", "only one half of the questions").choices(halves))
+  .addOption(new Option("--show", "print the answers to the questions too").conflicts("json"))
+  .option("--cache <file>", "where vectors are kept between runs", path, join(root, ".cache/eval-vectors.db"))
+  .parse()
+  .opts<{
+    collection?: string;
+    course?: string;
+    questions?: string;
+    squad?: string;
+    json?: true;
+    half?: (typeof halves)[number];
+    show?: true;
+    cache: string;
+  }>();
+
+const embedder = withVectorCache(openEmbedder(builtInModel), options.cache);
+const rows = options.json || options.show ? [asShipped] : variants;
+try {
+  const json = {};
+  for await (const report of reports()) {
+    Object.assign(json, report.json);
+    if (!options.json) console.log(`${report.text}\n`);
+  }
+  if (options.json) console.log(JSON.stringify(json));
+} catch (error) {
+  if (!(error instanceof BadInput)) throw error;
+  console.error(error.message);
+  process.exitCode = 1;
+} finally {
+  await embedder.close();
+}
+
+async function* reports(): AsyncGenerator<Report> {
+  const { collection, course, questions, squad } = options;
+  if (Boolean(course) !== Boolean(questions)) throw new BadInput("Use --course and --questions together.");
+  if (process.stderr.isTTY) console.error("New texts are embedded first, about 1,000 passages a minute.");
+  if (collection) yield evaluateCollection(collection, embedder, rows);
+  if (course && questions)
+    yield evaluateCourse(basename(course), await readFolder(course, questions), questions);
+  if (squad) yield evaluateSquad(squad, embedder, rows);
+  if (collection || course || squad) return;
+  for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
+}
+
+/** The demo school as its students see it, and the book and the collection if they are next to the project. */
+async function* ownSets(): AsyncGenerator<[string, Report]> {
+  const setOf = (name: string) => join(root, "eval/sets", `${name}.jsonl`);
+  for (const course of courses) {
+    const documents: Document[] = [];
+    for (const { title, file, captions } of course.materials.filter(({ published }) => published)) {
+      const id = captions?.file ?? file;
+      documents.push({ id, title, entries: await readEntries(join(root, "src/app/demo/content", id)) });
+    }
+    const name = course.code.toLowerCase();
+    yield [name, await evaluateCourse(course.title, documents, setOf(name))];
+  }
+  const book = resolve(root, "../shared/data/openstax-python");
+  const file = setOf("python-book");
+  if (existsSync(book))
+    yield ["python-book", await evaluateCourse(basename(book), await readFolder(book, file), file)];
+  const cranfield = resolve(root, "../shared/data/cranfield");
+  if (existsSync(cranfield)) yield ["cranfield", await evaluateCollection(cranfield, embedder, rows)];
+}
+
+function evaluateCourse(title: string, documents: readonly Document[], file: string): Promise<Report> {
+  return evaluateQuestions(
+    { title, documents, file, half: options.half, show: options.show },
+    embedder,
+    rows,
+  );
+}
