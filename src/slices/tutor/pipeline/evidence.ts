@@ -39,7 +39,7 @@ export async function* findEvidence(asked: string, tools: Tools, options: Answer
   const decision = yield* traced(
     tools,
     "gate",
-    () => gate(retrieved),
+    () => gate(retrieved, found.question),
     (result) => `${result.replace("_", " ")}, ${closeness(retrieved).toFixed(2)} by ${measure}`,
   );
   return { asked, question: found.question, retrieved, gate: decision };

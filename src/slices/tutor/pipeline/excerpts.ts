@@ -4,8 +4,9 @@
  */
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import { defines } from "./definitions.ts";
+import { fillerIn } from "./filler.ts";
 import { type Part, partsOf } from "./parts.ts";
-import { askedNames, asksHow, asksNumber } from "./question.ts";
+import { askedNames, asksHow, asksNumber, subjectTerms } from "./question.ts";
 import { courseAnswerKind } from "./tools.ts";
 
 export interface Excerpt {
@@ -27,31 +28,30 @@ export interface Wanted {
 }
 
 /** What counts for a sentence. Fitted by hand on the tuning half of `npm run eval`. */
-const weights = {
+export const weights = {
   passage: 1,
   words: 0.35,
   wordsNearby: 0.2,
   pairs: 0.15,
-  definition: 0.6,
+  definition: 0.8,
+  comparison: 0.8,
+  code: 0.1,
   number: 0.08,
   opening: 0.04,
   newTerm: 0.05,
   notProse: -0.12,
   filler: -0.7,
   openMaterial: 0.08,
-  courseAnswer: 0.3,
+  courseAnswer: 1,
 };
 const sentencesMax = 3;
+/** Up to this size, a quotation has room for one more sentence, or a list is taken in at a glance. */
+const shortLettersMax = 280;
 const proseLettersMax = 520;
 /** Lists, tables and code up to this size are shown whole. */
 const blockLettersMax = 750;
 
-const fillerHeading =
-  /\b(?:objectives|learning (?:goals|outcomes)|exercises?|review questions|references|table of contents)\b/i;
-const setsTask =
-  /\b(?:should|will) be able to\b|(?:^|, )(?:write|complete|implement|modify|update|create|define|fix) (?:a|an|the|two) (?:\S{1,20} ){0,2}(?:program|function|class|code|script|essay)\b/i;
-const saysNothing =
-  /\bthe following questions?\b|^(?:in )?this (?:chapter|section|lecture|unit)\b|^(?:consider|given) the\b|^(?:for each|which) of the following|\?$/i;
+const contrast = /\b(?:but|whereas|unlike|differ\w{0,5}|than)\b|, while\b/i;
 const leansBack =
   /^(?:this|that|these|those|it|its|they|their|he|his|she|her|here|so|then|thus|however|but|also|such|neither|both|ex|for example)\b/i;
 
@@ -76,11 +76,19 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   if (anchor === undefined || !Number.isFinite(best)) return null;
   const isFiller = filler.has(anchor);
   const mayShow = (part: Part) => isNew(part) && (isFiller || !filler.has(part));
-  const core = isCourseAnswer ? all : around(anchor, all, scores, mayShow);
+  const core = isCourseAnswer
+    ? all
+    : anchor.kind === "sentence"
+      ? sentencesAround(
+          anchor,
+          all.map((part) => (mayShow(part) ? part : undefined)),
+          scores,
+        )
+      : blockAround(anchor, all.filter(mayShow), wanted.question);
   const score =
     best +
     weights.passage * passage.score +
-    (isCourseAnswer ? weights.courseAnswer : 0) +
+    (isCourseAnswer ? weights.courseAnswer * likeness(passage.title, wanted.question) : 0) +
     (passage.sourceId === wanted.materialId ? weights.openMaterial : 0);
   return {
     passage,
@@ -90,15 +98,10 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   };
 }
 
-/** Objectives and exercises sound just like questions, so they would win, and say nothing. */
-function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
-  if (fillerHeading.test(heading.split(" › ").at(-1) ?? "")) return new Set(parts);
-  const task = parts.findIndex(({ kind, text }) => kind === "sentence" && setsTask.test(text));
-  return new Set(
-    parts.filter(
-      ({ kind, text }, at) => (task >= 0 && at >= task) || (kind !== "code" && saysNothing.test(text)),
-    ),
-  );
+/** The share of their words that two questions have in common (Jaccard). */
+function likeness(one: string, other: string): number {
+  const [ones, others] = [subjectTerms(one), subjectTerms(other)];
+  return ones.filter((term) => others.includes(term)).length / (new Set([...ones, ...others]).size || 1);
 }
 
 function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: Wanted): number[] {
@@ -109,12 +112,16 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
     [...idf].reduce((sum, [term, weight]) => sum + (terms.includes(term) ? weight : 0), 0) / total;
   const pairs = pairsOf(searchTerms(question));
   const names = askedNames(question);
-  const wantsNumber = asksNumber(question);
+  const [wantsNumber, wantsCode] = [asksNumber(question), asksHow(question)];
+  const compared = names.length > 1 ? names.flatMap(searchTerms) : null;
   return parts.map((part, at) => {
     const nearby = parts.slice(Math.max(0, at - 1), at + 2).flatMap(({ terms }) => terms);
     const ownPairs = pairsOf(part.terms);
     const isProse = part.kind === "item" || (part.kind === "sentence" && part.terms.length > 2);
+    const compares = compared?.every((term) => part.terms.includes(term)) && contrast.test(part.text);
     return (
+      (compares ? weights.comparison : 0) +
+      (wantsCode && part.markdown.includes("`") ? weights.code : 0) +
       weights.words * share(part.terms) +
       weights.wordsNearby * share([...nearby, ...headingTerms]) +
       (weights.pairs * pairs.filter((pair) => ownPairs.includes(pair)).length) / Math.max(2, pairs.length) +
@@ -134,37 +141,38 @@ function pairsOf(terms: readonly string[]): string[] {
 
 const lettersOf = (parts: readonly Part[]) => parts.reduce((sum, { text }) => sum + text.length, 0);
 
-/** The best part with as much of its block as it needs to make sense. */
-function around(
+/** An item, row or code block with its introduction. Steps only make sense together; a fact doesn't need its list. */
+function blockAround(anchor: Part, all: readonly Part[], question: string): Part[] {
+  const block = all.filter((part) => part.block === anchor.block);
+  const isWhole =
+    block.length === 1 || lettersOf(block) <= (asksHow(question) ? blockLettersMax : shortLettersMax);
+  if (!isWhole) return [anchor];
+  const before = all[all.findIndex((part) => part.block === anchor.block) - 1];
+  return before?.kind === "sentence" ? [before, ...block] : block;
+}
+
+/** A sentence with its best neighbors in the paragraph. `all` has gaps for what must not be shown. */
+function sentencesAround(
   anchor: Part,
-  all: readonly Part[],
+  all: readonly (Part | undefined)[],
   scores: readonly number[],
-  mayShow: (part: Part) => boolean,
 ): Part[] {
-  const block = all.filter((part) => part.block === anchor.block && mayShow(part));
-  if (anchor.kind !== "sentence") {
-    const before = all[all.findIndex((part) => part.block === anchor.block) - 1];
-    const lead = before?.kind === "sentence" && mayShow(before) ? [before] : [];
-    return lettersOf(block) <= blockLettersMax ? [...lead, ...block] : [anchor];
+  const taken = [anchor];
+  const fits = (part: Part | undefined): part is Part =>
+    part?.block === anchor.block &&
+    lettersOf([...taken, part]) <= (taken.length < sentencesMax ? proseLettersMax : shortLettersMax);
+  for (;;) {
+    const from = all.indexOf(taken[0]);
+    const to = from + taken.length;
+    const [before, after] = [all[from - 1], all[to]];
+    const needsBefore =
+      leansBack.test(taken[0]?.text ?? "") ||
+      (scores[from - 1] ?? 0) > (scores[to] ?? 0) + weights.opening ||
+      (taken.length === 1 && !fits(after));
+    if (needsBefore && fits(before)) taken.unshift(before);
+    else if (fits(after)) taken.push(after);
+    else return taken;
   }
-  let from = all.indexOf(anchor);
-  let to = from + 1;
-  const fits = (part: Part | undefined) =>
-    part !== undefined &&
-    block.includes(part) &&
-    lettersOf([...all.slice(from, to), part]) <= proseLettersMax;
-  while (to - from < sentencesMax) {
-    const [canGoBack, canGoOn] = [fits(all[from - 1]), fits(all[to])];
-    const isBetterBefore = (scores[from - 1] ?? 0) > (scores[to] ?? 0) + weights.opening;
-    if (
-      canGoBack &&
-      (leansBack.test(all[from]?.text ?? "") || isBetterBefore || (!canGoOn && to - from === 1))
-    )
-      from--;
-    else if (canGoOn) to++;
-    else break;
-  }
-  return all.slice(from, to);
 }
 
 /** The list, table, formula, picture or code that the sentences lead up to. */
@@ -178,7 +186,7 @@ function companion(core: readonly Part[], all: readonly Part[], question: string
     next?.kind === "code" ||
     next?.kind === "figure" ||
     isAnnounced ||
-    (asksHow(question) && next === later[0]);
+    ((asksHow(question) || core.length === 1) && next === later[0]);
   const first =
     isNear && next?.kind !== "sentence"
       ? next

@@ -1,10 +1,15 @@
 /** The relevance gate: whether the course has something to say about a question. */
-import type { Retrieved } from "#slices/search/api.ts";
+import { type Retrieved, searchTerms } from "#slices/search/api.ts";
+import { defines } from "./definitions.ts";
+import { partsOf } from "./parts.ts";
+import { askedNames } from "./question.ts";
 
 export type Gate = "answer" | "closest" | "off_topic";
 
 /** Without vectors: how much of the question, by the rarity of its words, one passage must have. */
 const coverageLimits = { answer: 0.6, closest: 0.25 };
+
+const allWords = 0.9;
 
 /** How close the course is to the question. It's what the gate compares with its limits. */
 export function closeness({ relevance, coverage }: Retrieved): number {
@@ -12,10 +17,29 @@ export function closeness({ relevance, coverage }: Retrieved): number {
 }
 
 /** Decides between an answer, "the closest I found" and "not from this course". */
-export function gate(retrieved: Retrieved): Gate {
+export function gate(retrieved: Retrieved, question: string): Gate {
   if (retrieved.passages.length === 0) return "off_topic";
   const limits = (retrieved.relevance === null ? null : retrieved.gate) ?? coverageLimits;
   const score = closeness(retrieved);
-  if (score >= limits.answer) return "answer";
+  // What a course says only once is far from most of its passages. But one of them has all the words.
+  const isMentioned = retrieved.coverage >= allWords;
+  const nearest = Math.max(...retrieved.passages.map(({ cosine }) => cosine ?? 0));
+  if (score >= limits.answer) return missingName(question, retrieved) === undefined ? "answer" : "closest";
+  if (isMentioned) return nearest >= limits.answer || isDefined(question, retrieved) ? "answer" : "closest";
   return score >= limits.closest ? "closest" : "off_topic";
+}
+
+function isDefined(question: string, { passages }: Retrieved): boolean {
+  return askedNames(question).some((name) =>
+    passages.some(({ markdown, heading }) =>
+      partsOf(markdown).some((part) => defines(part, name, heading) > 0.5),
+    ),
+  );
+}
+
+/** The term that "What is a …?" asks about, if a word of it is in none of the best passages. */
+export function missingName(question: string, { passages }: Retrieved): string | undefined {
+  const isFound = (term: string) =>
+    passages.some(({ title, heading, text }) => searchTerms(`${title} ${heading} ${text}`).includes(term));
+  return askedNames(question).find((name) => !searchTerms(name).every(isFound));
 }

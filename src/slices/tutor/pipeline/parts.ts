@@ -59,7 +59,9 @@ function split(passage: string): Part[] {
     if (kind === "code") add("code", source);
     if (kind === "table") for (const row of lines.slice(2)) add("row", row, lines.slice(0, 2).join("\n"));
     if (kind !== "text") continue;
-    for (const run of source.replaceAll(/^> ?/gm, "").split(new RegExp(`\n(?=${listMark.source})`, "m"))) {
+    // Converters often leave a whole list on one line.
+    const text = source.replaceAll(/^> ?/gm, "").replaceAll(/(?<=[.:]) {2,9}(?=- )/g, "\n");
+    for (const run of text.split(new RegExp(`\n(?=${listMark.source})`, "m"))) {
       block++;
       if (/^(?:\$\$|!\[)/.test(run) && /[$)]$/.test(run.trimEnd())) add("figure", run);
       else if (listMark.test(run)) add("item", run.trim());
