@@ -8,7 +8,7 @@ import { questionsIn } from "./question.ts";
 import { quote } from "./quote.ts";
 import { comfort, smallTalk } from "./replies.ts";
 import { route } from "./route.ts";
-import { tellFacts } from "./school-facts.ts";
+import { isInSyllabus, tellFacts } from "./school-facts.ts";
 import type { AnswerOptions, Tools } from "./tools.ts";
 import { traced } from "./trace.ts";
 
@@ -29,7 +29,8 @@ export async function* answer(question: string, tools: Tools, options: AnswerOpt
     case "subject":
       return yield* aboutSubject(question, tools, options);
     default:
-      return yield* tellFacts(topic, question, tools);
+      if (await isInSyllabus(topic, question, tools)) return yield* aboutSubject(question, tools, options);
+      return yield* tellFacts(topic, question, tools, options);
   }
 }
 

@@ -20,5 +20,5 @@ export function defines(part: Part, name: string, heading: string): number {
   if (isName(naming.exec(part.text)?.[1])) return 0.65;
   // "import statement" for "import"
   if (bold.some((term) => isName(term.split(" ").slice(0, -1).join(" ")))) return 0.4;
-  return part.terms[0] === wanted[0] && heading.split(" › ").some(isName) ? 0.5 : 0;
+  return part.terms[0] === wanted[0] && heading.split(/ › |: /).some(isName) ? 0.6 : 0;
 }

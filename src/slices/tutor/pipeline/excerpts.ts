@@ -28,13 +28,13 @@ export interface Wanted {
 }
 
 /** What counts for a sentence. Fitted by hand on the tuning half of `npm run eval`. */
-export const weights = {
+const weights = {
   passage: 1,
   words: 0.35,
-  wordsNearby: 0.2,
+  wordsNearby: 0.3,
   pairs: 0.15,
   definition: 0.8,
-  comparison: 0.8,
+  comparison: 0.5,
   code: 0.1,
   number: 0.08,
   opening: 0.04,
@@ -47,7 +47,7 @@ export const weights = {
 const sentencesMax = 3;
 /** Up to this size, a quotation has room for one more sentence, or a list is taken in at a glance. */
 const shortLettersMax = 280;
-const proseLettersMax = 520;
+const proseLettersMax = 560;
 /** Lists, tables and code up to this size are shown whole. */
 const blockLettersMax = 750;
 
@@ -76,15 +76,12 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   if (anchor === undefined || !Number.isFinite(best)) return null;
   const isFiller = filler.has(anchor);
   const mayShow = (part: Part) => isNew(part) && (isFiller || !filler.has(part));
+  const shown = all.filter(mayShow);
   const core = isCourseAnswer
     ? all
     : anchor.kind === "sentence"
-      ? sentencesAround(
-          anchor,
-          all.map((part) => (mayShow(part) ? part : undefined)),
-          scores,
-        )
-      : blockAround(anchor, all.filter(mayShow), wanted.question);
+      ? sentencesAround(anchor, all, shown, wanted)
+      : blockAround(anchor, shown, wanted.question);
   const score =
     best +
     weights.passage * passage.score +
@@ -92,7 +89,7 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
     (passage.sourceId === wanted.materialId ? weights.openMaterial : 0);
   return {
     passage,
-    parts: [...core, ...companion(core, all.filter(mayShow), wanted.question)],
+    parts: [...core, ...companion(core, shown, wanted.question)],
     score,
     isFiller,
   };
@@ -151,24 +148,31 @@ function blockAround(anchor: Part, all: readonly Part[], question: string): Part
   return before?.kind === "sentence" ? [before, ...block] : block;
 }
 
-/** A sentence with its best neighbors in the paragraph. `all` has gaps for what must not be shown. */
+/** A sentence with the neighbors that it refers to, or that have the rest of the question's words. */
 function sentencesAround(
   anchor: Part,
-  all: readonly (Part | undefined)[],
-  scores: readonly number[],
+  all: readonly Part[],
+  allowed: readonly Part[],
+  { idf }: Wanted,
 ): Part[] {
   const taken = [anchor];
+  const gain = (part: Part | undefined) =>
+    [...new Set(part?.terms)]
+      .filter((term) => !taken.some(({ terms }) => terms.includes(term)))
+      .reduce((sum, term) => sum + (idf.get(term) ?? 0), 0);
   const fits = (part: Part | undefined): part is Part =>
     part?.block === anchor.block &&
-    lettersOf([...taken, part]) <= (taken.length < sentencesMax ? proseLettersMax : shortLettersMax);
+    allowed.includes(part) &&
+    lettersOf([...taken, part]) <=
+      (taken.length < sentencesMax || gain(part) > 0 ? proseLettersMax : shortLettersMax);
   for (;;) {
-    const from = all.indexOf(taken[0]);
-    const to = from + taken.length;
-    const [before, after] = [all[from - 1], all[to]];
+    const [first = anchor] = taken;
+    const from = all.indexOf(first);
+    const [before, after] = [all[from - 1], all[from + taken.length]];
     const needsBefore =
-      leansBack.test(taken[0]?.text ?? "") ||
-      (scores[from - 1] ?? 0) > (scores[to] ?? 0) + weights.opening ||
-      (taken.length === 1 && !fits(after));
+      leansBack.test(first.text) ||
+      gain(before) > gain(after) ||
+      (!fits(after) && !first.markdown.includes("**"));
     if (needsBefore && fits(before)) taken.unshift(before);
     else if (fits(after)) taken.push(after);
     else return taken;

@@ -61,7 +61,9 @@ function split(passage: string): Part[] {
     if (kind !== "text") continue;
     // Converters often leave a whole list on one line.
     const text = source.replaceAll(/^> ?/gm, "").replaceAll(/(?<=[.:]) {2,9}(?=- )/g, "\n");
-    for (const run of text.split(new RegExp(`\n(?=${listMark.source})`, "m"))) {
+    // As in CommonMark, only a bullet or a 1 starts a list in the middle of a paragraph.
+    const hasList = listMark.test(text) || /^ {0,8}(?:[-*+•]|1[.)]) /m.test(text);
+    for (const run of hasList ? text.split(new RegExp(`\n(?=${listMark.source})`, "m")) : [text]) {
       block++;
       if (/^(?:\$\$|!\[)/.test(run) && /[$)]$/.test(run.trimEnd())) add("figure", run);
       else if (listMark.test(run)) add("item", run.trim());

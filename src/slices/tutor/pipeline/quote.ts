@@ -2,11 +2,13 @@
  * Answers without a chat model: a few sentences of the course, and the next places to look. Only a chat model can tell
  * whether they answer the question, so they are introduced as what the course says, never as the answer.
  */
+import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type CitationDraft, checkedCitations, hasQuote } from "./citations.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf } from "./excerpts.ts";
-import { blockQuote } from "./parts.ts";
+import { missingName } from "./gate.ts";
+import { blockQuote, type Part, partsOf } from "./parts.ts";
 import type { Choice, Outcome, Pieces } from "./pieces.ts";
 import { askedNames, asksHow, subjectTerms } from "./question.ts";
 import { nothingFound, stillReading } from "./replies.ts";
@@ -14,9 +16,11 @@ import { type AnswerOptions, courseAnswerKind, type Tools } from "./tools.ts";
 import { traced } from "./trace.ts";
 
 const furtherMax = 2;
-/** Other places must score this share of the best to be worth a click, or to be another meaning of a word. */
-const shareOfBest = { further: 0.45, choice: 0.8 };
+/** Other places must score this share of the best to be quoted too, to be worth a click, or to be another meaning of a word. */
+const shareOfBest = { second: 0.93, further: 0.45, choice: 0.8 };
 const choicesCount = 3;
+const twoLettersMax = 1_000;
+const exampleLettersMax = 600;
 
 /** Quotes the course and ends the answer. `more` is the evidence for further questions in the same message. */
 export async function* quote(
@@ -58,9 +62,9 @@ export async function* quote(
       relevant.every(({ gate }) => gate === "answer") && !quoted.some(({ isFiller }) => isFiller);
     const outcome = evidence.isInsufficient ? "not_in_materials" : isSure ? "quoted" : "closest";
     const isComplete = relevant.length > more.length;
-    const choices = meaningsOf(evidence, [...quoted, ...further]);
+    const choices = isSure ? meaningsOf(evidence, [...quoted, ...further]) : [];
     const paragraphs = quoted.flatMap((excerpt, at) => [
-      `${introduction(excerpt, at, outcome)} [${at + 1}]:`,
+      `${introduction(excerpt, at, outcome, evidence)} [${at + 1}]:`,
       blockQuote(excerpt.parts),
     ]);
     if (!isComplete) paragraphs.push("I found nothing on the rest of your question.");
@@ -84,7 +88,7 @@ export async function* quote(
 function rank({ asked, question, retrieved }: Evidence, options: AnswerOptions): Excerpt[] {
   const { materialId, selectedText, history = [] } = options;
   const wantsMore = subjectTerms(asked).length === 0;
-  const seen = selectedText ?? (wantsMore ? history.map(({ answer }) => answer).join("\n") : "");
+  const seen = selectedText || (wantsMore ? history.map(({ answer }) => answer).join("\n") : "");
   return excerptsOf(retrieved.passages, {
     question: wantsMore && asksHow(asked) ? `${question} ${asked}` : question,
     idf: retrieved.idf,
@@ -94,7 +98,7 @@ function rank({ asked, question, retrieved }: Evidence, options: AnswerOptions):
 }
 
 /** The best excerpt for each question, one for each side of a comparison, and the next places. */
-function choose(ranked: readonly (readonly Excerpt[])[], { question }: Evidence) {
+function choose(ranked: readonly (readonly Excerpt[])[], { asked, question, gate }: Evidence) {
   const quoted: Excerpt[] = [];
   const add = (excerpt: Excerpt | undefined) => {
     const shown = quoted.flatMap(({ parts }) => parts);
@@ -111,6 +115,13 @@ function choose(ranked: readonly (readonly Excerpt[])[], { question }: Evidence)
       searchTerms(name).every((term) => parts.some(({ terms }) => terms.includes(term)));
     if (!quoted.some(mentions)) add(good.find(mentions));
   }
+  if (asksHow(asked) && quoted.length === 1) add(exampleFor(quoted, good));
+  // In a near tie, the second is almost as often the right one. Two definitions would only repeat each other.
+  const [best, second] = good;
+  if (best && second && quoted.length === 1 && names.length === 0 && gate === "answer") {
+    const isShort = blockQuote([...best.parts, ...second.parts]).length <= twoLettersMax;
+    if (isShort && second.score >= shareOfBest.second * best.score) add(second);
+  }
   const further: Excerpt[] = [];
   const placeOf = ({ passage }: Excerpt) => `${passage.sourceId} ${passage.heading || passage.place}`;
   for (const excerpt of good)
@@ -118,10 +129,33 @@ function choose(ranked: readonly (readonly Excerpt[])[], { question }: Evidence)
   return { quoted, further: further.slice(0, furtherMax) };
 }
 
-function introduction({ passage }: Excerpt, at: number, outcome: Outcome): string {
-  if (at > 0) return "The course also says";
+/** Examples often have a heading of their own. One fits if it's in the same material and uses what the quotation names. */
+function exampleFor([best]: readonly Excerpt[], others: readonly Excerpt[]): Excerpt | undefined {
+  if (best === undefined || best.parts.some(({ kind }) => kind === "code" || kind === "row"))
+    return undefined;
+  const named = best.parts.flatMap(
+    ({ markdown }) => markdown.match(/(?<=[`*])\w{2,30}(?=(?:\(\))?[`*])/g) ?? [],
+  );
+  const fits = ({ kind, text }: Part) =>
+    kind === "code" &&
+    text.length <= exampleLettersMax &&
+    text.split(/\W/).some((word) => named.includes(word));
+  return others
+    .filter(({ passage }) => passage.sourceId === best.passage.sourceId)
+    .map((excerpt) => ({ ...excerpt, parts: partsOf(excerpt.passage.markdown).filter(fits).slice(0, 1) }))
+    .find(({ parts }) => parts.length > 0);
+}
+
+function introduction({ passage, parts }: Excerpt, at: number, outcome: Outcome, evidence: Evidence): string {
+  if (at > 0) return parts[0]?.kind === "code" ? "An example" : "The course also says";
   if (outcome === "not_in_materials") return "The materials don't say. This is the closest I found";
-  if (outcome === "closest") return "I'm not sure the course covers this. This is the closest I found";
+  if (outcome === "closest") {
+    const name = missingName(evidence.question, evidence.retrieved);
+    const doubt = name
+      ? `I didn't find "${asMarkdown(name)}" in the materials`
+      : "I'm not sure the course covers this";
+    return `${doubt}. This is the closest I found`;
+  }
   return passage.kind === courseAnswerKind
     ? "Your instructor answered a similar question"
     : "This is what the course says";

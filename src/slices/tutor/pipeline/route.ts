@@ -84,7 +84,7 @@ const schoolTopics: readonly (readonly [SchoolTopic, RegExp])[] = [
     anyOf(
       "(?:whats?|hows?|wheres?|show|see|check|tell me|know) (?:is |are |was |were |me )?my (?:current |final |overall |last |course )?(?:grades?|marks?|scores?)",
       "^my grades?$|(?:grade|mark|score|points) (?:did|do|have) i (?:get|got|have)|what did i (?:get|score) (?:on|for|in)",
-      `how am i doing|how did i do|am i (?:passing|failing)(?:$| ${thisCourse})|my ${work} (?:been )?(?:graded|marked)`,
+      `how (?:am i doing|did i do)(?:$| in| on| so far)|am i (?:passing|failing)(?:$| ${thisCourse})|my ${work} (?:been )?(?:graded|marked)`,
     ),
   ],
   [

@@ -2,9 +2,10 @@
 import { dueText } from "#base/due-text.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { searchTerms } from "#slices/search/api.ts";
+import { gate } from "./gate.ts";
 import type { Link, Pieces } from "./pieces.ts";
 import type { SchoolTopic } from "./route.ts";
-import type { SchoolFacts, Tools, WorkFact } from "./tools.ts";
+import type { AnswerOptions, SchoolFacts, Tools, WorkFact } from "./tools.ts";
 import { traced } from "./trace.ts";
 
 const listedMax = 5;
@@ -14,10 +15,34 @@ interface Reply {
   readonly links: readonly Link[];
 }
 
+/** What a passage must have to be about the course's own times or rules, not about classes or file extensions. */
+const syllabusWords: Partial<Record<SchoolTopic, RegExp>> = {
+  schedule:
+    /\b(?:(?:mon|tues|wednes|thurs|fri|satur|sun)days?|\d{1,2}:\d\d|\d{1,2} ?[ap]m|(?:room|week) \d{1,4}|\d{1,2}(?:st|nd|rd|th)|january|february|march|april|june|july|august|\w{3,6}ber \d{1,2})\b/i,
+  exception: /\b(?:deadlines?|due date|late (?:work|submissions?)|regrades?|extra credit)\b/i,
+};
+
+/** Office hours, exam dates and rules for late work are often in a syllabus or an announcement. */
+export async function isInSyllabus(topic: SchoolTopic, question: string, tools: Tools): Promise<boolean> {
+  const words = syllabusWords[topic];
+  if (words === undefined) return false;
+  const retrieved = await tools.retrieve(question, 1);
+  return gate(retrieved, question) === "answer" && retrieved.passages.some(({ text }) => words.test(text));
+}
+
 /** Says what the school knows, links to where it's shown, and ends the answer. */
-export async function* tellFacts(topic: SchoolTopic, question: string, tools: Tools): Pieces {
+export async function* tellFacts(
+  topic: SchoolTopic,
+  question: string,
+  tools: Tools,
+  options: AnswerOptions,
+): Pieces {
   const facts = yield* traced(tools, "school_facts", () => tools.schoolFacts());
-  const named = namedWork(question, facts.work);
+  const workId = options.workId ?? options.history?.at(-1)?.verdict?.workId;
+  const current = /\b(?:it|this)\b(?! (?:week|month|course|class))/i.test(question)
+    ? facts.work.filter(({ path }) => workId !== undefined && path.includes(workId))
+    : [];
+  const named = current.length > 0 ? current : namedWork(question, facts.work);
   const { text, links } = replyTo(topic, facts, named, tools.clock.now());
   yield { text };
   for (const link of links) yield { link };

@@ -1,0 +1,193 @@
+/** The pipeline over a real index. It searches by words, so that no model has to start. */
+import assert from "node:assert/strict";
+import test, { after } from "node:test";
+import { ManualClock } from "#base/clock.ts";
+import { builtInModel } from "#engines/embedder/built-in.ts";
+import { noEmbedder } from "#engines/embedder/port.ts";
+import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import type { Retrieved } from "#slices/search/api.ts";
+import { answer } from "#slices/tutor/pipeline/answer.ts";
+import { checkedCitations } from "#slices/tutor/pipeline/citations.ts";
+import { type AnswerOptions, courseAnswerKind, type Tools } from "#slices/tutor/pipeline/tools.ts";
+import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
+import { citationsValid, containsAny } from "./answers.ts";
+import { openCourse } from "./course.ts";
+import { areaUnderCurve, hitFigures, ndcg } from "./figures.ts";
+
+const materials = {
+  Stacks: `## Learning objectives
+- Explain what a stack is, and reverse a word with a stack.
+## Basics
+Plates come to mind. A **stack** is a pile where the last item leaves first [2]. Dr. Bauer patented one in 1957.
+## Turning things around
+To reverse a word, push its letters and \`pop\` them again.
+## Sample
+\`\`\`python
+word += letters.pop()  # reverse
+\`\`\`
+## Try it
+Write a program that can reverse a word. Reverse each word.
+## Overflow
+A stack overflows when it runs out of memory.`,
+  Queues: `A **queue** is a line where the first item leaves first.
+## Waiting
+The average wait follows from Little's law:
+
+$$W = L / \\lambda$$
+## Costs
+| Operation | Steps |
+|---|---|
+| enqueue | constant |
+| lookup | linear |`,
+  Trees:
+    "## Red trees\nThey repaint nodes.\n## Splay trees\nThey rotate nodes.\n## Wide trees\nThey split nodes.",
+  Heaps: "A **heap** is a structure with the smallest item on top.",
+  Syllabus: "Office hours are on Tuesdays at 14:00.",
+};
+const documents = [
+  ...Object.entries(materials).map(([id, text]) => ({ id, title: id, entries: passagesOf(text) })),
+  {
+    id: "own",
+    kind: courseAnswerKind,
+    title: "What is a heap?",
+    entries: passagesOf("Think of a tournament."),
+  },
+];
+const course = await openCourse("Data structures", documents, noEmbedder);
+after(() => course[Symbol.asyncDispose]());
+
+async function ask(question: string, tools: Partial<Tools> = {}, options: Partial<AnswerOptions> = {}) {
+  const pieces = await Array.fromAsync(
+    answer(question, { ...course.tools(), ...tools }, { courseTitle: "Data structures", ...options }),
+  );
+  assert(pieces.at(-1)?.verdict, "the verdict comes last");
+  const whole = wholeAnswer(pieces);
+  assert(citationsValid(whole, documents).every(Boolean));
+  return whole;
+}
+
+const retrieving = (changes: Partial<Retrieved>): Partial<Tools> => ({
+  retrieve: async (question, limit) => ({ ...(await course.tools().retrieve(question, limit)), ...changes }),
+});
+
+test("a term gets its definition, and the material's footnote is no citation", async () => {
+  const { text, citations } = await ask("What is a stack?");
+  assert.equal(
+    text,
+    "This is what the course says [1]:\n\n> A **stack** is a pile where the last item leaves first \\[2\\]. Dr. Bauer patented one in 1957.",
+  );
+  assert.match(citations[0]?.path ?? "", /heading=2&quote=A\+stack/);
+});
+
+test("a how question gets the explanation and its code, not the exercise or the objectives", async () => {
+  const { text } = await ask("How do I reverse a word?");
+  assert.match(text, /push its letters.*> ```python\n> word \+= /s);
+  assert.doesNotMatch(text, /Write a program|Explain what/);
+});
+
+test("formulas and tables are shown as in the material", async () => {
+  assert.match((await ask("Little's law")).text, /> \$\$W = L/);
+  assert.match((await ask("steps of a lookup")).text, /> \| Operation \| Steps \|.*\| lookup \| linear \|/s);
+});
+
+test("each part of a question is answered, or said to be missing", async () => {
+  assert.match((await ask("What is a stack and what is a queue?")).text, /is a pile.*is a line/s);
+  assert.match((await ask("What is a stack and who won the cup?")).text, /is a pile.*nothing on the rest/s);
+});
+
+test("the instructor's answer is preferred, and an ambiguous word gets choices", async () => {
+  assert.match((await ask("what's a heap")).text, /^Your instructor.*tournament/s);
+  const { choices } = await ask("trees");
+  const splay = choices.find(({ label }) => label === "Splay trees") ?? assert.fail();
+  assert.match((await ask(splay.question)).text, /rotate/);
+});
+
+test("follow-ups keep the topic and don't repeat the quotation", async () => {
+  const question = "What is a stack?";
+  const { text, verdict } = await ask(question);
+  const next = (followUp: string) => ask(followUp, {}, { history: [{ question, answer: text, verdict }] });
+  const more = await next("Tell me more");
+  assert.equal(more.citations[0]?.sourceId, "Stacks");
+  assert.doesNotMatch(more.text, /is a pile/);
+  assert.match((await next("When does it overflow?")).verdict?.searchedFor ?? "", /overflow.*stack/);
+  assert.deepEqual((await next("Is it raining?")).citations, []);
+  assert.equal((await ask("Tell me more")).verdict?.outcome, "asked_back");
+});
+
+test("the gate answers, doubts or points to a person", async () => {
+  const outcomes = [];
+  for (const relevance of [0.4, 0.3, 0.1]) {
+    const { verdict } = await ask(
+      "why would my stack explode",
+      retrieving({ relevance, gate: builtInModel.gate }),
+    );
+    outcomes.push(`${verdict?.outcome} ${verdict?.offersInstructor}`);
+  }
+  assert.deepEqual(outcomes, ["quoted false", "closest true", "off_topic true"]);
+  const near = retrieving({ relevance: 0.4, gate: builtInModel.gate });
+  assert.match((await ask("What is a cactus stack?", near)).text, /didn't find "cactus stack"/);
+});
+
+test("no question is called off topic without vectors, while indexing, or in an empty course", async () => {
+  for (const question of ["pizza", "今天天气怎么样", "pizza (".repeat(15_000)])
+    assert.equal((await ask(question)).verdict?.outcome, "not_in_materials");
+  assert.match((await ask("pizza", retrieving({ isIndexing: true }))).text, /still reading/);
+  assert.equal((await ask("pizza", { topics: async () => [] })).verdict?.outcome, "no_materials");
+});
+
+test("nothing of a material is sent that was withdrawn after it was found", async () => {
+  const whole = await ask("Which item leaves first?", {
+    stillReadable: async (passages) => passages.filter(({ sourceId }) => sourceId !== "Queues"),
+  });
+  assert.match(whole.text, /is a pile/);
+  assert.doesNotMatch(JSON.stringify(whole), /queue/i);
+  const none = await ask("What is a queue?", { stillReadable: async () => [] });
+  assert.deepEqual([none.citations, none.verdict?.outcome], [[], "not_in_materials"]);
+});
+
+test("a quote that isn't in its passage is never cited, and the evaluation would see it", async () => {
+  const [passage = assert.fail()] = (await course.tools().retrieve("office", 1)).passages;
+  const drafts = ["on Tuesdays", "on Fridays", ""].map((quote) => ({
+    number: 1,
+    role: "source" as const,
+    passage,
+    quote,
+  }));
+  const [citation = assert.fail(), ...others] = await checkedCitations(drafts, course.tools());
+  assert.deepEqual([citation.quote, others], ["on Tuesdays", []]);
+  const citations = [citation, { ...citation, quote: "on Fridays" }, { ...citation, place: "page=9" }];
+  assert.deepEqual(citationsValid({ ...wholeAnswer([]), citations }, documents), [true, false, false]);
+});
+
+test("dates and grades come from the school, office hours from the syllabus, and distress gets a person", async () => {
+  const tools: Partial<Tools> = {
+    clock: new ManualClock(Date.UTC(2026, 0, 5)),
+    schoolFacts: async () => ({
+      timeZone: "Asia/Tokyo",
+      instructors: ["Ada"],
+      total: "80%",
+      paths: { work: "/work", grades: "/grades" },
+      work: [
+        { title: "Lab 1", path: "/one", dueAt: Date.UTC(2026, 0, 1), submittedAt: 1, grade: "8 of 10" },
+        { title: "Lab 2", path: "/two", dueAt: Date.UTC(2026, 0, 8, 20), submittedAt: null, grade: null },
+      ],
+    }),
+  };
+  assert.match((await ask("When is it due?", tools)).text, /^\*\*Lab 2\*\* is due Fri 9 January at 0?5:00/);
+  assert.match((await ask("When is it due?", tools, { workId: "one" })).text, /^\*\*Lab 1\*\* was due/);
+  assert.match((await ask("What is my grade?", tools)).text, /80%.*8 of 10/s);
+  assert.match((await ask("What did I get on lab 2?", tools)).text, /^\*\*Lab 2\*\*: not graded yet/);
+  assert.match((await ask("When are office hours?", tools)).text, /Tuesdays/);
+  assert.match(
+    (await ask("I want to die", tools, { supportContact: "Room 12" })).text,
+    /Room 12.*emergency/s,
+  );
+});
+
+test("the measures agree with examples worked by hand", () => {
+  assert.deepEqual(hitFigures([1, 2, 10, 0]), { hit1: 0.25, hit5: 0.5, mrr: 0.4 });
+  assert.equal(areaUnderCurve([3, 1], [1, 2]), 0.625);
+  assert.equal(areaUnderCurve([3], []), null);
+  assert.equal(ndcg(["b", "x", "a"], new Map(Object.entries({ a: 2, b: 1 })), 10).toFixed(3), "0.760");
+  assert.deepEqual([containsAny("In 1984.", ["1984"]), containsAny("In 1984.", ["8", "."])], [true, false]);
+});
