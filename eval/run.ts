@@ -61,7 +61,7 @@ try {
 async function* reports(): AsyncGenerator<Report> {
   const { collection, course, questions, squad } = options;
   if (Boolean(course) !== Boolean(questions)) throw new BadInput("Use --course and --questions together.");
-  if (process.stderr.isTTY) console.error("New texts are embedded first, about 1,000 passages a minute.");
+  if (process.stderr.isTTY) console.error("New texts are embedded first. A book takes a few minutes.");
   if (collection) yield evaluateCollection(collection, embedder, rows);
   if (course && questions)
     yield evaluateCourse(basename(course), await readFolder(course, questions), questions);

@@ -48,21 +48,37 @@ export async function* findEvidence(asked: string, tools: Tools, options: Answer
 async function searchInContext(asked: string, tools: Tools, options: AnswerOptions) {
   const search = async (text: string) => {
     const question = text.slice(0, searchedLettersMax);
-    const limit = askedNames(question).length > 0 ? passagesForDefinitionMax : passagesMax;
-    const retrieved = await tools.retrieve(question, limit);
+    const retrieved = await (askedNames(question).length > 0
+      ? tools.retrieve(withoutSubject(question, options.courseTitle), passagesForDefinitionMax)
+      : tools.retrieve(question, passagesMax));
     return { question: retrieved.corrected ?? question, retrieved };
   };
   const own = subjectTerms(asked);
   const shown = options.selectedText || options.attachmentText;
-  const context = shown || lastQuestion(options);
+  const context =
+    shown || (/\bthis (?:page|chapter|material|document)\b/i.test(asked) ? "" : lastQuestion(options));
   if (!context) return search(asked);
   if (own.length === 0) return search(context);
   if (shown) return search(askedNames(asked).length > 0 && !refersBack(asked) ? asked : `${asked} ${shown}`);
   if (own.length > followUpTermsMax || !refersBack(asked)) return search(asked);
   const together = await search(`${asked} (${askedNames(context).join(", ") || context})`);
-  // "Is it raining?" only looks like a follow-up.
-  const found = together.retrieved.passages.flatMap(({ text }) => searchTerms(text));
-  return own.some((term) => found.includes(term)) ? together : search(asked);
+  // "Is it raining?" only looks like a follow-up. A real one has its own words in the passages on the topic.
+  const topic = subjectTerms(context);
+  const best = together.retrieved.passages
+    .slice(0, 3)
+    .map(({ heading, text }) => searchTerms(`${heading} ${text}`));
+  const onTopic = best.filter((terms) => topic.some((term) => terms.includes(term)));
+  if (onTopic.some((terms) => own.every((term) => terms.includes(term)))) return together;
+  const alone = await search(asked);
+  const isRelated = own.some((term) => onTopic.flat().includes(term));
+  return isRelated && gate(alone.retrieved, alone.question) !== "answer" ? together : alone;
+}
+
+/** In a course about Python, "in Python" only finds the passages that happen to say so. */
+function withoutSubject(question: string, courseTitle: string): string {
+  return question.replace(/ in (\p{L}{1,30})(?=\W{0,3}$)/u, (all, word: string) =>
+    courseTitle.toLowerCase().split(/\P{L}/u).includes(word.toLowerCase()) ? "" : all,
+  );
 }
 
 /** The last question about the subject, as it was understood. */

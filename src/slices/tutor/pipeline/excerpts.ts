@@ -23,7 +23,7 @@ export interface Wanted {
   readonly idf: ReadonlyMap<string, number>;
   /** The material that the student has open. */
   readonly materialId?: string | undefined;
-  /** Text that the student has seen and wants more than. */
+  /** Text that the student has seen and wants more than, as `lettersOnly`. */
   readonly seen?: string | undefined;
 }
 
@@ -42,9 +42,11 @@ const weights = {
   notProse: -0.12,
   filler: -0.7,
   openMaterial: 0.08,
-  courseAnswer: 1,
+  courseAnswer: 1.6,
+  introducesTerm: 0.5,
 };
 const sentencesMax = 3;
+const lettersMin = 120;
 /** Up to this size, a quotation has room for one more sentence, or a list is taken in at a glance. */
 const shortLettersMax = 280;
 const proseLettersMax = 560;
@@ -65,7 +67,7 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   const all = partsOf(passage.markdown.replaceAll(/\]\(image:(?=[\w-]+\))/g, `$&${passage.sourceId}/`));
   const isCourseAnswer = passage.kind === courseAnswerKind;
   const filler = isCourseAnswer ? new Set<Part>() : fillerIn(all, passage.heading);
-  const isNew = ({ markdown }: Part) => !wanted.seen?.includes(markdown.replaceAll(/\s+/g, " "));
+  const isNew = ({ text }: Part) => !wanted.seen || !wanted.seen.includes(lettersOnly(text));
   const scores = scoresOf(all, passage, wanted).map((score, at) => {
     const part = all[at];
     if (part === undefined || !isNew(part)) return Number.NEGATIVE_INFINITY;
@@ -95,6 +97,11 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   };
 }
 
+/** A text without what differs between Markdown, a block quote and a selection on a page. */
+export function lettersOnly(text: string): string {
+  return text.replaceAll(/[^\p{L}\p{N}]/gu, "");
+}
+
 /** The share of their words that two questions have in common (Jaccard). */
 function likeness(one: string, other: string): number {
   const [ones, others] = [subjectTerms(one), subjectTerms(other)];
@@ -111,6 +118,8 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
   const names = askedNames(question);
   const [wantsNumber, wantsCode] = [asksNumber(question), asksHow(question)];
   const compared = names.length > 1 ? names.flatMap(searchTerms) : null;
+  // A student who lacks the course's words needs the place that teaches them.
+  const lacking = 1 - share([...headingTerms, ...parts.flatMap(({ terms }) => terms)]);
   return parts.map((part, at) => {
     const nearby = parts.slice(Math.max(0, at - 1), at + 2).flatMap(({ terms }) => terms);
     const ownPairs = pairsOf(part.terms);
@@ -127,7 +136,10 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
         ? weights.number
         : 0) +
       weights.opening / (1 + at) +
-      (isProse ? Number(part.markdown.includes("**")) * weights.newTerm : weights.notProse)
+      (part.text.length > blockLettersMax ? weights.notProse : 0) +
+      (isProse
+        ? Number(part.markdown.includes("**")) * (weights.newTerm + weights.introducesTerm * lacking)
+        : weights.notProse)
     );
   });
 }
@@ -160,8 +172,15 @@ function sentencesAround(
     [...new Set(part?.terms)]
       .filter((term) => !taken.some(({ terms }) => terms.includes(term)))
       .reduce((sum, term) => sum + (idf.get(term) ?? 0), 0);
+  // Captions and slides have a paragraph for each line. In a glossary, the next one is about something else.
+  const continues = (part: Part) =>
+    part.kind === "sentence" &&
+    part.block > anchor.block &&
+    lettersOf(taken) < lettersMin &&
+    !part.markdown.includes("**");
   const fits = (part: Part | undefined): part is Part =>
-    part?.block === anchor.block &&
+    part !== undefined &&
+    (part.block === anchor.block || continues(part)) &&
     allowed.includes(part) &&
     lettersOf([...taken, part]) <=
       (taken.length < sentencesMax || gain(part) > 0 ? proseLettersMax : shortLettersMax);

@@ -2,7 +2,7 @@
 import { type Retrieved, searchTerms } from "#slices/search/api.ts";
 import { defines } from "./definitions.ts";
 import { partsOf } from "./parts.ts";
-import { askedNames } from "./question.ts";
+import { askedNames, subjectTerms } from "./question.ts";
 
 export type Gate = "answer" | "closest" | "off_topic";
 
@@ -18,14 +18,16 @@ export function closeness({ relevance, coverage }: Retrieved): number {
 
 /** Decides between an answer, "the closest I found" and "not from this course". */
 export function gate(retrieved: Retrieved, question: string): Gate {
-  if (retrieved.passages.length === 0) return "off_topic";
+  if (retrieved.passages.length === 0 || subjectTerms(question).length === 0) return "off_topic";
   const limits = (retrieved.relevance === null ? null : retrieved.gate) ?? coverageLimits;
   const score = closeness(retrieved);
   // What a course says only once is far from most of its passages. But one of them has all the words.
   const isMentioned = retrieved.coverage >= allWords;
   const nearest = Math.max(...retrieved.passages.map(({ cosine }) => cosine ?? 0));
   if (score >= limits.answer) return missingName(question, retrieved) === undefined ? "answer" : "closest";
-  if (isMentioned) return nearest >= limits.answer || isDefined(question, retrieved) ? "answer" : "closest";
+  const isKnown = () =>
+    nearest >= limits.answer || /^who (?:is|was) /i.test(question) || isDefined(question, retrieved);
+  if (isMentioned) return isKnown() ? "answer" : "closest";
   return score >= limits.closest ? "closest" : "off_topic";
 }
 

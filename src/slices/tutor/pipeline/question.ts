@@ -3,11 +3,12 @@ import { searchTerms } from "#slices/search/api.ts";
 
 /** Words that say how to answer, not what about. */
 const mannerWords =
-  /\b(?:please|explain|elaborate|tell|show|give|say|another|examples?|more|details?|again|simpler|simply|still|really|exactly|understand|confused|don['’]?t|do not|get it|go on|(?:what|anything) else|(?<=(?:that|this|it|you) )(?:means?|works?|matter)|ok|okay|yes|hi|hello|thanks)\b/gi;
+  /\b(?:please|explain|summari[sz]e|this (?:page|chapter|material|document)|elaborate|tell|show|give|say|another|examples?|more|details?|again|simpler|simply|still|really|exactly|understand|confused|don['’]?t|do not|get it|go on|(?:what|anything) else|(?<=(?:that|this|it|you) )(?:means?|works?|matter)|ok|okay|yes|hi|hello|thanks)\b/gi;
 
 /** The stems of what a question is about. Empty for "Can you give an example?". */
 export function subjectTerms(question: string): string[] {
-  return [...new Set(searchTerms(question.replace(mannerWords, " ")))];
+  const keyword = /^(?:what (?:is|does) )?(for|if|in|not|or|with)(?: do)?\??$/i.exec(question)?.[1];
+  return keyword ? [keyword.toLowerCase()] : [...new Set(searchTerms(question.replace(mannerWords, " ")))];
 }
 
 const asksMeaning = [

@@ -2,11 +2,12 @@
  * Answers without a chat model: a few sentences of the course, and the next places to look. Only a chat model can tell
  * whether they answer the question, so they are introduced as what the course says, never as the answer.
  */
+import { plainText } from "#base/plain-text.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type CitationDraft, checkedCitations, hasQuote } from "./citations.ts";
 import type { Evidence } from "./evidence.ts";
-import { type Excerpt, excerptsOf } from "./excerpts.ts";
+import { type Excerpt, excerptsOf, lettersOnly } from "./excerpts.ts";
 import { missingName } from "./gate.ts";
 import { blockQuote, type Part, partsOf } from "./parts.ts";
 import type { Choice, Outcome, Pieces } from "./pieces.ts";
@@ -16,8 +17,8 @@ import { type AnswerOptions, courseAnswerKind, type Tools } from "./tools.ts";
 import { traced } from "./trace.ts";
 
 const furtherMax = 2;
-/** Other places must score this share of the best to be quoted too, to be worth a click, or to be another meaning of a word. */
-const shareOfBest = { second: 0.93, further: 0.45, choice: 0.8 };
+/** The share of the best score that a second quotation, a follow-up, a next place and a choice need. */
+const shareOfBest = { second: 0.93, more: 0.6, further: 0.45, choice: 0.8 };
 const choicesCount = 3;
 const twoLettersMax = 1_000;
 const exampleLettersMax = 600;
@@ -89,12 +90,22 @@ function rank({ asked, question, retrieved }: Evidence, options: AnswerOptions):
   const { materialId, selectedText, history = [] } = options;
   const wantsMore = subjectTerms(asked).length === 0;
   const seen = selectedText || (wantsMore ? history.map(({ answer }) => answer).join("\n") : "");
-  return excerptsOf(retrieved.passages, {
+  const excerpts = excerptsOf(retrieved.passages, {
     question: wantsMore && asksHow(asked) ? `${question} ${asked}` : question,
     idf: retrieved.idf,
     materialId,
-    seen: seen.replaceAll(/^> ?/gm, "").replaceAll(/\s+/g, " "),
+    seen: lettersOnly(plainText(seen.replaceAll(/^> ?/gm, ""))),
   });
+  if (!wantsMore) return excerpts;
+  // Saying that there is no more is better than drifting off the topic.
+  const best = retrieved.passages[0]?.score ?? 0;
+  const more = excerpts.filter(
+    ({ passage, isFiller }) => !isFiller && passage.score >= shareOfBest.more * best,
+  );
+  const examples = more.filter(({ parts }) =>
+    parts.some(({ kind, text }) => kind === "code" || /\d|\bex(?:ample)?\b/i.test(text)),
+  );
+  return asksHow(asked) && examples.length > 0 ? examples : more;
 }
 
 /** The best excerpt for each question, one for each side of a comparison, and the next places. */
@@ -118,7 +129,14 @@ function choose(ranked: readonly (readonly Excerpt[])[], { asked, question, gate
   if (asksHow(asked) && quoted.length === 1) add(exampleFor(quoted, good));
   // In a near tie, the second is almost as often the right one. Two definitions would only repeat each other.
   const [best, second] = good;
-  if (best && second && quoted.length === 1 && names.length === 0 && gate === "answer") {
+  if (
+    best &&
+    second &&
+    quoted.length === 1 &&
+    names.length === 0 &&
+    subjectTerms(asked).length > 0 &&
+    gate === "answer"
+  ) {
     const isShort = blockQuote([...best.parts, ...second.parts]).length <= twoLettersMax;
     if (isShort && second.score >= shareOfBest.second * best.score) add(second);
   }
