@@ -67,7 +67,8 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   const all = partsOf(passage.markdown.replaceAll(/\]\(image:(?=[\w-]+\))/g, `$&${passage.sourceId}/`));
   const isCourseAnswer = passage.kind === courseAnswerKind;
   const filler = isCourseAnswer ? new Set<Part>() : fillerIn(all, passage.heading);
-  const isNew = ({ text }: Part) => !wanted.seen || !wanted.seen.includes(lettersOnly(text));
+  const { seen = "" } = wanted;
+  const isNew = ({ text }: Part) => seen === "" || !seen.includes(lettersOnly(text));
   const scores = scoresOf(all, passage, wanted).map((score, at) => {
     const part = all[at];
     if (part === undefined || !isNew(part)) return Number.NEGATIVE_INFINITY;
