@@ -16,7 +16,7 @@ import type { Store } from "#engines/store/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import { type Authenticator, notingUse } from "./access/authenticator.ts";
 import { createLastUse } from "./access/last-use.ts";
-import { closedMessage, watchRestoredCopy } from "./access/restored-copy.ts";
+import { closedMessage, copyIdOf, watchRestoredCopy } from "./access/restored-copy.ts";
 import { madeUpKey } from "./audit/idempotency-records.ts";
 import type { ForwardedCall } from "./cluster/forwarded-call.ts";
 import type { Group } from "./cluster/group.ts";
@@ -165,7 +165,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     languageModels: parts.languageModels ?? createModels(localHost({ clock }), { clock }),
     leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
     logArchive: parts.logArchive ?? null,
-    restoredCopy: { closedSince: restoredCopy.closedSince, history: store.history },
+    restoredCopy: { closedSince: restoredCopy.closedSince, copyId: copyIdOf(store) },
     slices: parts.slices,
     schemaKnown: migrations.length,
   };

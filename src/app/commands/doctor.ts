@@ -5,7 +5,6 @@ import { access, constants, readdir, readFile, stat, statfs } from "node:fs/prom
 import { createServer } from "node:net";
 import { basename, join } from "node:path";
 import { blobPathsIn } from "#engines/blobs/local/paths.ts";
-import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
 import { archiveFinding, verifyDataFolder } from "#engines/store/sqlite/verify.ts";
 import { checkMasterKey, MasterKeyWrong } from "#kernel/access/keyring.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
@@ -45,6 +44,7 @@ export async function doctor(
 export async function examine(config: Config): Promise<Finding[]> {
   const paths = dataPathsOf(config);
   const runs = await isNodeRunning(paths.data);
+  const isSchool = config.databaseUrl !== null || existsSync(paths.store);
   return [
     nodeFinding(),
     clockFinding(),
@@ -67,9 +67,9 @@ export async function examine(config: Config): Promise<Finding[]> {
     ...(config.logArchive !== null && config.databaseUrl === null && existsSync(paths.store)
       ? [archiveFinding(paths.store, config.logArchive)]
       : []),
-    ...(config.databaseUrl === null && existsSync(paths.store) ? await closedFindings(paths.store) : []),
+    ...(isSchool ? await closedFindings(config) : []),
     ...(await blobFindings(paths.blobs)),
-    await keyFinding(config, paths.masterKey, config.databaseUrl !== null || existsSync(paths.store)),
+    await keyFinding(config, paths.masterKey, isSchool),
     ...unreadableFiles(config).map((message) => ({ level: "error" as const, message })),
     ...(await certificateFindings(config)),
     ...(await clusterFindings(paths.cluster, Date.now())),
@@ -84,8 +84,8 @@ export async function examine(config: Config): Promise<Finding[]> {
 }
 
 /** A restored school that is still closed looks broken to everyone but admins. */
-async function closedFindings(storeFolder: string): Promise<readonly Finding[]> {
-  const restoredAt = await closedSince(storeFolder);
+async function closedFindings(config: Config): Promise<readonly Finding[]> {
+  const restoredAt = await closedSince(config);
   if (restoredAt === null) return [];
   return [
     {
@@ -95,9 +95,9 @@ async function closedFindings(storeFolder: string): Promise<readonly Finding[]> 
   ];
 }
 
-async function closedSince(storeFolder: string): Promise<number | null> {
+async function closedSince(config: Config): Promise<number | null> {
   try {
-    const store = openSqliteReader({ folder: storeFolder });
+    const store = await readSchool(config);
     try {
       // Before its first start, a restored school may not have the table for this.
       const opening = await findOpening(store).catch(() => null);
@@ -109,6 +109,14 @@ async function closedSince(storeFolder: string): Promise<number | null> {
     // Another finding is about stores that can't be read.
     return null;
   }
+}
+
+function readSchool(config: Config) {
+  return openStoreToRead(
+    config.databaseUrl === null
+      ? { engine: "sqlite", folder: dataPathsOf(config).store }
+      : { engine: "postgres", url: config.databaseUrl, statementMsMax: databaseMsMax },
+  );
 }
 
 /** The findings of the running node, which writes and reads through every node of its cluster. */
@@ -234,11 +242,7 @@ async function keyProblem(config: Config, path: string, isSchool: boolean): Prom
   try {
     const masterKey = await readMasterKey(path);
     if (!isSchool) return null;
-    const store = await openStoreToRead(
-      config.databaseUrl === null
-        ? { engine: "sqlite", folder: dataPathsOf(config).store }
-        : { engine: "postgres", url: config.databaseUrl, statementMsMax: databaseMsMax },
-    );
+    const store = await readSchool(config);
     try {
       await checkMasterKey(store, masterKey);
       return null;

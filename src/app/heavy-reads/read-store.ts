@@ -13,7 +13,9 @@ export type ReadSource =
       readonly readersMax?: number;
     };
 
-export async function openStoreToRead(source: ReadSource): Promise<Pick<Store, "read" | "close">> {
+export async function openStoreToRead(
+  source: ReadSource,
+): Promise<Pick<Store, "read" | "close" | "history" | "origin">> {
   if (source.engine === "sqlite") return openSqliteReader({ folder: source.folder });
   const { openPostgresStore } = await import("#engines/store/postgres/open.ts");
   return openPostgresStore({

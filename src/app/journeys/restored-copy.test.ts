@@ -5,7 +5,11 @@ import { copyFile, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { systemClock } from "#base/clock.ts";
 import { freePorts } from "#base/free-ports.ts";
+import { openPostgresStore } from "#engines/store/postgres/open.ts";
+import { createTestDatabase, nextTimeline } from "#engines/store/testing/postgres-cluster.ts";
+import { watchRestoredCopy } from "#kernel/access/restored-copy.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { backup } from "../commands/backup.ts";
 import { examine } from "../commands/doctor.ts";
@@ -36,15 +40,13 @@ before(async () => {
   };
   [school, copy] = [configOf("school"), configOf("copy")];
   admin = await serving(school, async (node) => {
-    const given = { setUpToken: await setUpToken(node.kernel.services.tokens, Date.now()) };
-    const person = { schoolName: "A school", name: "Rowan", email, password };
-    const { token } = await post("identity/set-up-school", { ...given, ...person });
+    const token = await setUp(node);
     await lyceum("sign-in", "--server", url, "--email", email);
     const mira = { name: "Mira", email: "mira@school.test", roles: ["student"] };
-    const { invitationLink } = await post("identity/add-person", mira, String(token));
+    const { invitationLink } = await post("identity/add-person", mira, token);
     const accepted = await post("identity/accept-invitation", { invitationToken: invitationLink, password });
     student = String(accepted.token);
-    return String(token);
+    return token;
   });
   const file = join(folder, "school.backup");
   await backup(school, file, () => {});
@@ -63,6 +65,14 @@ async function serving<T>(config: Config, work: (node: Node) => Promise<T>): Pro
   } finally {
     await node.close();
   }
+}
+
+/** Returns the token of the first admin. */
+async function setUp(node: Node): Promise<string> {
+  const given = { setUpToken: await setUpToken(node.kernel.services.tokens, Date.now()) };
+  const person = { schoolName: "A school", name: "Rowan", email, password };
+  const { token } = await post("identity/set-up-school", { ...given, ...person });
+  return String(token);
 }
 
 async function post(path: string, input: object, token: string | null = null) {
@@ -189,14 +199,52 @@ test("a restored backup from before the school was set up can be set up", async 
   await mkdir(again.data, { recursive: true });
   await copyFile(dataPathsOf(empty).masterKey, dataPathsOf(again).masterKey);
   await restore(again, { file }, () => {});
-  await serving(again, async (node) => {
-    const given = { setUpToken: await setUpToken(node.kernel.services.tokens, Date.now()) };
-    await post("identity/set-up-school", {
-      ...given,
-      schoolName: "A school",
-      name: "Rowan",
-      email,
-      password,
-    });
+  await serving(again, setUp);
+});
+
+test("a copy on PostgreSQL is closed and sends no mail until it's opened, on all nodes and beyond a failover", async (t) => {
+  const original = await createTestDatabase();
+  t.after(() => original.drop());
+  const config = { ...school, data: join(folder, "postgres"), databaseUrl: original.url };
+  const readiness = async () => (await ask("readyz", { token: null })).status;
+  const token = await serving(config, async (node) => {
+    assert.equal(await readiness(), 200);
+    return setUp(node);
   });
+  const database = await createTestDatabase(original);
+  t.after(() => database.drop());
+  const restored = { ...config, databaseUrl: database.url };
+  const isCalledClosed = async () =>
+    (await examine(restored)).some(({ message }) => /open-school/.test(message));
+  const sent = async () => (await readdir(dataPathsOf(restored).outbox).catch(() => [])).length;
+  assert.ok(await isCalledClosed(), "doctor knows before the first start");
+
+  await serving(restored, async (node) => {
+    assert.equal(await readiness(), 503);
+    assert.equal((await ask("courses/list-courses", { token: null })).body.code, "school_closed");
+    await post(
+      "identity/add-person",
+      { name: "Mira", email: "mira@school.test", roles: ["student"], byMail: true },
+      token,
+    );
+    await node.kernel.settle();
+    assert.equal(await sent(), 0);
+
+    const store = await openPostgresStore({ url: database.url, clock: systemClock, log: console });
+    try {
+      const otherNode = await watchRestoredCopy(store);
+      assert.notEqual(otherNode.closedSince(), null);
+      await post("system/open-school", { sendHeldMail: true }, token);
+      await t.waitFor(
+        async () => assert.deepEqual([otherNode.closedSince(), await readiness()], [null, 200]),
+        { timeout: 30_000 },
+      );
+    } finally {
+      await store.close();
+    }
+    await node.kernel.settle();
+    assert.equal(await sent(), 1);
+  });
+  await database.override(nextTimeline);
+  assert.equal(await isCalledClosed(), false);
 });

@@ -84,8 +84,13 @@ export interface Store {
    * and different in a restored copy.
    */
   readonly history: string;
-  /** Set if the store was restored from a backup, with the time in milliseconds UTC. */
-  readonly origin: { readonly restoredAt: number } | null;
+  /** Set if the store was restored from a backup. */
+  readonly origin: {
+    /** Milliseconds UTC. */
+    readonly restoredAt: number;
+    /** Identifies the copy on engines where a failover changes `history` too. */
+    readonly copyId?: string;
+  } | null;
   /**
    * Runs `work` as one command. Resolves when it is durable. If `work` throws, everything it wrote is undone and this
    * rejects with its error. `work` may run twice (PostgreSQL retries conflicts), may only await the transaction, and

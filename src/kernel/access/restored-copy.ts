@@ -1,6 +1,6 @@
 /**
  * A restored school starts closed, because the real school may still be running. A copy must not accept work or send
- * emails that belong there. Admins can use everything and open it. Opening is saved for this history, so that a copy of
+ * emails that belong there. Admins can use everything and open it. Opening is saved for this copy, so that a copy of
  * the copy is closed again.
  */
 import { type Database, type Migration, type Store, tablesOf } from "#engines/store/port.ts";
@@ -10,6 +10,7 @@ import type { Operation } from "../declare/operation.ts";
 import { isAdministration } from "../declare/policy.ts";
 
 interface OpeningsTable {
+  /** See `copyIdOf`. */
   history: string;
   opened_at: number;
   sends_held: number;
@@ -47,15 +48,15 @@ export interface RestoredCopy {
   close(): void;
 }
 
-/** Follows the state of `store`. Only Lyceum's own stores know that they were restored. */
+/** Follows the state of `store`. */
 export async function watchRestoredCopy(
-  store: Pick<Store, "read" | "onCommit" | "history" | "origin">,
+  store: Pick<Store, "read" | "onCommit" | "onChange" | "history" | "origin">,
 ): Promise<RestoredCopy> {
   let opening: OpeningsTable | null = null;
 
   async function look(): Promise<void> {
     if (store.origin === null || opening !== null) return;
-    opening = await findOpening(store);
+    opening = (await findOpening(store)) ?? opening;
   }
   const lookAgain = () =>
     void look().catch(() => {
@@ -65,6 +66,8 @@ export async function watchRestoredCopy(
   await look().catch(() => undefined);
 
   const closedSince = () => (opening === null ? (store.origin?.restoredAt ?? null) : null);
+  // On PostgreSQL, `onCommit` misses an opening on another node, because it adds no event.
+  const stopListening = closedSince() === null ? null : store.onChange(lookAgain);
   return {
     closedSince,
     discardBefore: () => (opening === null || opening.sends_held === 1 ? null : opening.opened_at),
@@ -72,17 +75,27 @@ export async function watchRestoredCopy(
       if (closedSince() === null || whileClosed === "open" || isAdministration(actor)) return;
       throw new Refusal(schoolClosed, closedMessage);
     },
-    close: unsubscribe,
+    close() {
+      unsubscribe();
+      stopListening?.();
+    },
   };
 }
 
+/** The key of this copy's opening. */
+export function copyIdOf(store: Pick<Store, "history" | "origin">): string {
+  return store.origin?.copyId ?? store.history;
+}
+
 /** When the restored school was opened, or null. */
-export async function findOpening(store: Pick<Store, "read" | "history">): Promise<OpeningsTable | null> {
+export async function findOpening(
+  store: Pick<Store, "read" | "history" | "origin">,
+): Promise<OpeningsTable | null> {
   const { value } = await store.read((database) =>
     tablesOf<Tables>(database)
       .selectFrom("kernel_openings")
       .selectAll()
-      .where("history", "=", store.history)
+      .where("history", "=", copyIdOf(store))
       .executeTakeFirst(),
   );
   return value ?? null;
@@ -91,12 +104,12 @@ export async function findOpening(store: Pick<Store, "read" | "history">): Promi
 /** Opens the school for everyone. Only works once. */
 export async function openCopy(
   database: Database,
-  opening: { readonly history: string; readonly now: number; readonly sendsHeldMail: boolean },
+  opening: { readonly copyId: string; readonly now: number; readonly sendsHeldMail: boolean },
 ): Promise<void> {
   await tablesOf<Tables>(database)
     .insertInto("kernel_openings")
     .values({
-      history: opening.history,
+      history: opening.copyId,
       opened_at: opening.now,
       sends_held: opening.sendsHeldMail ? 1 : 0,
     })

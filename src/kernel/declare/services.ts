@@ -82,8 +82,8 @@ export interface Services {
   readonly leaveNoTraceOf: (deletedAt: number) => void;
   /** This node's log archive, and how long it's kept (null for forever). Null if there is none. */
   readonly logArchive: { readonly keepMs: number | null } | null;
-  /** Whether the school was restored and is still closed, and its current history. */
-  readonly restoredCopy: Pick<RestoredCopy, "closedSince"> & { readonly history: string };
+  /** Whether the school was restored and is still closed, and which copy it is. */
+  readonly restoredCopy: Pick<RestoredCopy, "closedSince"> & { readonly copyId: string };
   /** All slices, for work that affects all of them, such as deleting a course. */
   readonly slices: readonly Slice[];
   /** The number of schema changes that this node knows. A node that knows fewer can't take part. */

@@ -21,11 +21,11 @@ export const openSchool = operation({
     { summary: "Open the school and send the emails on hold", input: { sendHeldMail: true } },
   ],
   prepare: async ({ services: { restoredCopy } }) => ({
-    history: restoredCopy.history,
+    copyId: restoredCopy.copyId,
     wasClosed: restoredCopy.closedSince() !== null,
   }),
-  async handle({ input, facts: { history, wasClosed }, tx, now }) {
-    if (wasClosed) await openCopy(tx, { history, now, sendsHeldMail: input.sendHeldMail });
+  async handle({ input, facts: { copyId, wasClosed }, tx, now }) {
+    if (wasClosed) await openCopy(tx, { copyId, now, sendsHeldMail: input.sendHeldMail });
     return { wasClosed };
   },
 });

@@ -6,6 +6,7 @@ import type { Clock } from "#base/clock.ts";
 import type { Migration } from "../port.ts";
 import { addChangeTriggers } from "./changed-rows.ts";
 import { clientDatabase } from "./dialect.ts";
+import { recordOrigin } from "./origin.ts";
 
 /** Advisory locks have two numbers: ours, and what is locked. */
 export const lockSpace = 0x4c594345; // "LYCE"
@@ -36,6 +37,7 @@ export async function migrate({ client, migrations, clock }: MigrateOptions): Pr
     const applied = await client.query<{ name: string }>("select name from store_migrations order by number");
     const names = applied.rows.map((row) => row.name);
     refuseUnknown(names, migrations);
+    await recordOrigin(client, clock.now());
     let number = names.length;
     for (const migration of migrations.filter((each) => !names.includes(each.name))) {
       number += 1;

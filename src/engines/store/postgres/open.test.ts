@@ -4,7 +4,7 @@ import { type TestContext, test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Database, type Migration, type Store, tablesOf } from "../port.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/postgres-cluster.ts";
+import { createTestDatabase, nextTimeline, type TestDatabase } from "../testing/postgres-cluster.ts";
 import { commandAttemptsMax, openPostgresStore, pollMs } from "./open.ts";
 
 interface Tables {
@@ -241,6 +241,46 @@ test("a provider that withholds the server's control data keeps no school from s
   const { store, errors } = await openStore(t, { ...database, url: address.href });
   assert.match(store.history, /^[0-9a-f]{8}/);
   assert.deepEqual(errors, []);
+
+  const historyNow = async () => (await openStore(t, { ...database, url: address.href })).store.history;
+  assert.equal(await historyNow(), store.history, "all nodes agree");
+  await database.override("function pg_postmaster_start_time() returns timestamptz return to_timestamp(1)");
+  assert.notEqual(await historyNow(), store.history, "a snapshot on another server has its own positions");
+});
+
+test("each restore makes a new copy, and a failover doesn't", async (t) => {
+  const { store, database } = await openOne(t);
+  const restart = async () => {
+    const { store: next } = await openStore(t, database);
+    await next.migrate(migrations);
+    await next.close();
+    return next;
+  };
+  const recoverTo = (time: string) =>
+    database.override(`view pg_settings as select 'recovery_target_time' as name, '${time}' as setting`);
+  await database.override(nextTimeline);
+  let last = await restart();
+  assert.notEqual(last.history, store.history);
+  assert.equal(last.origin, null);
+
+  const restores = {
+    dump: () =>
+      database.query(
+        "create table dumped as table store_origin; drop table store_origin; alter table dumped rename to store_origin",
+      ),
+    "marked snapshot": () => database.query("delete from store_origin"),
+    "point in time": () => recoverTo("2026-11-21 10:14"),
+  };
+  for (const [name, restore] of Object.entries(restores)) {
+    await restore();
+    const copy = await restart();
+    assert.ok(copy.origin !== null && copy.origin.copyId !== last.origin?.copyId, name);
+    assert.notEqual(copy.history, last.history, name);
+    last = await restart();
+    assert.deepEqual([last.origin, last.history], [copy.origin, copy.history], name);
+  }
+  await recoverTo("");
+  assert.deepEqual((await restart()).origin, last.origin, "the copy's standby has no target");
 });
 
 test("a backup is refused with what to use instead", async (t) => {

@@ -12,6 +12,7 @@ import { listenForChanges } from "./changed-rows.ts";
 import { valueTypes } from "./dialect.ts";
 import { isConflict, isConnectionLoss, toStoreError } from "./failures.ts";
 import { migrate } from "./migrate.ts";
+import { findOrigin, objectIds } from "./origin.ts";
 import { runCommand, runRead } from "./transactions.ts";
 
 export interface PostgresStoreOptions {
@@ -40,8 +41,11 @@ export const pollMs = 500;
 const unknownHistory = "00000000";
 /** No permission, not at this `wal_level` (Amazon Aurora), not supported, no such function. */
 const withheldPattern = /^(42501|55000|0A000|42883)$/;
-const historyQuery = `select md5(concat_ws('/', system_identifier, timeline_id, d.oid)) as history
-  from pg_control_system(), pg_control_checkpoint(), pg_database d where d.datname = current_database()`;
+/** PostgreSQL starts a new timeline at each recovery. */
+const timeline =
+  "(select system_identifier || '/' || timeline_id from pg_control_system(), pg_control_checkpoint())";
+/** For providers that hide the timeline. A restart changes this too, which only makes clients read again. */
+const serverStart = "extract(epoch from pg_postmaster_start_time())";
 
 /** Connects to the database and checks that it answers. Call `migrate` before anything else. */
 export async function openPostgresStore(options: PostgresStoreOptions): Promise<Store> {
@@ -58,7 +62,8 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   const counts = { writes: 0, reads: 0, retries: 0 };
   let position = 0;
   let history = unknownHistory;
-  let isHistoryWithheld = false;
+  let server = timeline;
+  let origin: Store["origin"] = null;
   let readOnlyBecause: string | null = null;
   let closing: Promise<void> | null = null;
   let cancelPoll = (): void => {};
@@ -139,17 +144,23 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     });
   }
 
-  /** A copy is a different database, or the same one on another timeline: PostgreSQL starts one at each recovery. */
+  /** A copy is a different database, or the same one on another server. */
   async function lookUpHistory(): Promise<void> {
-    if (isHistoryWithheld) return;
+    const query = `select md5(concat_ws('/', ${server}, ${objectIds})) as history`;
     try {
-      const { rows } = await withClient(readers, (client) => client.query<{ history: string }>(historyQuery));
+      const { rows } = await withClient(readers, (client) => client.query<{ history: string }>(query));
       history = rows[0]?.history ?? unknownHistory;
     } catch (error) {
-      // Some providers don't reveal this. Then all positions count as one history, and the school works all the same.
-      if (!(error instanceof pg.DatabaseError && withheldPattern.test(error.code ?? ""))) throw error;
-      isHistoryWithheld = true;
+      const isWithheld = error instanceof pg.DatabaseError && withheldPattern.test(error.code ?? "");
+      if (!isWithheld || server === serverStart) throw error;
+      server = serverStart;
+      await lookUpHistory();
     }
+  }
+
+  async function identify(): Promise<void> {
+    await lookUpHistory();
+    origin = (await withClient(readers, (client) => findOrigin(client, clock.now()))).origin;
   }
 
   /** Other nodes commit too. We learn about that by polling the position. */
@@ -173,7 +184,9 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   const store: Store = {
     engine: "postgres",
     cluster: null,
-    origin: null,
+    get origin() {
+      return origin;
+    },
     get history() {
       return history;
     },
@@ -181,6 +194,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     read,
     async migrate(migrations) {
       await withClient(writers, (client) => migrate({ client, migrations, clock }));
+      await identify();
       await read(async () => {});
       cancelPoll();
       poll();
@@ -225,7 +239,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     },
   };
   try {
-    await lookUpHistory();
+    await identify();
   } catch (error) {
     await store.close();
     throw new Error("Can't open the PostgreSQL database in LYCEUM_DATABASE_URL.", { cause: error });

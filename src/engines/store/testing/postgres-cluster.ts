@@ -24,20 +24,32 @@ export interface TestDatabase {
   readonly url: string;
   /** Runs one statement on a new connection, as an admin would. */
   query(sql: string): Promise<pg.QueryResult>;
+  /** Replaces one of the server's own functions or views for new connections, to stand in for another server. */
+  override(definition: string): Promise<void>;
   drop(): Promise<void>;
 }
 
-/** A new database without tables. */
-export async function createTestDatabase(): Promise<TestDatabase> {
+/** For `override`: what a standby says after a failover. */
+export const nextTimeline = "function pg_control_checkpoint(out timeline_id int) return 1000";
+
+/** A new database without tables, or a copy of `original`, which must have no connections. */
+export async function createTestDatabase(original?: TestDatabase): Promise<TestDatabase> {
   server ??= serverForTests();
   const address = (await server).url;
   const url = (database: string) => Object.assign(new URL(address), { pathname: `/${database}` }).href;
   databases += 1;
   const name = `lyceum_test_${process.pid}_${databases}`;
-  await runOn(url("postgres"), `create database ${name} template template0 encoding 'UTF8' locale 'C'`);
+  const template = original === undefined ? "template0" : new URL(original.url).pathname.slice(1);
+  await runOn(url("postgres"), `create database ${name} template ${template} encoding 'UTF8' locale 'C'`);
   return {
     url: url(name),
     query: (sql) => runOn(url(name), sql),
+    async override(definition) {
+      await runOn(
+        url(name),
+        `alter database ${name} set search_path = public, pg_catalog; create or replace ${definition}`,
+      );
+    },
     async drop() {
       await runOn(url("postgres"), `drop database ${name} with (force)`);
     },
@@ -47,7 +59,7 @@ export async function createTestDatabase(): Promise<TestDatabase> {
 /** One statement for all tables, so that foreign keys are only checked at its end. */
 const deleteAllRows = `do $$ begin
   execute (select 'with ' || string_agg(format('%I as (delete from %I)', 'of_' || tablename, tablename), ', ') || ' select'
-    from pg_tables where schemaname = 'public' and tablename <> 'store_migrations');
+    from pg_tables where schemaname = 'public' and tablename not in ('store_migrations', 'store_origin'));
   alter sequence store_feed_positions restart;
 end $$`;
 
