@@ -106,6 +106,9 @@ test("a draft can be discarded and brought back, and is gone once its writer sig
   const title = page.getByRole("dialog").getByLabel(say("title"), { exact: true });
   await open();
   await title.fill("Clouds");
+  await page.mouse.click(1, 1);
+  assert.equal(await title.inputValue(), "Clouds", "a click outside leaves the dialog open");
+  await title.click();
   await page.keyboard.press("Escape");
   await open();
   await page.getByText(say("draft.restored")).waitFor();

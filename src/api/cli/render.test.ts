@@ -58,3 +58,8 @@ test("sizes are told in units, and what secrets are made from is not told", () =
     "file bytes max  2.0 GiB\nbytes           1.5 KiB\ncode            MEJL8-UFM5X\n",
   );
 });
+
+test("an id that is a key stays as it is, so that it can be copied", () => {
+  const id = "0193a5f2-7c1e-7b3a-9d4f-2e6b8c0a1f35";
+  assert.ok(render({ blobs: { [id]: { version: 1 } } }).includes(id));
+});

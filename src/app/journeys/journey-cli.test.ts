@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -81,6 +81,10 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
     await json(name, ["identity", "accept-invitation", "--invitation-token", invitationLink]);
     await json(name, ["sign-in", "--email", `${name}@school.test`]);
   }
+  await writeFile(join(home, "people.csv"), "color,size\nred,4\n");
+  const unfit = await lyceum("admin", ["identity", "upload-people-import", "--file", "people.csv", "--wait"]);
+  assert.match(unfit.out, /failed/, unfit.err);
+  assert.equal(unfit.status, 65, "a file that turns out not to fit is bad input");
   const course = await json<{ courseId: string; joinCode: string }>("ines", [
     ...["courses", "create-course", "--code", "SKY-101", "--term", "Autumn 2026", "--title", "The Sky"],
   ]);
@@ -165,6 +169,7 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
   ]);
   const [studentId, work] = Object.entries(submitted.blobs)[0] ?? [];
   assert.ok((await readFile(join(home, "handed-in", String(studentId), "chapter.pdf"))).equals(pdf));
+  assert.deepEqual(await readdir(join(home, "handed-in", String(studentId))), ["chapter.pdf"], "saved once");
   await json("ines", [
     ...[
       "assignments",

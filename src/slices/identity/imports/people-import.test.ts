@@ -78,7 +78,7 @@ eachEngine("imports of people", (engine) => {
         [6, '"nobody" is not an email address.'],
       ],
     );
-    const done = await apply(school, one.id, { byMail: true });
+    const done = await apply(school, one.id);
     assert.deepEqual([done.state, done.skipped], ["done", 0]);
     const names = await activeNames(school);
     assert(names.includes("ليلى 🌙") && names.includes("Grace B. Hopper") && !names.includes("Grace Hopper"));
