@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { version } from "#app/version.ts";
 
 const folder = join(import.meta.dirname, "expected");
 
@@ -26,11 +27,16 @@ const differs: readonly RegExp[] = [
   /(?<=Checked )\d+/g,
   /\b[\d.]+(?= (rows|files|entries|packages|were read|[KMG]iB)\b)/g,
   /(?<=packages in )\w+/g,
+  // Requests are numbered.
+  /(?<=,(…|demo)-)\w+$/gm,
   // The leader, and the ports of nodes on one machine.
   /\bleader: \w+, for [^.]+/g,
   /\b(leader|voter)\b/g,
   /(?<=:|"port":)[12]\d{4}\b/g,
 ];
+
+/** Left out, so that a new setting changes no file. */
+const defaultSetting = /^[a-z-]+ {2,}.* {2,}default\n/gm;
 
 export class Transcript {
   readonly #file: string;
@@ -61,7 +67,8 @@ export class Transcript {
 }
 
 function masked(said: string): string {
-  const lines = differs.reduce((so, each) => so.replaceAll(each, "…"), said).split("\n");
+  const lasting = said.replaceAll(defaultSetting, "").replaceAll(version, "VERSION");
+  const lines = differs.reduce((so, each) => so.replaceAll(each, "…"), lasting).split("\n");
   // The width of a column depends on its contents.
   return lines.map((line) => line.replace(/(?<=\S) {2,}/g, "  ").trimEnd()).join("\n");
 }
