@@ -103,7 +103,7 @@ test("coming back from another tab doesn't let an open form overwrite a change",
   await page.close();
 });
 
-test("a page still follows something that was hidden for a while", async () => {
+test("an open material disappears when it is hidden, and comes back when it is published", async () => {
   const { items } = await demo.call<{ items: { materialId: string; title: string; version: number }[] }>(
     "ines",
     "materials.getCourseContents",
@@ -112,9 +112,8 @@ test("a page still follows something that was hidden for a while", async () => {
   const { materialId, version } = items.find(({ title }) => title === "Orion") ?? assert.fail();
   const page = await (await demo.profileOf("mira")).newPage();
   await openSettled(page, `/courses/${courseId}/materials/${materialId}`);
-  const refused = page.waitForResponse((response) => response.status() === 404);
   await demo.call("ines", "materials.updateMaterial", { materialId, version, published: false });
-  await refused;
+  await page.getByRole("heading", { name: "Orion" }).waitFor({ state: "detached" });
   // Long enough for the page to tell the node what it still follows.
   await page.waitForTimeout(500);
   await demo.call("ines", "materials.updateMaterial", {

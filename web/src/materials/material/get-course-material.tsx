@@ -39,16 +39,22 @@ export function MaterialPage() {
   const revision = useLocation({ select: ({ searchStr }) => revisionIn(searchStr) });
   const asked = revision === null ? {} : { revision };
   const material = useRead("materials.getMaterial", { materialId, ...asked });
-  const isGone = material.error instanceof CallError && material.error.status === 404 && revision !== null;
+  const isGone = isNotFound(material.error) && revision !== null;
   const current = useRead("materials.getMaterial", { materialId }, { enabled: isGone });
-  const shown = material.data ?? (isGone ? current.data : undefined);
+  const { data, error, refetch } = isGone ? current : material;
+  // The last answer outlives a lost connection, but not the material.
+  const shown = isNotFound(error) ? undefined : data;
   if (shown === undefined)
     return (
       <div className="page">
-        <Loaded of={isGone ? current : material}>{() => null}</Loaded>
+        <Loaded of={{ data: shown, error, refetch }}>{() => null}</Loaded>
       </div>
     );
   return <Reader key={`${materialId} ${shown.revision}`} material={shown} isRevisionGone={isGone} />;
+}
+
+function isNotFound(error: unknown): boolean {
+  return error instanceof CallError && error.status === 404;
 }
 
 function revisionIn(search: string): number | null {
