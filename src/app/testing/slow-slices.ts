@@ -1,4 +1,4 @@
-/** The school's slices, and one with reads of any length, as a module for long reads. */
+/** A few of the school's slices, and one with reads of any length, as a module for long reads. */
 
 import { writeSync } from "node:fs";
 import { sql } from "kysely";
@@ -7,7 +7,10 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { slices as ownSlices } from "../slices.ts";
+import { coursesTaughtBy } from "#slices/courses/api.ts";
+import { coursesSlice } from "#slices/courses/slice.ts";
+import { identitySlice } from "#slices/identity/slice.ts";
+import { systemSlice } from "#slices/system/slice.ts";
 
 const operation = operationFor<object>();
 
@@ -54,4 +57,4 @@ const slow: Slice = {
   tables: {},
 };
 
-export const slices: readonly Slice[] = [...ownSlices, slow];
+export const slices: readonly Slice[] = [identitySlice({ coursesTaughtBy }), systemSlice, coursesSlice, slow];

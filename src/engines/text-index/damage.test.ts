@@ -1,9 +1,9 @@
 /** Whatever happens to the file while it is open, the index works again after it has been rebuilt. */
 import assert from "node:assert/strict";
-import { mkdtemp, open, rm, stat, truncate } from "node:fs/promises";
+import { cp, mkdtemp, open, rm, stat, truncate } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type TestContext, test } from "node:test";
+import { after, before, type TestContext, test } from "node:test";
 import { Unavailable } from "../errors.ts";
 import { indexFileName } from "./index-file.ts";
 import { openTextIndex } from "./open.ts";
@@ -34,13 +34,20 @@ async function follow(index: TextIndex, position: number): Promise<void> {
   } else await index.apply(sources().slice(0, 5), position);
 }
 
+let template: string;
+before(async () => {
+  template = await mkdtemp(join(tmpdir(), "lyceum-index-"));
+  const built = openTextIndex({ folder: template });
+  await follow(built, 1);
+  await built.close();
+});
+after(() => rm(template, { recursive: true, force: true }));
+
 /** An index in use that is completely in its file, not in the log next to it. */
 async function inUse(t: TestContext, { asked }: { readonly asked: boolean }) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-index-"));
   t.after(() => rm(folder, { recursive: true, force: true }));
-  const built = openTextIndex({ folder });
-  await follow(built, 1);
-  await built.close();
+  await cp(template, folder, { recursive: true });
   const index = openTextIndex({ folder });
   t.after(() => index.close());
   assert.equal(await index.position(1), 1);
