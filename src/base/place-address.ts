@@ -8,7 +8,7 @@ export interface Place {
   readonly number: number;
 }
 
-/** Stands for the middle of a long quote. */
+/** Replaces the middle of a long quote. */
 export const quoteGap = " … ";
 const endLettersMax = 120;
 

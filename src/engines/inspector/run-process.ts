@@ -95,7 +95,7 @@ function outcomeOf(child: ChildProcess, task: Task, limits: InspectorLimits, clo
     };
     unwatch = clock.after(watchEveryMs, () => void watch());
     const handOver = async ({ passages }: SomePassages) => {
-      // If the process was stopped meanwhile, its exit says why.
+      // If the process was stopped in the meantime, its exit says why.
       if (await task.onPassages?.(passages)) child.send("more", () => {});
       else {
         found({ kind: "read", hasScans: false, isCut: true });

@@ -75,7 +75,7 @@ async function readText(file: QueuedFile, { services, signal }: NodeScheduleRun)
   return isCut ? cut : { ...whole, hasScans };
 }
 
-/** The file's other pages can be found meanwhile. They are replaced at the end, so that all passages are in order. */
+/** The file's other pages can already be found. They are replaced at the end, so that passages are in order. */
 async function readWithScans(file: QueuedFile, { services, signal }: NodeScheduleRun): Promise<FileOutcome> {
   const { blobs, inspector, textIndex } = services;
   const portions: (readonly IndexEntry[])[] = [];

@@ -39,7 +39,7 @@ export async function readPdf(document: PDFDocumentProxy, withOcr: boolean): Pro
     else
       for (const scan of await onPage(number, scansOf)) {
         lines.push(...(await recognize(scan, bodySize)));
-        // Lets the parent stop us if the file was deleted meanwhile.
+        // Lets the parent stop us if the file was deleted in the meantime.
         await handOver([]);
       }
   }

@@ -1,4 +1,4 @@
-/** Reads a whole file at once, in the same way as the index does. */
+/** Reads a whole file, in the same way as the index does. */
 
 import { open } from "node:fs/promises";
 import { basename } from "node:path";

@@ -48,7 +48,7 @@ const { defaults } = new Marked({
 
 /** After this, the rest of a text appears as typed. */
 const readingMsMax = 2_000;
-/** marked gets at most this much at once, so that we can check the time in between. */
+/** marked gets at most this much in one call, so that we can check the time in between. */
 const runLettersMax = 8_000;
 
 /** marked takes minutes for thousands of marks or spaces in one place, and anyone can post such a text. */
