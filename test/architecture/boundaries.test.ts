@@ -222,6 +222,7 @@ test("each event is declared once, and emitted by the slice that declares it", (
  * Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them.
  */
 const sharedWithWeb = [
+  "src/slices/tutor/pipeline/whole-answer.ts",
   "src/base/markdown-blocks.ts",
   "src/base/place-address.ts",
   "src/base/plain-text.ts",
@@ -233,9 +234,12 @@ const sharedWithWeb = [
 
 test("the web app takes only types from the one file that app offers, and the rules that both share", () => {
   assert.deepEqual(
-    sharedWithWeb.flatMap(importsOf).map(({ from, to }) => `${from} imports ${to}`),
+    sharedWithWeb
+      .flatMap(importsOf)
+      .filter(({ line }) => !/^import type\b/.test(line))
+      .map(({ from, to }) => `${from} imports ${to}`),
     [],
-    "What the browser gets as well must stand alone.",
+    "What the browser gets as well must import nothing but types.",
   );
   const wrong = filesUnder("web/src")
     .flatMap(importsOf)
