@@ -14,7 +14,7 @@ const literal = new RegExp(
   "gm",
 );
 const marks = "*_[]#>";
-/** Unicode keeps the code points from here for a program's own use. They stand in for literal marks. */
+/** Unicode keeps the code points from here for a program's own use. They replace literal marks. */
 const firstStandIn = 0xfdd0;
 
 /**
