@@ -15,6 +15,8 @@ export function defines(part: Part, name: string, heading: string): number {
   const [subject = ""] = part.text.replace(/\([^()]{0,80}\)/, "").split(definingVerb);
   const isSubject = isName(subject.split(", ").at(-1));
   if (bold.some(isName)) return isSubject ? 1 : 0.85;
+  // "**World Health Organization** (WHO)"
+  if (isName(/\*\* \(([^()]{1,20})\)/.exec(part.markdown)?.[1])) return 0.85;
   if (isSubject)
     return /^(?::| \w{2,9} (?:an?|the|to|that) )/.test(part.text.slice(subject.length)) ? 0.65 : 0.3;
   if (isName(naming.exec(part.text)?.[1])) return 0.65;

@@ -5,7 +5,7 @@ import { formulaPattern, plainText } from "#base/plain-text.ts";
 import { searchTerms } from "#slices/search/api.ts";
 
 export interface Part {
-  /** A `figure` is a picture or a formula on its own line. */
+  /** A `figure` is a picture, a formula or a code span on its own line. */
   readonly kind: "sentence" | "item" | "row" | "code" | "figure";
   /** The same for the sentences of a paragraph, the items of a list and the rows of a table. */
   readonly block: number;
@@ -66,6 +66,7 @@ function split(passage: string): Part[] {
     for (const run of hasList ? text.split(new RegExp(`\n(?=${listMark.source})`, "m")) : [text]) {
       block++;
       if (/^(?:\$\$|!\[)/.test(run) && /[$)]$/.test(run.trimEnd())) add("figure", run);
+      else if (/^`[^`]+`$/.test(run.trim())) add("figure", run);
       else if (listMark.test(run)) add("item", run.trim());
       else for (const sentence of sentencesOf(run)) add("sentence", sentence);
     }
