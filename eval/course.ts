@@ -60,7 +60,8 @@ export async function openCourse(
   const tools = ({ without }: Variant = asShipped): Tools => ({
     clock: systemClock,
     signal: new AbortController().signal,
-    retrieve: (question, limit) => rankPassages(engines, { question, sources, limit, without }),
+    retrieve: (question, limit, expansion) =>
+      rankPassages(engines, { question, sources, limit, expansion, without }),
     stillReadable: async (passages) => passages,
     pathOf: ({ sourceId, place }, quote) => placeAddress(sourceId, place, quote),
     topics: async () => documents.slice(0, 3).map(({ title }) => title),

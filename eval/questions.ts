@@ -24,7 +24,7 @@ const Question = z
     path: ["files"],
     error: "name at least one file that answers the question",
   });
-type Question = z.output<typeof Question>;
+export type Question = z.output<typeof Question>;
 type Result = Awaited<ReturnType<typeof resultOf>>;
 
 export interface QuestionSet {
@@ -76,7 +76,7 @@ export async function evaluateQuestions(
 }
 
 /** The questions, with the ids of their documents as `files`. A file can be named by the end of its path. */
-async function readQuestions({ file, half, documents }: QuestionSet): Promise<Question[]> {
+export async function readQuestions({ file, half, documents }: QuestionSet): Promise<Question[]> {
   const questions = (await readJsonLines(file, Question)).filter((each) => !half || each.half === half);
   if (questions.length === 0) throw new BadInput(`${file} has no questions with "half": "${half}".`);
   const ids = documents.map(({ id }) => id);

@@ -5,6 +5,8 @@ import { Command, Option } from "commander";
 import { courses } from "#app/demo/school.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { openEmbedder } from "#engines/embedder/open.ts";
+import { type ChatOptions, evaluateChat } from "./chat.ts";
+import { stageTrials } from "./chat-stages.ts";
 import { evaluateCollection } from "./collection.ts";
 import type { Document } from "./course.ts";
 import type { Report } from "./figures.ts";
@@ -29,17 +31,28 @@ const options = new Command("npm run eval --")
   .addOption(new Option("--half <half>", "only one half of the questions").choices(halves))
   .addOption(new Option("--show", "print the answers to the questions too").conflicts("json"))
   .option("--cache <file>", "where vectors are kept between runs", path, join(root, ".cache/eval-vectors.db"))
+  .addOption(
+    new Option(
+      "--model-url <url>",
+      "measure the chat stages on this OpenAI-compatible server (key: MODEL_KEY)",
+    ).conflicts(["collection", "squad"]),
+  )
+  .option("--model <name>", "the model on that server", "default")
+  .option("--count <number>", "questions for each chat stage", Number, 20)
+  .addOption(new Option("--stage <names...>", "only these chat stages").choices(Object.keys(stageTrials)))
   .parse()
-  .opts<{
-    collection?: string;
-    course?: string;
-    questions?: string;
-    squad?: string;
-    json?: true;
-    half?: (typeof halves)[number];
-    show?: true;
-    cache: string;
-  }>();
+  .opts<
+    ChatOptions & {
+      collection?: string;
+      course?: string;
+      questions?: string;
+      squad?: string;
+      json?: true;
+      half?: (typeof halves)[number];
+      show?: true;
+      cache: string;
+    }
+  >();
 
 const embedder = withVectorCache(openEmbedder(builtInModel), options.cache);
 const rows = options.json || options.show ? [asShipped] : variants;
@@ -81,6 +94,8 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
     }
     const name = course.code.toLowerCase();
     yield [name, await evaluateCourse(course.title, documents, setOf(name))];
+    // A chat model is slow or costs money, so it only gets the first set.
+    if (options.modelUrl) return;
   }
   const book = resolve(root, "../shared/data/openstax-python");
   const file = setOf("python-book");
@@ -91,9 +106,6 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
 }
 
 function evaluateCourse(title: string, documents: readonly Document[], file: string): Promise<Report> {
-  return evaluateQuestions(
-    { title, documents, file, half: options.half, show: options.show },
-    embedder,
-    rows,
-  );
+  const set = { title, documents, file, half: options.half, show: options.show };
+  return options.modelUrl ? evaluateChat(set, embedder, options) : evaluateQuestions(set, embedder, rows);
 }

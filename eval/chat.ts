@@ -1,0 +1,75 @@
+/** A row for each stage that needs a chat model: the same questions with and without it. */
+import { ModelFailure } from "#engines/chat/port.ts";
+import { serverModel } from "#engines/chat/server-model.ts";
+import type { Embedder } from "#engines/embedder/port.ts";
+import { caseOf, type StageTrial, stageTrials } from "./chat-stages.ts";
+import { openCourse } from "./course.ts";
+import { mean, type Report, table } from "./figures.ts";
+import { BadInput } from "./inputs.ts";
+import { type Question, type QuestionSet, readQuestions } from "./questions.ts";
+
+export interface ChatOptions {
+  readonly modelUrl?: string;
+  readonly model: string;
+  /** Questions for each stage. */
+  readonly count: number;
+  readonly stage?: readonly string[];
+}
+
+/** Prints each result to stderr as it comes. An unusable reply scores as without the stage. */
+export async function evaluateChat(
+  set: QuestionSet,
+  embedder: Embedder,
+  options: ChatOptions,
+): Promise<Report> {
+  const { modelUrl: url = "", count } = options;
+  if (!/^https?:\/\/./.test(url)) throw new BadInput("--model-url must look like http://localhost:11434/v1.");
+  if (!Number.isInteger(count) || count < 1) throw new BadInput("--count must be a whole number from 1.");
+  const chat = serverModel(
+    { url, model: options.model, key: process.env.MODEL_KEY ?? null },
+    { firstPieceMs: 300_000 },
+  );
+  const model = { chat, signal: new AbortController().signal };
+  const questions = await readQuestions(set);
+  await using course = await openCourse(set.title, set.documents, embedder);
+  const rows = [];
+  for (const [stage, trial] of Object.entries(stageTrials)) {
+    if (options.stage?.includes(stage) === false) continue;
+    const results = [];
+    for (const [at, question] of questionsFor(trial, questions).slice(0, count).entries()) {
+      const given = await caseOf(question, at, course, set.title);
+      const without = Number(await trial.without(given));
+      const began = performance.now();
+      const score = await trial.with(given, model).then(Number, unusable);
+      const seconds = (performance.now() - began) / 1_000;
+      results.push({ without, score, seconds });
+      console.error(
+        `${stage} ${at + 1}: ${without.toFixed(2)} → ${score?.toFixed(2) ?? "unusable"}, ${seconds.toFixed(1)} s, ${question.question}`,
+      );
+    }
+    rows.push({
+      stage,
+      measure: trial.measure,
+      questions: results.length,
+      without: mean(results.map(({ without }) => without)),
+      with: mean(results.map(({ score, without }) => score ?? without)),
+      unusable: mean(results.map(({ score }) => score === null)),
+      seconds: mean(results.map(({ seconds }) => seconds)),
+    });
+  }
+  const shown = table(rows.map((row) => ({ ...row, questions: String(row.questions) })));
+  return { json: { stages: rows }, text: `## ${set.title}, with ${chat.name}\n\n${shown}` };
+}
+
+/** In the order of the file, with the kinds taking turns. */
+function questionsFor({ kinds, needsAnswers }: StageTrial, all: readonly Question[]): Question[] {
+  const fitting = all.filter(({ answers }) => !needsAnswers || answers.length > 0);
+  const lists = kinds.map((kind) => fitting.filter((each) => each.kind === kind));
+  return fitting.flatMap((_question, at) => lists.flatMap((list) => list[at] ?? []));
+}
+
+function unusable(error: unknown): null {
+  if (!(error instanceof ModelFailure)) throw error;
+  if (["malformed", "endless", "cut_off"].includes(error.kind)) return null;
+  throw new BadInput(`${error.message} Check --model-url, --model and MODEL_KEY. ${error.detail}`);
+}
