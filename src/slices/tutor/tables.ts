@@ -109,7 +109,9 @@ export const tutorTables: Readonly<Record<keyof TutorTables, TableFacts>> = {
   tutor_work_modes: { personal: [] },
   course_answers: { personal: ["updated_by"] },
   tutor_conversations: { personal: ["person_id", "title"] },
-  tutor_turns: { personal: ["person_id", "question", "selection", "pieces", "rating", "rating_comment"] },
+  tutor_turns: {
+    personal: ["person_id", "question", "selection", "pieces", "source_place", "rating", "rating_comment"],
+  },
   tutor_attachments: { personal: ["added_by", "file_name", "text"] },
 };
 
