@@ -41,6 +41,10 @@ export const conversations: Migration = {
       .addColumn("asked_at", "integer", (column) => column.notNull()),
     schema.createIndex("tutor_turns_by_conversation").on("tutor_turns").columns(["conversation_id", "id"]),
     schema.createIndex("tutor_turns_by_course").on("tutor_turns").columns(["course_id", "asked_at"]),
+    schema
+      .createIndex("tutor_turns_by_verdict")
+      .on("tutor_turns")
+      .columns(["course_id", "verdict", "conversation_id", "id"]),
     schema.createIndex("tutor_turns_by_person").on("tutor_turns").columns(["person_id", "work_id"]),
     schema
       .createTable("tutor_attachments")
