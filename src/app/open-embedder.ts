@@ -26,7 +26,7 @@ export function embedderOf(config: Config, options: EmbedderOptions = {}): Embed
 /** Tries the model, for `lyceum doctor`. */
 export async function embedderFinding(config: Config): Promise<Finding> {
   const embedder = embedderOf(config);
-  await embedder.embed(["Does it work?"], "question");
+  await embedder.embed(["Does it work?"], "index");
   const { model, problem } = await embedder.status();
   await embedder.close();
   if (problem !== null) return { level: "warn", message: `Search only finds words, not meaning. ${problem}` };

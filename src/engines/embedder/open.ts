@@ -27,6 +27,8 @@ export const restMs = 300_000;
 const waitingMax = 1_000;
 /** In a crowd, an answer by words alone is better than a later one. */
 const waitMsMax = 15_000;
+/** A running model that needs longer for one text is frozen or overloaded. */
+const stalledAfterMs = 5_000;
 const cachedMax = 4_000;
 /** More than any text has, so that cutting a text before it's sent loses nothing. */
 const lettersPerToken = 12;
@@ -49,6 +51,7 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
   let failure: { readonly problem: string; readonly retryAt: number } | null = null;
   let running: RunningModel | null = null;
   let isWorking = false;
+  let isStalled = false;
   let isClosed = false;
   let neededUntil = 0;
   let cancelEnd = () => {};
@@ -95,6 +98,19 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
     return outcome.isCrash && !isRetry ? run(call, true) : fail(outcome.problem);
   }
 
+  /** While the model is stalled, people go on without it. Only work in the background keeps waiting. */
+  async function runWatched(task: Task): Promise<Outcome | null> {
+    const cancel = clock.after(running === null ? waitMsMax : stalledAfterMs, () => {
+      isStalled = true;
+      for (const { use, resolve } of [task, ...waiting.question.splice(0), ...waiting.passage.splice(0)])
+        if (use !== "index") resolve(null);
+    });
+    const outcome = await run(task.call).catch((error) => fail(`The model can't start (${error}).`));
+    cancel();
+    isStalled = false;
+    return outcome;
+  }
+
   async function work(): Promise<void> {
     const next = () =>
       embeddingUses
@@ -105,9 +121,7 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
     cancelEnd();
     for (let task = next(); task !== undefined; task = next()) {
       const isLate = task.use !== "index" && clock.monotonic() - task.askedAt > waitMsMax;
-      task.resolve(
-        isLate ? null : await run(task.call).catch((error) => fail(`The model can't start (${error}).`)),
-      );
+      task.resolve(isLate ? null : await runWatched(task));
       neededUntil = Math.max(neededUntil, clock.monotonic() + idleMs[task.use]);
     }
     cancelEnd = clock.after(neededUntil - clock.monotonic(), () => void end());
@@ -115,6 +129,7 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
   }
 
   function ask(call: ModelCall, use: EmbeddingUse): Promise<Outcome | null> {
+    if (isStalled && use !== "index") return Promise.resolve(null);
     return new Promise((resolve) => {
       waiting[use].push({ call, use, askedAt: clock.monotonic(), resolve });
       if (!isWorking) void work();

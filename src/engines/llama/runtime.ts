@@ -1,5 +1,6 @@
 /** llama.cpp inside a process that `start-process.ts` has started. Only such a process may import this. */
 import { getLlama, type Llama, LlamaLogLevel } from "node-llama-cpp";
+import { gpuOf } from "./build.ts";
 
 // The model works in other threads, so this runs even if it hangs.
 process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
@@ -8,5 +9,10 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {
 
 /** The library ignores a container's limit, and too many threads make it a hundred times slower. */
 export function loadRuntime(threads: number): Promise<Llama> {
-  return getLlama({ gpu: false, build: "never", logLevel: LlamaLogLevel.error, maxThreads: threads });
+  return getLlama({
+    gpu: gpuOf(process),
+    build: "never",
+    logLevel: LlamaLogLevel.error,
+    maxThreads: threads,
+  });
 }

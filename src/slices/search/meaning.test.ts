@@ -1,5 +1,6 @@
 /** Search and retrieval with the real embedding model. All tests share one, because each start takes a second. */
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { setImmediate } from "node:timers/promises";
@@ -7,6 +8,7 @@ import { present } from "#base/assert.ts";
 import { ManualClock } from "#base/clock.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { idleMs, openEmbedder, restMs } from "#engines/embedder/open.ts";
+import { gpuOf } from "#engines/llama/build.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { coursesTaughtBy } from "../courses/api.ts";
@@ -120,6 +122,21 @@ test("a question goes before work in the background, and any text gets a vector"
   assert.deepEqual([first?.length, (await background)?.map(({ length }) => length)], [1, [384, 384, 384]]);
 });
 
+test("a frozen model holds up no one for long, and is used again when it wakes", async (t) => {
+  const processId = present((await embedder.status()).processId, "the model runs");
+  process.kill(processId, "SIGSTOP");
+  t.after(() => process.kill(processId, "SIGCONT"));
+  const asked = Promise.all([embedder.embed(["frozen"], "question"), embedder.knownWords(["ice"])]);
+  const background = embedder.embed(["patient"], "index");
+  await setImmediate();
+  clock.advance(5_000);
+  assert.deepEqual(await Promise.race([asked, setImmediate("still waiting")]), [null, null]);
+  assert.deepEqual(await searchBox("sugar in a house"), ["Plants"]);
+  process.kill(processId, "SIGCONT");
+  assert.equal((await background)?.length, 1);
+  assert.equal((await embedder.embed(["frozen"], "question"))?.length, 1);
+});
+
 test("on a processor without the needed instructions, word search goes on and admins are told why", async () => {
   process.kill(present((await embedder.status()).processId, "the model runs"), "SIGILL");
   const { passages, relevance } = await ask("sunlight");
@@ -141,6 +158,19 @@ test("the model is tried again later, restarts after a crash, and ends when it's
     problem: null,
     processId: null,
   });
+});
+
+test("every system asks for a build of llama.cpp that npm installs", async () => {
+  const lock = await readFile(join(import.meta.dirname, "../../../package-lock.json"), "utf8");
+  for (const [platform, system] of [
+    ["linux", "linux"],
+    ["darwin", "mac"],
+    ["win32", "win"],
+  ] as const)
+    for (const arch of ["x64", "arm64"] as const) {
+      const build = [system, arch, gpuOf({ platform, arch })].filter(Boolean).join("-");
+      assert(lock.includes(`"node_modules/@node-llama-cpp/${build}"`), build);
+    }
 });
 
 test("a model file that is missing, damaged or no model says so", async () => {
