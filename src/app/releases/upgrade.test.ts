@@ -6,6 +6,11 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import type { JsonValue } from "#base/json.ts";
+import { openSqliteStore } from "#engines/store/sqlite/open.ts";
+import { migrationsOf } from "#kernel/tables.ts";
+import { openTestKernel } from "#kernel/testing.ts";
+import { buildCourse } from "#slices/courses/fixtures.ts";
+import { slices } from "../slices.ts";
 import { keptFolder, openSchool, storedNames, unpack } from "./kept-school.ts";
 
 for (const file of readdirSync(keptFolder))
@@ -30,6 +35,36 @@ for (const file of readdirSync(keptFolder))
       await school.close();
     }
   });
+
+test("until the last node is updated, new features say so, and nothing is stored that old nodes can't read", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-upgrade-"));
+  const store = await openSqliteStore({ folder });
+  await store.migrate(migrationsOf(slices.filter(({ name }) => name !== "tutor" && name !== "models")));
+  t.mock.method(store, "migrate", async () => {});
+  const school = await openTestKernel({ slices, store });
+  t.after(async () => {
+    await school.close();
+    await store.close();
+    await rm(folder, { recursive: true, force: true });
+  });
+  const { people, course } = await buildCourse(school);
+  const { token } = people.instructor;
+  const { courseId } = course;
+  for (const [name, input] of [
+    ["tutor.getInsights", { courseId }],
+    ["tutor.getConversation", { conversationId: courseId }],
+    ["tutor.createCourseAnswer", { courseId, question: "Why?", answer: "Because." }],
+    ["models.getConsent", {}],
+  ] as const)
+    await assert.rejects(
+      school.must(token, name, input),
+      { name: "Refusal", message: /being updated/ },
+      name,
+    );
+  const copy = { courseId, code: "COPY", term: "Fall" };
+  const { choices } = await school.must<{ choices: string[] }>(token, "courses.copyCourse", copy);
+  assert.deepEqual(choices, ["outline", "materials", "assignments"]);
+});
 
 /** The paths of all fields, such as `.items.title`. */
 function fieldsOf(value: JsonValue | undefined, path = ""): string[] {

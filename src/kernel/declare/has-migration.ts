@@ -1,6 +1,7 @@
 /** During an upgrade, new code runs on the old schema until every voter has the new version. */
 import { PostgresAdapter } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { Refusal } from "./errors.ts";
 import { type Parameter, prepared } from "./prepared.ts";
 import type { Slice } from "./slice.ts";
 
@@ -14,6 +15,11 @@ const migrationByName = prepared<Migrations>()((db, p: Parameter<{ name: string 
 export async function hasMigration(database: Database, name: string): Promise<boolean> {
   if (tablesOf(database).getExecutor().adapter instanceof PostgresAdapter) return true;
   return (await migrationByName(database, { name })).length > 0;
+}
+
+/** For what needs a migration that hasn't run. It isn't `Unavailable`, because retrying or another node won't help. */
+export function beingUpdated(): Refusal {
+  return new Refusal("failed_precondition", "The school is being updated. Try again when that's done.");
 }
 
 /** The slices without those that are new in this version and have no tables yet. For work that affects all slices. */

@@ -24,6 +24,7 @@ import { refusalOfDecision } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
 import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel, KernelParts } from "../kernel.ts";
+import { refuseIfUpdating } from "./during-update.ts";
 import { type Admitted, type Asker, admit, answerRead } from "./read.ts";
 import { demandSession, type GivenFile, linkExpired, openTicket, type TicketedRead } from "./read-tickets.ts";
 import type { RegisteredOperation } from "./registry.ts";
@@ -162,7 +163,9 @@ export async function callHere(
   if (operation.kind !== "command") throw new Error(`${operation.name} is not a command`);
   const one = { operation, request, ...(await understood(parts, operation, request)) };
   const internalActor: Actor | null = system === null ? null : { kind: "system", name: system };
-  return runCommand(parts, kernel, { ...one, internalActor }, upload);
+  return runCommand(parts, kernel, { ...one, internalActor }, upload).catch((error: unknown) =>
+    refuseIfUpdating(parts, error),
+  );
 }
 
 /**

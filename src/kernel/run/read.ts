@@ -19,6 +19,7 @@ import type { Origin } from "../declare/operation.ts";
 import { type Question, refusalOfDecision } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { CallAnswer } from "./call.ts";
+import { refuseIfUpdating } from "./during-update.ts";
 import type { RegisteredOperation } from "./registry.ts";
 
 /** Who asks: the claims of a token, an actor that Lyceum vouches for, or no one. */
@@ -72,17 +73,20 @@ export async function answerRead(
     ...(read.atLeast === null ? {} : { atLeast: read.atLeast }),
     ...(strong ? { strong } : {}),
   };
-  const facts = await factsOf(parts, operation, read, options);
-  const { value, position } = await store.read(async (database) => {
-    const { actor, found } = await admit(parts, database, operation, read);
-    const db = tablesOf<never>(database);
-    const context = { input, actor, found, origin, now, db, cluster: sight, slices, facts };
-    return operation.handle({
-      ...context,
-      sendsMail: mailer?.kind === "smtp",
-      closedSince: restoredCopy?.closedSince() ?? null,
-    } as never);
-  }, options);
+  const refuse = (error: unknown) => refuseIfUpdating(parts, error);
+  const facts = await factsOf(parts, operation, read, options).catch(refuse);
+  const { value, position } = await store
+    .read(async (database) => {
+      const { actor, found } = await admit(parts, database, operation, read);
+      const db = tablesOf<never>(database);
+      const context = { input, actor, found, origin, now, db, cluster: sight, slices, facts };
+      return operation.handle({
+        ...context,
+        sendsMail: mailer?.kind === "smtp",
+        closedSince: restoredCopy?.closedSince() ?? null,
+      } as never);
+    }, options)
+    .catch(refuse);
   return { output: operation.output.parse(value) as JsonValue, position, replayed: false };
 }
 

@@ -1,7 +1,6 @@
 /** What the school and each person allow. */
 import type { Kysely } from "kysely";
-import { Unavailable } from "#kernel/declare/errors.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import { models } from "../migrations/0001-models.ts";
 import { type Consent, defaultRules, type ModelRules } from "../schema.ts";
 import type { ModelsTables } from "../tables.ts";
@@ -13,8 +12,7 @@ export function hasTables(db: Kysely<ModelsTables>): Promise<boolean> {
 
 /** Asks people to come back when the upgrade is done. */
 export async function requireTables(db: Kysely<ModelsTables>): Promise<void> {
-  if (!(await hasTables(db)))
-    throw new Unavailable("The school is being updated. Try again when that's done.");
+  if (!(await hasTables(db))) throw beingUpdated();
 }
 
 /** The school's rules, or the defaults. */

@@ -66,7 +66,9 @@ function Wizard({ course }: { readonly course: Course }) {
   const [keepWeekdays, setKeepWeekdays] = useState(true);
   const typedDays = numberIn(days);
   const shiftDays = Number.isInteger(typedDays) && Math.abs(typedDays) <= 3_660 ? typedDays : 0;
-  const plan = { courseId, choices: [...choices], shiftDays, keepWeekdays };
+  // During an update, an older node would refuse a default that it doesn't know.
+  const chosen = choices.join() === defaultChoices.join() ? {} : { choices: [...choices] };
+  const plan = { courseId, ...chosen, shiftDays, keepWeekdays };
   const preview = useRead("courses.previewCourseCopy", plan);
 
   async function start({ code = "", term = "", title = "" }: Record<string, string>, key: string) {

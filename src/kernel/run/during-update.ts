@@ -1,0 +1,21 @@
+/** Until every node is updated, new operations don't find their tables. That's expected, so it isn't shown as a bug. */
+import type { Store } from "#engines/store/port.ts";
+import { beingUpdated, hasMigration } from "../declare/has-migration.ts";
+import type { Slice } from "../declare/slice.ts";
+import { migrationsOf } from "../tables.ts";
+
+/** SQLite's words. PostgreSQL is migrated before new code runs. */
+const missingSchema = /^no such (?:table|column)|has no column named/;
+
+/** Throws a refusal if the error comes from a migration that is still waiting. Otherwise throws the error. */
+export async function refuseIfUpdating(
+  { store, slices }: { readonly store: Pick<Store, "read">; readonly slices: readonly Slice[] },
+  error: unknown,
+): Promise<never> {
+  if (error instanceof Error && missingSchema.test(error.message))
+    await store.read(async (database) => {
+      for (const { name } of migrationsOf(slices))
+        if (!(await hasMigration(database, name))) throw beingUpdated();
+    });
+  throw error;
+}
