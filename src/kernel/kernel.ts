@@ -111,7 +111,7 @@ export interface Kernel {
   admit(request: CallRequest): Promise<Actor>;
   /** Who a token belongs to. */
   authenticate(token: string | null): Promise<Actor>;
-  /** The same, but refuses those who can only read. For doors that accept files before a call. */
+  /** The same, but refuses people who can only read. For doors that accept files before a call. */
   identify(token: string | null): Promise<Actor>;
   /** A read, as answered at `position`, that links to its files can carry. */
   ticketedRead(

@@ -22,7 +22,7 @@ export const columns = ["title", "heading", "body", "audience"] as const;
 /** SQL for a revision that a source has never had, even before a rebuild. It fits a JavaScript number. */
 export const newRevision = "random() >> 12";
 
-/** SQL for whose turn an entry waits for: the first audience after its kind, which stands for its course. */
+/** SQL for whose turn an entry waits for: the first audience after its kind, which is its course. */
 export function turnOf(audience: string): string {
   const rest = `substr(${audience}, instr(${audience}, ' ') + 1) || ' '`;
   return `substr(${rest}, 1, instr(${rest}, ' '))`;

@@ -74,7 +74,7 @@ export interface TutorCourseRulesTable extends Versioned {
   stages: string;
 }
 
-/** How the tutor helps with one piece of work, if an instructor has chosen. */
+/** How the tutor helps with an assignment or other graded work, if an instructor has chosen. */
 export interface TutorWorkModesTable {
   /** The id of the work, such as an assignment. */
   id: string;

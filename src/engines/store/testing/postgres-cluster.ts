@@ -24,7 +24,7 @@ export interface TestDatabase {
   readonly url: string;
   /** Runs one statement on a new connection, as an admin would. */
   query(sql: string): Promise<pg.QueryResult>;
-  /** Replaces one of the server's own functions or views for new connections, to stand in for another server. */
+  /** Replaces one of the server's own functions or views for new connections, to imitate another server. */
   override(definition: string): Promise<void>;
   drop(): Promise<void>;
 }

@@ -99,7 +99,7 @@ function combine({ starts, weights }: Rows, { words, meaning, share }: Parts): F
     for (let at = start, before = -1; at < end; at++) {
       if (weights[at] === 0) continue;
       const own = scores[at] ?? 0;
-      // -1 stands for no neighbor.
+      // -1 means no neighbor.
       const beside = Math.max(before, at + 1 < end && weights[at + 1] !== 0 ? (scores[at + 1] ?? 0) : -1);
       const support = own > 0 && beside >= 0 ? neighborShare * (beside - own) : 0;
       scores[at] = (own + support) * (weights[at] ?? 0);

@@ -76,7 +76,7 @@ export function createSegments(database: DatabaseSync) {
     return fresh;
   }
 
-  /** Null if there is too much to load at once. Let other searches have their turn, then call again. */
+  /** Null if there is too much to load in one call. Let other searches have their turn, then call again. */
   return function scopeOf(sources: readonly AllowedSource[]): Scope | null {
     const checkedAt = Number(dataVersion.get()?.data_version);
     const deadline = performance.now() + loadMsMax;

@@ -62,7 +62,7 @@ function termsOfWord(word: string): string[] {
   return [word, ...parts.filter((part) => part !== "" && !stopWords.has(part.toLowerCase()))].map(stemOf);
 }
 
-/** Without spaces, pairs of characters stand in for words. A Chinese character is often a word by itself. */
+/** Without spaces, pairs of characters count as words. A single Chinese character is often a word too. */
 function pairsOf(run: string): string[] {
   const letters = [...run];
   const single = letters.filter((letter) => letters.length === 1 || /\p{Script=Han}/u.test(letter));

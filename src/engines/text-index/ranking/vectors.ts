@@ -1,7 +1,7 @@
 /** Vectors as 8-bit integers with one scale each: a quarter of the size, with the same ranking. */
 
 export const scaleBytes = 4;
-/** The numbers that the processor takes at once. Vectors are padded with zeros. */
+/** The numbers that the processor takes in one instruction. Vectors are padded with zeros. */
 export const lanes = 16;
 
 export const paddedLength = (vector: Float32Array) => Math.ceil(vector.length / lanes) * lanes;

@@ -12,7 +12,7 @@ import {
   questionField,
 } from "./course-answers.ts";
 
-/** The tutor stops quoting the old text at once. */
+/** The tutor stops quoting the old text immediately. */
 export const updateCourseAnswer = operation({
   name: "tutor.updateCourseAnswer",
   summary: "Changes a course answer.",

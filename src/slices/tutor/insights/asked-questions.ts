@@ -11,7 +11,7 @@ export interface AskedQuestion {
   readonly key: string;
   readonly question: string;
   readonly comments: string[];
-  /** Those who asked it with their name. */
+  /** The students who asked it with their name. */
   readonly names: string[];
   /** Newest first. */
   readonly turns: readonly [SharedTurn, ...SharedTurn[]];

@@ -6,7 +6,7 @@ import { attemptedWork, courseIdField, idField, managesCourse } from "#slices/co
 import { operation } from "../tables.ts";
 import { WorkMode } from "./schema.ts";
 
-/** Applies at once, also to students who have already started. */
+/** Applies immediately, also to students who have already started. */
 export const setWorkMode = operation({
   name: "tutor.setWorkMode",
   summary: "Chooses how the tutor helps with an assignment.",

@@ -1,4 +1,4 @@
-/** Lets instructors choose how the tutor helps with one piece of work. */
+/** Lets instructors choose how the tutor helps with an assignment or other graded work. */
 import { useState } from "react";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
