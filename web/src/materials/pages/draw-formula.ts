@@ -1,12 +1,11 @@
 /** Turns TeX into MathML. In its own file, so that only pages with formulas load the library. */
 import temml from "temml";
 import "temml/dist/Temml-Local.css";
+import { isTameFormula } from "./tame-formula.ts";
 
 /** Throws if the formula has a mistake. Commands that link or load something count as mistakes. */
 export function drawFormula(tex: string, isBlock: boolean): Node[] {
-  // A few macros that repeat each other can fill the memory.
-  if (/\\([gex]?def|let|(new|renew|provide)command)(?![a-z])/.test(tex))
-    throw new Error("macros aren't supported");
+  if (!isTameFormula(tex)) throw new Error("the formula could freeze the page");
   const holder = document.createElement("span");
   temml.render(tex, holder, { displayMode: isBlock, throwOnError: true, trust: false, maxSize: [10, 100] });
   for (const name of holder.querySelectorAll("mi:not([mathvariant])"))

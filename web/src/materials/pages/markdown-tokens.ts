@@ -60,6 +60,12 @@ function isTame(source: string): boolean {
   );
 }
 
+/** marked fills up the short rows of a table, so 10,000 characters could become millions of cells. */
+function hasFewCells(source: string): boolean {
+  const lines = source.split(/[\r\n]/);
+  return lines.every((line) => line.split("|").length * lines.length <= 2 * source.length + 100);
+}
+
 /** The blocks of a text. Those that could freeze the page are left as typed. */
 export function tokensOf(markdown: string): MarkdownToken[] {
   const deadline = performance.now() + readingMsMax;
@@ -70,7 +76,7 @@ export function tokensOf(markdown: string): MarkdownToken[] {
     .join("\n\n");
   // One lexer for all, because links can be defined anywhere.
   const lexer = new Lexer(defaults);
-  if (isTame(definitions)) lexer.lex(definitions).splice(0);
+  if (isTame(definitions) && hasFewCells(definitions)) lexer.lex(definitions).splice(0);
   const tokens: MarkdownToken[] = [];
   let run = "";
   let headings = 0;
@@ -81,7 +87,9 @@ export function tokensOf(markdown: string): MarkdownToken[] {
   for (const block of blocks) {
     const { source: raw } = block;
     const isRead =
-      performance.now() < deadline && (block.kind === "table" ? raw.split("\n") : [raw]).every(isTame);
+      performance.now() < deadline &&
+      hasFewCells(raw) &&
+      (block.kind === "table" ? raw.split("\n") : [raw]).every(isTame);
     // Indented code belongs to the list above it.
     if (isRead && block.kind !== "heading" && (block.kind !== "code" || /^\s/.test(raw))) {
       if (run.length > runLettersMax) endRun();
