@@ -6,6 +6,7 @@ const names = ["Zoë O'Brien", "Will Long", "Jonas Weber", "Minh Do", "王 小�
 const cases = {
   "ZOE and jonas asked O'Brien's sister": "[NAME] and [NAME] asked [NAME]'[NAME]'s sister",
   "jonas_weber2.py, /home/jonasweber": "[NAME]_[NAME]2.py, /home/[NAME]",
+  "WeberJonas.py, labByJonas, isLongList": "[NAME].py, [NAME], isLongList",
   "Will it take long? Do ask Will, or will long.": "Will it take long? Do ask [NAME], or [NAME] [NAME].",
   "我和王小明、Jonas一起 وليلى": "我和[NAME]、[NAME]一起 و[NAME]",
   "My name is Sam Stranger, ask Mrs. Other": "My name is [NAME], ask Mrs. [NAME]",

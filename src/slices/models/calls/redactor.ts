@@ -82,11 +82,12 @@ export class Redactor {
     return text.replace(casedWord, (found, at: number) => {
       const word = words[++index] ?? "";
       const isPlaceholder = /^\[[A-Z]+_\d+\]/.test(text.slice(at - 1, at + 16));
-      if (!this.#words.has(word) || isPlaceholder) return found;
+      if (isPlaceholder) return found;
+      if (!this.#words.has(word)) return this.#hasNameInside(found) ? this.#hide("NAME", found) : found;
       const isInFullName =
         this.#pairs.has(`${words[index - 1]} ${word}`) || this.#pairs.has(`${word} ${words[index + 1]}`);
       const isCapitalMidSentence = /^[\p{L},] \p{Lu}\p{Ll}/u.test(text.slice(at - 2, at + 2));
-      const isName = (word.length > 2 && !everyday.has(word)) || isInFullName || isCapitalMidSentence;
+      const isName = isOnlyName(word) || isInFullName || isCapitalMidSentence;
       return isName ? this.#hide("NAME", found) : found;
     });
   }
@@ -104,6 +105,12 @@ export class Redactor {
       placeholders,
       (found, key?: string, bare = "") => this.#originals.get(key ?? bare) ?? found,
     );
+  }
+
+  /** Students name files and classes like `WeberJonasLab`. */
+  #hasNameInside(word: string): boolean {
+    const parts = word.split(/(?<=\p{Ll})(?=\p{Lu})/u);
+    return parts.length > 1 && parts.map(folded).some((part) => this.#words.has(part) && isOnlyName(part));
   }
 
   #hide(label: string, original: string): string {
@@ -129,6 +136,8 @@ export function splitUnfinished(text: string): [finished: string, rest: string] 
   const at = text.search(/\[?[A-Z_\d]{0,14}$/);
   return [text.slice(0, at), text.slice(at)];
 }
+
+const isOnlyName = (word: string) => word.length > 2 && !everyday.has(word);
 
 function plain(text: string): string {
   return withoutHidden(text.normalize("NFC")).replace(optionalMarks, "");
