@@ -1,7 +1,14 @@
 /** The limits of access tokens. The kernel checks them before any policy, so no operation can forget to. */
-import type { TokenLimits } from "../declare/actor.ts";
+import type { Actor, TokenLimits } from "../declare/actor.ts";
 import type { Operation } from "../declare/operation.ts";
-import { type Decision, type Denial, denyForbidden, type Question, staysWithin } from "../declare/policy.ts";
+import {
+  type Decision,
+  type Denial,
+  denyForbidden,
+  type Question,
+  refusalOfDecision,
+  staysWithin,
+} from "../declare/policy.ts";
 
 /** The refusal code for limited tokens. */
 export const tokenLimited = "token_limited";
@@ -22,13 +29,25 @@ export async function decideWithinLimits(
   // Who is signed in and the school's name, which every program needs first.
   const isCommonKnowledge = kind === "read" && underView === "open";
   const area = name.slice(0, name.indexOf("."));
-  if (areas.length > 0 && !areas.includes(area) && !isCommonKnowledge)
-    return deny(`This access token doesn't work for ${area}. It works for: ${areas.join(", ")}.`);
+  const denial = isCommonKnowledge ? null : denyOutside(areas, area);
+  if (denial !== null) return denial;
   if (courseIds.length === 0 || isCommonKnowledge) return policy.decide(question as Question<never>);
   const decision = await policy.decide(question as Question<never>);
   return !decision.allowed || staysWithin(decision, courseIds)
     ? decision
     : deny("This access token only works for certain courses.");
+}
+
+/** For an operation that passes on private data from another area. Refuses if the actor's token doesn't work there. */
+export function requireArea(actor: Actor, area: string): void {
+  const denial = actor.kind === "person" ? denyOutside(actor.limits?.areas ?? [], area) : null;
+  if (denial !== null) throw refusalOfDecision(denial);
+}
+
+function denyOutside(areas: readonly string[], area: string): Denial | null {
+  return areas.length === 0 || areas.includes(area)
+    ? null
+    : deny(`This access token doesn't work for ${area}. It works for: ${areas.join(", ")}.`);
 }
 
 function deny(message: string): Denial {

@@ -172,7 +172,7 @@ export interface CommandSpec<
   readonly kind: "command";
   /** `blob`: the input has an `uploadId`, and the doors accept the file before the call. */
   readonly accepts?: "blob";
-  /** For things that even admins may not see: the audit trail records the command, but not what it was about. */
+  /** For things that even admins may not see: the audit trail records the command, but not who did it, or to what. */
   readonly isPrivate?: true;
   /**
    * Does slow work before the transaction, such as hashing a password. Runs after the policy, on a snapshot, and can

@@ -68,11 +68,17 @@ export async function runCommand(
       subject: {
         ...seenAs(actor),
         ...(who === null ? {} : { personId: who.personId }),
-        ...(operation.isPrivate ? {} : subjectOf(one.input, events)),
+        ...subjectOf(one.input, events),
       },
       outcome: "refusal" in outcome ? outcome.refusal.code : "done",
       requestId: request.requestId,
       origin: request.origin,
+      // A name with a time would tell whose anonymous question or request appeared at that time.
+      ...(operation.isPrivate && {
+        actor: actorKey({ kind: "system", name: operation.name }),
+        subject: {},
+        origin: { ...request.origin, address: null, agent: null },
+      }),
     });
     if (events.length > 0) await appendEvents(tx, events, now);
     return { outcome, replayed: false };

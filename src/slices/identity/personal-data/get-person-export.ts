@@ -30,6 +30,7 @@ export const getPersonExport = operation({
   }),
   output: Archive,
   policy: beganExport,
+  underView: "closed",
   refusals: { export_too_large: "too_large" },
   async handle({ input, actor, db, now, slices }) {
     const row = await db

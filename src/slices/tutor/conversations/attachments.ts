@@ -2,7 +2,7 @@
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import type { TutorAttachmentsTable, TutorTables } from "../tables.ts";
 
-/** For a file that isn't the asker's, or is in another course. */
+/** For a file that isn't the asker's, or is in another course or conversation. */
 export const unusableFile = {
   field: "attachmentId",
   message: "You can't use this file here. Attach it again.",

@@ -1,6 +1,7 @@
 /** Binds the tools of the pipeline to one person and one course. It can reach nothing else. */
 import { present } from "#base/assert.ts";
 import { placeAddress } from "#base/place-address.ts";
+import { requireArea } from "#kernel/access/token-limits.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import type { InCourse } from "#slices/courses/api.ts";
@@ -63,7 +64,10 @@ export function bindTools(
         note(first.map(([sourceId, { edition = "" }]) => ({ kind, sourceId, version: edition })));
         return first.map(([, { title }]) => title);
       }),
-    schoolFacts: () => readAs(context, (reading) => schoolFacts(reading, courseId)),
+    async schoolFacts(topic) {
+      requireArea(actor, topic === "grade" ? "grades" : topic === "instructor" ? "courses" : "assignments");
+      return readAs(context, (reading) => schoolFacts(reading, courseId));
+    },
   };
   return { tools, sources };
 }

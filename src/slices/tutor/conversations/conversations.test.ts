@@ -87,7 +87,9 @@ eachCourse("conversations with the tutor", others, (built) => {
     }
     const { student, admin } = built().people;
     const viewing = tokenOf({ ...student.actor, view: { viewerId: admin.id, courseId: null } });
+    const { exportId = "" } = await must("student", "identity.exportPerson", {});
     for (const [name, input] of [
+      ["identity.getPersonExport", { exportId }],
       ["tutor.getConversation", { conversationId }],
       ["tutor.listConversations", inCourse()],
     ] as const)
@@ -96,6 +98,14 @@ eachCourse("conversations with the tutor", others, (built) => {
       (await exported("admin")) + (await stored("audit_entries", "feed_events")),
       new RegExp(`zebrafish|${turnId}|${conversationId}`),
     );
+  });
+
+  test("the audit trail doesn't say who rated an answer, which would put a name to the question", async () => {
+    await must("student", "tutor.rateAnswer", { turnId: (await ask("Why?")).turnId, rating: "unhelpful" });
+    const trail = JSON.stringify(
+      await must("admin", "system.listAuditEntries", { operation: "tutor.rateAnswer" }),
+    );
+    assert(trail.includes("tutor.rateAnswer") && !trail.includes(built().people.student.id));
   });
 
   test("due dates include the student's own extension, and grades must be released", async () => {
@@ -120,6 +130,16 @@ eachCourse("conversations with the tutor", others, (built) => {
     await must("instructor", "assignments.releaseGrades", { assignmentId });
     assert.match((await ask("What is my grade?")).text, /7 of 10/);
     assert.doesNotMatch(await stored("tutor_turns"), /7 of 10/);
+
+    const byToken = async (question: string, ...areas: string[]) => {
+      const limits = { readOnly: false, areas: ["tutor", ...areas], courseIds: [] };
+      const token = tokenOf({ ...built().people.student.actor, limits });
+      return wholeAnswer(await built().test.must<Piece[]>(token, "tutor.askLlm", inCourse({ question })))
+        .text;
+    };
+    await assert.rejects(byToken("What is my grade?", "assignments"), { code: "token_limited" });
+    await assert.rejects(byToken("When is Sundial due?"), { code: "token_limited" });
+    assert.match(await byToken("What is my grade?", "grades"), /7 of 10/);
   });
 
   test("a stopped answer is stored, and one that can't be stored is still given", async (t) => {
@@ -158,6 +178,9 @@ eachCourse("conversations with the tutor", others, (built) => {
     const asked = await ask("Explain this", { attachmentId });
     assert.match(asked.text, /apparent shift/);
     assert.equal((await turnsIn(asked))[0]?.attachment?.file.fileName, "mine.txt");
+    // Instructors would see the second conversation, because the file stays with the first.
+    await assert.rejects(ask("Explain this", { attachmentId }), { code: "invalid_input" });
+    assert((await ask("Again", { attachmentId, conversationId: asked.conversationId })).saved);
     await must("student", "tutor.deleteConversation", { conversationId: asked.conversationId });
     assert.doesNotMatch(
       await stored("tutor_turns", "tutor_attachments", "blob_holders"),

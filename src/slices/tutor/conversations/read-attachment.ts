@@ -59,7 +59,9 @@ async function findFile(
   const own = { course_id: input.courseId, added_by: personOf(actor).personId };
   if (attachmentId !== undefined) {
     const [row] = await read((db) => tutorFiles.list(db, { ...own, id: attachmentId }));
-    if (row === undefined) throw invalidField(unusableFile.field, unusableFile.message);
+    // A file hides only its own conversation from instructors.
+    if (row === undefined || (row.conversation_id ?? conversationId) !== conversationId)
+      throw invalidField(unusableFile.field, unusableFile.message);
     return row;
   }
   // Without a model, an earlier file would only bring the same quotation again.

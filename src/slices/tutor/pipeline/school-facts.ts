@@ -37,7 +37,7 @@ export async function* tellFacts(
   tools: Tools,
   options: AnswerOptions,
 ): Pieces {
-  const facts = yield* traced(tools, "school_facts", () => tools.schoolFacts());
+  const facts = yield* traced(tools, "school_facts", () => tools.schoolFacts(topic));
   const workId = options.workId ?? options.history?.at(-1)?.verdict?.workId;
   const current = /\b(?:it|this)\b(?! (?:week|month|course|class))/i.test(question)
     ? facts.work.filter(({ path }) => workId !== undefined && path.includes(workId))

@@ -4,6 +4,7 @@ import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Link, Verdict } from "./pieces.ts";
+import type { SchoolTopic } from "./route.ts";
 import type { StageSwitches } from "./stage-names.ts";
 
 /** The kind of the passages that instructors wrote as answers. Their title is the question. */
@@ -20,7 +21,8 @@ export interface Tools {
   pathOf(passage: Passage, quote: string): string;
   /** The titles of the first few materials that the person may read. Empty if there are none. */
   topics(): Promise<readonly string[]>;
-  schoolFacts(): Promise<SchoolFacts>;
+  /** Refuses if the asker's access token doesn't cover the topic. */
+  schoolFacts(topic: SchoolTopic): Promise<SchoolFacts>;
   /** Vectors for comparing questions. Without them, words are compared. */
   embed?(texts: readonly string[]): Promise<readonly Float32Array[] | null>;
   /** Without a chat model, the tutor quotes. */
