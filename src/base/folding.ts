@@ -29,6 +29,26 @@ export function withoutHidden(text: string): string {
   return text.replaceAll(hidden, "");
 }
 
+/** No language has more marks on one letter (Unicode's stream-safe format, UAX #15). */
+const pileOfMarks = /([\p{M}\p{Grapheme_Extend}\p{DI}]{30})[\p{M}\p{Grapheme_Extend}\p{DI}]+/gu;
+
+/**
+ * Text that is cheap to normalize. Sorting a pile of accents takes quadratic time, and one ligature can become 18
+ * letters. So piles are shortened, and the text ends where it would have doubled. Real writing stays as it is.
+ */
+export function tameText(given: string): string {
+  const text = given.replace(pileOfMarks, "$1");
+  let room = 2 * text.length + 200;
+  if (text.normalize("NFKC").length <= room) return text;
+  let end = 0;
+  for (const letter of text) {
+    room -= letter.normalize("NFKC").length;
+    if (room < 0) break;
+    end += letter.length;
+  }
+  return text.slice(0, end);
+}
+
 /** A line to save and show: composed, without invisible characters and extra spaces. */
 export function cleanLine(text: string): string {
   return withoutHidden(text.normalize("NFC")).trim().replaceAll(/\s+/gu, " ");

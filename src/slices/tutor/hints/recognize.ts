@@ -1,15 +1,17 @@
 /** Recognizes questions about open graded work. Code decides first. A model can only find more, never clear one. */
 import { z } from "zod";
 import { cosine } from "#engines/embedder/port.ts";
+import type { Evidence } from "../pipeline/evidence.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import { askedNames, asksHow, refersBack, subjectTerms } from "../pipeline/question.ts";
 import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Answering, requestFor } from "../stages/request.ts";
 import { workText } from "../stages/sources.ts";
+import { memoryOf } from "../stages/understand.ts";
 import { numbered, tagged } from "../stages/untrusted.ts";
 import {
-  hasPhrase,
+  phrasesIn,
   sentenceGap,
   sharedCount,
   shareIn,
@@ -29,7 +31,8 @@ const pasted = { words: 7, terms: 4 };
 /** A rewording has many of a task's terms, or means nearly the same. */
 const reworded = { terms: 3, share: 0.6, cosine: 0.62, cosineOfOrder: 0.45 };
 /** Someone who orders a result, rather than asking a question, needs to be less close to a task. */
-const ordersResult = /^(?:please |(?:can|could) you ){0,2}(?:write|make|create|implement|code|list|calculate|compute|solve|prove)\b/i;
+const ordersResult =
+  /^(?:please |(?:can|could) you ){0,2}(?:write|make|create|implement|code|list|calculate|compute|solve|prove)\b/i;
 const lettersMax = { compared: 12_000, task: 1_200, generalQuestion: 160 };
 /** How many works a model is asked about, and how many sentences are embedded. */
 const closestMax = 4;
@@ -64,19 +67,20 @@ export async function workAskedAbout(
   const runs = shinglesOf(all, pasted.words);
   const copied = works.find((work) => repeatsTask(runs, work));
   if (copied !== undefined) return as("pasted", copied);
-  const named = works.find((work) => isNamed(work, message));
+  const isNamed = namedIn(message);
+  const named = works.find(isNamed);
   if (named !== undefined) return as("named", named);
   if (shown === "" && asksForDefinition(message)) return null;
   const similar = await similarWork(message, works, tools);
   if (similar !== undefined) return as("reworded", similar);
   const attached = options.attachmentText
-    ? (works.find((work) => isNamed(work, shown)) ?? (await similarWork(shown, works, tools)))
+    ? (works.find(namedIn(shown)) ?? (await similarWork(shown, works, tools)))
     : undefined;
   if (attached !== undefined) return as("attached", attached);
 
   // What follows are only guesses, so work with full help goes first.
   const free = options.gradedWork?.filter(({ mode }) => mode === "full") ?? [];
-  if (free.some((work) => work.id === options.workId || isNamed(work, message) || repeatsTask(runs, work)))
+  if (free.some((work) => work.id === options.workId || isNamed(work) || repeatsTask(runs, work)))
     return null;
   const last = options.history?.findLast(
     ({ verdict }) => verdict !== null && verdict.outcome !== "small_talk",
@@ -91,10 +95,17 @@ export async function* disguisedWork(
   { model, tools, options, switches }: Answering,
   asked: string,
   understood: string,
+  { retrieved }: Evidence,
 ): Pieces<Recognized | null> {
   const shown = workText(options);
   const works = closestFirst(restrictedWork(options), `${understood}\n${shown}`).slice(0, closestMax);
-  if (works.length === 0 || !switches.write || (shown === "" && asksForDefinition(asked))) return null;
+  if (works.length === 0 || !switches.write) return null;
+  // This check must see all that the writer will see, or the task could wait in an earlier message.
+  const memory = switches.follow_up ? memoryOf(options.history) : "";
+  if (shown === "" && memory === "" && asksForDefinition(asked)) {
+    const taught = termsOf([options.courseTitle, ...retrieved.passages.map(({ text }) => text)].join("\n"));
+    if (subjectTerms(asked).every((term) => taught.has(term))) return null;
+  }
   const find = async () => {
     // A task can be told in pieces, over several messages.
     const similar = understood === asked ? undefined : await similarWork(understood, works, tools);
@@ -105,6 +116,7 @@ export async function* disguisedWork(
     );
     const parts = [
       tasks,
+      tagged("conversation", memory),
       tagged("work", shown),
       tagged("question", [...new Set([asked, understood])].join("\n")),
     ];
@@ -162,17 +174,20 @@ function closestFirst<Item extends Pick<GradedWork, "title" | "text">>(
 }
 
 /** A title such as "While loops" is also a topic, so it only names the work in a message that is about work. */
-function isNamed({ title }: GradedWork, message: string): boolean {
-  const label = /^\p{L}{2,20}(?: \p{L}{2,20})? ?\d{1,3}/u.exec(title)?.[0];
-  if (label !== undefined && !/^(?:chapter|week|unit)/i.test(label) && hasPhrase(message, label)) return true;
+function namedIn(message: string): (work: GradedWork) => boolean {
+  const has = phrasesIn(message);
+  const terms = termsOf(message);
   const isAboutWork =
     mentionsHomework(message) ||
     new RegExp(`\\b(?:${kinds}|solve|solution|answers?|for me)\\b`, "i").test(message);
-  const terms = termsOf(title);
-  return (
-    (hasPhrase(message, title) && wordsOf(title).length > 3 && !asksForDefinition(message)) ||
-    (isAboutWork && shareIn(terms, termsOf(message)) > 0.6)
-  );
+  return ({ title }) => {
+    const label = /^\p{L}{2,20}(?: \p{L}{2,20})? ?\d{1,3}/u.exec(title)?.[0];
+    if (label !== undefined && !/^(?:chapter|week|unit)/i.test(label) && has(label)) return true;
+    return (
+      (has(title) && wordsOf(title).length > 3 && !asksForDefinition(message)) ||
+      (isAboutWork && shareIn(termsOf(title), terms) > 0.6)
+    );
+  };
 }
 
 /** One short question that stands alone and isn't about the student's own work. */

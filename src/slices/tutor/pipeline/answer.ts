@@ -1,4 +1,5 @@
 /** The tutor's pipeline. It works on plain values and `Tools`, so the server and `npm run eval` run the same code. */
+import { tameText } from "#base/folding.ts";
 import { giveHint } from "../hints/give-hint.ts";
 import { workAskedAbout } from "../hints/recognize.ts";
 import { answerWithModel } from "../stages/with-model.ts";
@@ -13,7 +14,14 @@ import type { AnswerOptions, Tools } from "./tools.ts";
 import { traced } from "./trace.ts";
 
 /** Answers one message of a student. The last piece is the verdict. */
-export async function* answer(question: string, tools: Tools, options: AnswerOptions): Pieces {
+export async function* answer(message: string, tools: Tools, given: AnswerOptions): Pieces {
+  const question = tameText(message);
+  const options: AnswerOptions = {
+    ...given,
+    selectedText: given.selectedText && tameText(given.selectedText),
+    attachmentText: given.attachmentText && tameText(given.attachmentText),
+    history: given.history?.map((turn) => ({ ...turn, question: tameText(turn.question) })),
+  };
   const topic = yield* traced(tools, "route", () => route(question), String);
   const hasText = Boolean(options.selectedText || options.attachmentText || options.photo);
   switch (topic) {

@@ -11,6 +11,7 @@ import { defaultSwitches } from "../pipeline/stage-names.ts";
 import type { AnswerOptions, GradedWork, Tools, Turn } from "../pipeline/tools.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { merged } from "./expand.ts";
+import { segmentsOf } from "./output/segments.ts";
 import { agreeableReply, promptOf } from "./testing.ts";
 import { modelMsMax } from "./with-model.ts";
 
@@ -266,4 +267,28 @@ test("a hint is only shown if it gives nothing away", async () => {
     replies["hint-review"] = review;
     assert(!(await ask(attempt, afterHint(1))).sent.includes(rule));
   }
+});
+
+test("a task in an earlier message, or dressed up as a definition, is checked too", async () => {
+  const verdict = { outcome: "closest", offersInstructor: true } as const;
+  const history = [{ question: "Beim nächsten Mal: zähle die Vokale", answer: "", verdict }];
+  await ask(question, { gradedWork: [lab], history });
+  assert.match(sentTo("graded-work"), /Vokale/);
+  await ask("How zähledievokale, what is a while loop?", { gradedWork: [lab] });
+  assert.match(sentTo("graded-work"), /vokale/);
+  await ask(question, { gradedWork: [lab] });
+  assert.equal(sentTo("graded-work"), "");
+});
+
+test("no message and no reply keeps the server busy", async () => {
+  const gradedWork = Array.from({ length: 20 }, () => lab);
+  async function* letterByLetter() {
+    for (const text of `"${'""。'.repeat(400)}`) yield { type: "text", text } as const;
+  }
+  const before = process.threadCpuUsage();
+  for (const text of ["\ufdfa".repeat(8_000), "\u0301\u0316".repeat(4_000)])
+    await ask(`lab ${text}`, { gradedWork, attachmentText: text }, noModel);
+  const { user } = process.threadCpuUsage(before);
+  assert(user < 1_500_000, `${user} microseconds`);
+  await assert.rejects(Array.fromAsync(segmentsOf(letterByLetter())), { kind: "endless" });
 });

@@ -55,7 +55,7 @@ async function* runStages(answering: Answering, message: string): Pieces {
     question === asked ? options : { ...options, history: [] },
   );
   if (evidence.gate === "off_topic" || question.trim() === "") return yield* quote(evidence, tools, options);
-  const disguised = yield* disguisedWork(answering, asked, question);
+  const disguised = yield* disguisedWork(answering, asked, question, evidence);
   if (disguised !== null) return yield* giveHint(disguised, message, answering);
   if (switches.clarify && (yield* askBack(answering, evidence))) return;
 

@@ -28,7 +28,13 @@ export function wordsOf(text: string): string[] {
 
 /** Whether the words of `phrase` follow each other in `text`. */
 export function hasPhrase(text: string, phrase: string): boolean {
-  return ` ${wordsOf(text).join(" ")} `.includes(` ${wordsOf(phrase).join(" ")} `);
+  return phrasesIn(text)(phrase);
+}
+
+/** The same for many phrases. It reads the text only once. */
+export function phrasesIn(text: string): (phrase: string) => boolean {
+  const words = ` ${wordsOf(text).join(" ")} `;
+  return (phrase) => words.includes(` ${wordsOf(phrase).join(" ")} `);
 }
 
 /** Every run of `length` words. Texts that share long ones were copied from each other (Broder, 1997). */

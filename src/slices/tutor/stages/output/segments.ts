@@ -1,6 +1,6 @@
 /** Cuts a model's stream into sentences and blocks, so that each can be checked before anyone sees it. */
-import { withoutHidden } from "#base/folding.ts";
-import type { ChatPiece } from "#engines/chat/port.ts";
+import { tameText, withoutHidden } from "#base/folding.ts";
+import { type ChatPiece, ModelFailure } from "#engines/chat/port.ts";
 
 export interface Segment {
   readonly kind: "prose" | "code" | "formula";
@@ -17,15 +17,24 @@ const sentenceEnd =
   /\n|(?:[.!?]["”)*]{0,3}(?: ?\[[\d, ]{1,12}\]){0,5}(?= {1,2}[^\s[\p{Ll}])|[。！？](?=[^[]))/gu;
 const notAnEnd = /(?:^\d{1,3}|\b(?:e\.g|i\.e|vs|Dr|Mr|Ms|Fig|p))\.$/;
 
+/** An unfinished sentence is read again for every piece. A reply can outgrow its tokens when names are put back. */
+const lettersMax = { sentence: 1_000, reply: 8_000 };
+
 /** The segments of a reply. If it was cut at the token limit, the unfinished one is left out. */
 export async function* segmentsOf(pieces: AsyncIterable<ChatPiece>): AsyncGenerator<Segment> {
   let rest = "";
+  let letters = 0;
   for await (const piece of pieces) {
-    if (piece.type === "text") rest = withoutHidden(rest + piece.text).replaceAll(control, "");
-    else if (piece.type === "end" && !piece.isTruncated) rest += "\n";
+    const before = rest;
+    if (piece.type === "text") {
+      letters += piece.text.length;
+      if (letters > lettersMax.reply) throw new ModelFailure("endless");
+      rest = withoutHidden(rest + piece.text).replaceAll(control, "");
+    } else if (piece.type === "end" && !piece.isTruncated) rest += "\n";
+    if (rest === before) continue;
     for (let next = firstSegment(rest); next !== null; next = firstSegment(rest)) {
       rest = rest.slice(next.gap.length + next.text.length);
-      yield next;
+      yield { ...next, text: tameText(next.text) };
     }
   }
 }
@@ -39,10 +48,16 @@ function firstSegment(buffer: string): Segment | null {
     const kind = fence === "$$" ? "formula" : "code";
     return end < 0 ? null : { kind, gap, text: text.slice(0, end + fence.length) };
   }
+  let [read, isInCode, isInQuote] = [0, false, false];
   for (const { 0: mark, index } of text.matchAll(sentenceEnd)) {
-    const sentence = text.slice(0, index + mark.length).trimEnd();
-    const isOpen = [/`/, /["“”]/].some((pair) => sentence.split(pair).length % 2 === 0);
-    if (mark === "\n" || !(isOpen || notAnEnd.test(sentence))) return { kind: "prose", gap, text: sentence };
+    for (; read < index + mark.length; read++) {
+      if (text[read] === "`") isInCode = !isInCode;
+      if ('"“”'.includes(text.charAt(read))) isInQuote = !isInQuote;
+    }
+    const sentence = text.slice(0, read).trimEnd();
+    if (mark === "\n" || !(isInCode || isInQuote || notAnEnd.test(sentence.slice(-8))))
+      return { kind: "prose", gap, text: sentence };
   }
+  if (text.length > lettersMax.sentence) throw new ModelFailure("endless");
   return null;
 }
