@@ -6,10 +6,25 @@ import type { ModelHost } from "../host.ts";
 import { ModelFailure } from "../port.ts";
 import { decodePiece, encodeRequest, messageBytesMax } from "./codec.ts";
 
+/** Each call on a failed connection gets the error itself. */
+function ignoreError(): void {}
+
+/**
+ * If a call comes just as a connection fails, the library stops listening before the connection emits its error. That
+ * would end this process.
+ */
+class SessionManager extends Http2SessionManager {
+  override async request(...call: Parameters<Http2SessionManager["request"]>) {
+    const stream = await super.request(...call);
+    stream.session?.off("error", ignoreError).on("error", ignoreError);
+    return stream;
+  }
+}
+
 /** Connects with the first call, and again after a failure. */
 export function remoteHost({ url, token }: { readonly url: string; readonly token: string }): ModelHost {
   // Pings find a machine that vanished without closing the connection.
-  const sessionManager = new Http2SessionManager(url, { pingIntervalMs: 5_000, pingTimeoutMs: 5_000 });
+  const sessionManager = new SessionManager(url, { pingIntervalMs: 5_000, pingTimeoutMs: 5_000 });
   const transport = createGrpcTransport({ baseUrl: url, sessionManager, readMaxBytes: messageBytesMax });
   const client = createClient(TutoringService, transport);
   const headers = { authorization: `Bearer ${token}` };
