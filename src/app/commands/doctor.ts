@@ -18,6 +18,7 @@ import { foreignKey, readMasterKey } from "../master-key.ts";
 import { embedderFinding } from "../open-embedder.ts";
 import { type Config, describeConfig, type Provenance } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import { chatModelFindings } from "./model-findings.ts";
 import { sizeText } from "./progress.ts";
 
 /** The minimum free disk space. Without any, the database rejects changes. */
@@ -74,6 +75,7 @@ export async function examine(config: Config): Promise<Finding[]> {
     ...(await certificateFindings(config)),
     ...(await clusterFindings(paths.cluster, Date.now())),
     await embedderFinding(config),
+    ...(await chatModelFindings(config)),
     await portFinding("HTTP", config.host, config.httpPort, runs),
     await portFinding("gRPC", config.host, config.grpcPort, runs),
     ...(existsSync(paths.clusterNote)

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { after, before, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
 import { type Config, readConfig } from "../settings/config.ts";
@@ -152,6 +153,21 @@ test("doctor says up to when the archive is complete", async () => {
   assert.ok(
     findings.some(({ level, message }) => level === "ok" && /log archive .* is complete/.test(message)),
   );
+});
+
+test("doctor checks the chat model in the settings", async (t) => {
+  const server = await startModelServer();
+  t.after(() => server.close());
+  for (const [settings, says] of [
+    [{ modelUrl: server.url }, /^ok .* answers/m],
+    [{ modelUrl: `${server.url}/wrong` }, /^warn .* model-url/m],
+    [{ modelFile: join(folder, "missing.gguf") }, /^warn .* model-file/m],
+    [{ modelFile: backupFile }, /^warn .* model-file/m],
+    [{ tutorUrl: server.url, tutorToken: "token" }, /^warn .* tutor-url/m],
+  ] as const) {
+    const findings = await examine({ ...configOf("no-school"), ...settings });
+    assert.match(findings.map(({ level, message }) => `${level} ${message}`).join("\n"), says);
+  }
 });
 
 test("files that are nowhere are named", async () => {
