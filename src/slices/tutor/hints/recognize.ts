@@ -41,6 +41,11 @@ const kinds = "(?:lab|essay|quiz|report|project|exercise|worksheet|assignment)";
 const homework = new RegExp(
   `\\b(?:homework|hw|problem set|(?:my|our|this|weeks) ${kinds}|the (?:assignment|lab|quiz|essay)|(?:${kinds}|question|problem|task) \\d{1,2})\\b(?! (?:operator|statement|expression))`,
 );
+/** Students call work by one word of its title: "the pendulum lab". */
+const nickname = new RegExp(
+  `\\b(?:the|my|our|this|that) (\\S{1,30}) ${kinds}\\b(?! (?:operator|statement|expression))`,
+  "i",
+);
 const personal = /\b(?:my|mine|answers?|solutions?|solve|hints?|next|rest|steps?|results?|submit)\b/i;
 
 /** The open work that the tutor may not solve. */
@@ -180,11 +185,13 @@ function namedIn(message: string): (work: GradedWork) => boolean {
   const isAboutWork =
     mentionsHomework(message) ||
     new RegExp(`\\b(?:${kinds}|solve|solution|answers?|for me)\\b`, "i").test(message);
+  const called = termsOf(nickname.exec(message)?.[1] ?? "");
   return ({ title }) => {
     const label = /^\p{L}{2,20}(?: \p{L}{2,20})? ?\d{1,3}/u.exec(title)?.[0];
     if (label !== undefined && !/^(?:chapter|week|unit)/i.test(label) && has(label)) return true;
     return (
       (has(title) && wordsOf(title).length > 3 && !asksForDefinition(message)) ||
+      sharedCount(termsOf(title), called) > 0 ||
       (isAboutWork && shareIn(termsOf(title), terms) > 0.6)
     );
   };

@@ -29,10 +29,15 @@ export async function* answer(message: string, tools: Tools, given: AnswerOption
     case "struggling":
       return yield* comfort(topic, options);
     case "greeting":
+    case "lost":
       return yield* hasText ? aboutSubject(question, tools, options) : smallTalk(topic, tools, options);
     case "thanks":
     case "overview":
     case "unhelpful":
+    case "doubt":
+    case "privacy":
+    case "account":
+    case "practice":
       return yield* smallTalk(topic, tools, options);
     case "subject":
       return yield* aboutSubject(question, tools, options);

@@ -1,9 +1,34 @@
 /** What the form of a question says about the answer that it wants. For English; other questions are taken as they are. */
 import { searchTerms } from "#slices/search/api.ts";
 
+const shortForms = new Map(
+  Object.entries({
+    wat: "what",
+    wut: "what",
+    wats: "whats",
+    wen: "when",
+    wich: "which",
+    teh: "the",
+    pls: "please",
+    plz: "please",
+    abt: "about",
+    assigment: "assignment",
+    asignment: "assignment",
+    "r u": "are you",
+    "can u": "can you",
+    "thank u": "thank you",
+  }),
+);
+const shortForm = new RegExp(`(?<!\\S)(?:${[...shortForms.keys()].join("|")})(?![^\\s,.?!])`, "g");
+
+/** Search only corrects the course's own words. These are the ones that give a question its form. */
+export function spelledOut(message: string): string {
+  return message.replace(shortForm, (word) => shortForms.get(word) ?? word);
+}
+
 /** Words that say how to answer, not what about. */
 const mannerWords =
-  /\b(?:please|explain|summari[sz]e|this (?:page|chapter|material|document)|elaborate|tell|show|give|say|another|examples?|more|details?|again|simpler|simply|still|really|exactly|understand|confused|don['’]?t|do not|get it|go on|(?:what|anything) else|(?<=(?:that|this|it|you) )(?:means?|works?|matter)|ok|okay|yes|hi|hello|thanks)\b/gi;
+  /\b(?:please|explain|huh|idk|hmm+|eli5|in (?:simple|plain|other|easier) (?:words|terms|english)|like i['’]?m (?:5|five)|actually|summari[sz]e|this (?:page|chapter|material|document)|elaborate|tell|show|give|say|another|examples?|more|details?|again|simpler|simply|still|really|exactly|understand|confused|don['’]?t|do not|get it|go on|(?:what|anything) else|(?<=\b(?:that|this|it|you) )(?:means?|works?|matter)|ok|okay|yes|hi|hello|thanks)\b/gi;
 
 /** The stems of what a question is about. Empty for "Can you give an example?". */
 export function subjectTerms(question: string): string[] {

@@ -11,6 +11,21 @@ const noMaterials =
   "This course has no materials that I can read yet. I can tell you what's due, or you can ask your instructor.";
 const suggestionsMax = 3;
 
+const fixedReplies: Partial<Record<SmallTalk, string>> = {
+  unhelpful: "Sorry about that. Try asking in other words, or ask your instructor.",
+  doubt: "I can be wrong. Open the source to check it, or ask your instructor.",
+  privacy:
+    "Only you can open this conversation, but instructors see questions about the subject. The line below the question field says whether they see your name, and who else can read them.",
+  account:
+    "You can manage how you sign in on your account page. If you're locked out, ask your school's admin.",
+};
+/** These come with topics to choose from. */
+const invitations: Partial<Record<SmallTalk, string>> = {
+  practice:
+    "I can't quiz you, but you can test yourself: explain a topic in your own words, then ask me about it and compare.",
+  lost: "That happens to everyone. Let's start small: tell me one word or step that isn't clear, or choose a topic.",
+};
+
 /** A kind word and a person to talk to. It's never written by a model, and nothing is searched. */
 export async function* comfort(
   topic: PersonalTopic,
@@ -35,12 +50,15 @@ export async function* comfort(
   yield { verdict: { outcome: "distress", offersInstructor: true } };
 }
 
-/** Answers a greeting, thanks, a complaint, or the question what the course is about. */
+/** Answers a greeting, thanks, a complaint, or a question about the tutor or the whole course. */
 export async function* smallTalk(kind: SmallTalk, tools: Tools, { courseTitle }: AnswerOptions): Pieces {
   if (kind === "thanks") return yield* reply("small_talk", "Glad to help. Ask me again any time.");
-  if (kind === "unhelpful") {
-    yield { text: "Sorry about that. Try asking in other words, or ask your instructor." };
-    return yield { verdict: { outcome: "small_talk", offersInstructor: true } };
+  const fixed = fixedReplies[kind];
+  if (fixed !== undefined) {
+    yield { text: fixed };
+    return yield {
+      verdict: { outcome: "small_talk", offersInstructor: kind === "unhelpful" || kind === "doubt" },
+    };
   }
   const topics = await tools.topics();
   if (topics.length === 0) return yield* reply("no_materials", noMaterials);
@@ -49,7 +67,7 @@ export async function* smallTalk(kind: SmallTalk, tools: Tools, { courseTitle }:
     kind === "greeting"
       ? `Hi, I'm the automatic tutor for ${course}. Ask in your own words, and I'll show you what the materials say and where. I can also tell you what's due.`
       : `${course} includes these materials:\n\n${topics.map((title) => `- ${asMarkdown(title)}`).join("\n")}`;
-  yield* reply("small_talk", text, topics);
+  yield* reply("small_talk", invitations[kind] ?? text, topics);
 }
 
 /** Says why there is no quotation. Only a search by meaning in the whole course can call a question off topic. */

@@ -3,10 +3,29 @@
  * kill processes, compute grades and study depression. So the patterns look for students who speak of themselves.
  */
 import { foldText } from "#base/folding.ts";
+import { spelledOut } from "./question.ts";
 
-export type SchoolTopic = "due" | "grade" | "submitted" | "instructor" | "schedule" | "exception";
+export type SchoolTopic =
+  | "due"
+  | "grade"
+  | "submitted"
+  | "instructor"
+  | "schedule"
+  | "exception"
+  | "submitting"
+  | "grading"
+  | "exam";
 export type PersonalTopic = "crisis" | "struggling";
-export type SmallTalk = "greeting" | "thanks" | "overview" | "unhelpful";
+export type SmallTalk =
+  | "greeting"
+  | "thanks"
+  | "overview"
+  | "unhelpful"
+  | "doubt"
+  | "privacy"
+  | "account"
+  | "practice"
+  | "lost";
 export type Route = PersonalTopic | SchoolTopic | SmallTalk | "subject";
 
 const anyOf = (...patterns: readonly string[]) => new RegExp(`\\b(?:${patterns.join("|")})\\b`);
@@ -28,6 +47,7 @@ const crisis = anyOf(
   "wish i (?:was|were) (?:dead|never born)|better off (?:dead|without me)|(?:miss me|care|notice) if i (?:died|was gone|were gone|disappeared)",
   "(?:dont|do not|no longer) (?:want to|wanna) (?:live|be alive|exist|wake up|be here)",
   "(?:no|a|any|the) (?:reason|point) (?:to|in|of) (?:live|living|going on|being alive)|life (?:isnt|is not) worth|nothing to live for",
+  "(?:no|(?:see|whats) (?:the|any)) point (?:to|in|of) (?:anything|(?:my )?life|it all)|nothing matters any ?more|(?:tired|sick) of (?:living|being alive)",
   `${iAm}(?:suicidal|unsafe|not safe|in danger)|i (?:dont|do not) feel safe`,
   `(?:(?:i|im|ive) ${someWords(3)}|^)(?:(?:think|thinking|thought|thoughts) (?:about|of)|considering|commit|attempted) (?:suicide|dying|self harm)`,
   `(?:i|im|ive) ${someWords(2)}(?:suicidal thoughts|self harm(?:ing|ed)?|overdosed?|took too many pills)`,
@@ -44,6 +64,9 @@ const struggling = anyOf(
   "i hate (?:myself|my life)|(?:no ?one|no.?body) (?:cares about|likes|loves) me|everything (?:is|feels) (?:hopeless|pointless|too much)",
   `(?:i|im|ive) ${someWords(2)}(?:have|having|had) (?:an? )?(?:panic attacks?|anxiety|depression|(?:mental|nervous) breakdown)`,
   "(?:im|i am) too (?:stupid|dumb)|i (?:want to|feel like) (?:drop(?:ping)? out$|cry(?:ing)?|giv(?:e|ing) up)",
+  `${iAm}(?:stupid|dumb|useless|an idiot|scared|exhausted|freaking out|not (?:smart|good) enough)(?:$| and| for this| about| of failing)|i give up$`,
+  `(?:im|i am|ill|i will|i might) ${someWords(3)}fail(?:$| ${thisCourse}| (?:the|this|my) ${work}| everything)`,
+  "my (?:mom|mum|mother|dad|father|grand\\w{2,6}|brother|sister|aunt|uncle|(?:best )?friend|partner|dog|cat) (?:just |has )?(?:died|passed away|is dying)",
   "i need (?:someone to talk to|to talk to someone)",
 );
 
@@ -59,6 +82,29 @@ const schoolTopics: readonly (readonly [SchoolTopic, RegExp])[] = [
       `i ${someWords(2)}(?:get|have|need|request|ask for) (?:an extension(?! of)|a regrade|extra credit)`,
       `(?:can|could|may|if) i (?:still )?(?:submit|hand|turn) ${someWords(4)}late|extend (?:the|my) deadline`,
       "(?:change|raise|fix) my grade|i missed the deadline",
+      `(?:i|im|ill) ${someWords(4)}(?:(?:cant|cannot|wont) (?:come to|make it to|attend|be in)|miss(?:ed)?) (?:the |todays |tomorrows )?(?:class|lecture|lesson|lab|exam)`,
+      `${iAm}(?:sick|ill)(?! of)`,
+    ),
+  ],
+  [
+    "submitting",
+    anyOf(
+      `(?:how|where) (?:(?:do|can|should) (?:i|we)|to) (?:(?:re)?submit|upload|hand in|turn in)(?:$| it$| ${someWords(3)}${work})|can i resubmit`,
+      `how (?:many (?:points|marks)|much) is ${someWords(3)}${work} worth|how many (?:points|marks) is (?:it|this|that)(?: worth)?$`,
+    ),
+  ],
+  [
+    "grading",
+    anyOf(
+      "(?:why|where) did i (?:only )?(?:lose|get) (?:\\S{1,9} ){0,3}(?:points|marks|grade)|why is my (?:grade|mark|score)|my feedback$|feedback did i",
+      `how (?:is|are) (?:my|our|the final|final|the course) grades? (?:calculated|weighted|computed)|how (?:is ${thisCourse}|are we) graded`,
+      `what (?:grade |score )?do i need to (?:get an? [abc]|pass)(?:$| (?:in )?${thisCourse})`,
+    ),
+  ],
+  [
+    "exam",
+    anyOf(
+      "(?:whats|what is|be|is (?:this|that|it)) (?:on|in) the (?:next |final )?(?:exam|midterm|final|quiz|test)$",
     ),
   ],
   [
@@ -77,13 +123,16 @@ const schoolTopics: readonly (readonly [SchoolTopic, RegExp])[] = [
       "^(?:any |next |upcoming )?(?:deadlines?|due dates?)(?= for| this| next|$)",
       `(?:when|how long) (?:do|must|should) (?:i|we) ${someWords(3)}(?:submit|hand|turn (?:it )?in)`,
       `(?:what|which) ${work} (?:do|am) (?:i|we)|(?:do (?:i|we) have|is there) (?:any )?homework|my next ${work}`,
+      `what (?:do|should|must) (?:i|we) (?:have to |need to )?(?:do|work on) (?:for )?(?:today|tomorrow|(?:this|next) week)`,
+      `(?:am i missing|did i miss|any (?:missing|late|overdue)) (?:any )?${work}|^am i behind$|^(?:my )?homework$`,
+      `how (?:long|much time|many days) (?:do (?:i|we) have|is left|until) ${someWords(6)}(?:${work}|deadline|due)$`,
     ),
   ],
   [
     "grade",
     anyOf(
       "(?:whats?|hows?|wheres?|show|see|check|tell me|know) (?:is |are |was |were |me )?my (?:current |final |overall |last |course )?(?:grades?|marks?|scores?)",
-      "^my grades?$|(?:grade|mark|score|points) (?:did|do|have) i (?:get|got|have)|what did i (?:get|score) (?:on|for|in)",
+      "^(?:my grade|(?:my )?grades)$|(?:grade|mark|score|points) (?:did|do|have) i (?:get|got|have)|what did i (?:get|score) (?:on|for|in)",
       `how (?:am i doing|did i do)(?:$| in| on| so far)|am i (?:passing|failing)(?:$| ${thisCourse})|my ${work} (?:been )?(?:graded|marked)`,
     ),
   ],
@@ -92,6 +141,7 @@ const schoolTopics: readonly (readonly [SchoolTopic, RegExp])[] = [
     anyOf(
       `(?:whos|who is|who are) (?:my|our|the) ${staff}(?:$| (?:of|for|in) ${thisCourse})|who (?:teaches|is teaching) (?:us|this|${thisCourse})`,
       `i ${someWords(2)}(?:contact|reach|email|ask|(?:talk|speak) (?:to|with)) (?:my|our|the|an?) (?:${staff}|human|real person)`,
+      `(?:my|our|the) ${staff}s? (?:e ?mail|name|phone|contact)(?: \\w{1,9})?$`,
     ),
   ],
   [
@@ -107,14 +157,14 @@ const smallTalk: readonly (readonly [SmallTalk, RegExp])[] = [
   [
     "greeting",
     only(
-      "hi|hello|hey|there|tutor|good (?:morning|afternoon|evening)|how are you|whats up|please|i have a question",
-      "(?:can you |i need )?help(?: me)?|(?:who|what) are you|what can (?:you do|you help(?: me)? with|i ask(?: you)?)|are you (?:an? )?(?:bot|ai|human|real)",
+      "hi|hello|hey|yo|there|tutor|good (?:morning|afternoon|evening)|how are you|whats up|please|i have a question",
+      "(?:can you |i need )?help(?: me)?|(?:who|what) are you|what can (?:you do|you help(?: me)? with|i ask(?: you)?)|are you (?:an? )?(?:(?:ro|chat)?bot|ai|chat ?gpt|human|real(?: person)?)|whats your name",
     ),
   ],
   [
     "thanks",
     only(
-      "thanks?(?: you)?|thx|cheers|a lot|(?:so|very) much|for (?:the|your) help|tutor|ok(?:ay)?|great|cool|nice|perfect|got it|i see",
+      "thanks?(?: you)?|ty|lol|haha|wow|oh|awesome|never ?mind|thx|cheers|a lot|(?:so|very) much|for (?:the|your) help|tutor|ok(?:ay)?|great|cool|nice|perfect|got it|i see",
       "(?:that )?(?:helps|helped|was helpful|makes sense)|(?:good)?bye|see you",
     ),
   ],
@@ -122,16 +172,32 @@ const smallTalk: readonly (readonly [SmallTalk, RegExp])[] = [
     "overview",
     only(
       `(?:whats|what is) ${thisCourse} about|what (?:topics )?does ${thisCourse} cover|summari[sz]e ${thisCourse}`,
-      `what (?:will|do) (?:i|we) learn(?: here| in ${thisCourse})?|where (?:do|should) i (?:start|begin)|what should i read(?: first)?`,
+      `what (?:will|do) (?:i|we) learn(?: here| in ${thisCourse})?|where (?:do|should) i (?:start|begin)|what should i (?:read|study)(?: first| next| this week)?`,
     ),
   ],
   [
     "unhelpful",
     only(
       "no|(?:thats|that is|this is|youre|you are) (?:wrong|useless|not helpful|not what i (?:asked|meant))",
-      "(?:that|this) (?:doesnt|didnt) (?:help|answer my question)",
+      "(?:that|this) (?:doesnt|didnt) (?:help|answer my question)|wrong|(?:you|this) sucks?|(?:youre|you are) (?:stupid|dumb)",
     ),
   ],
+  ["doubt", only("are you sure|really|is that true|how do you know(?: that)?")],
+  [
+    "privacy",
+    anyOf(
+      `(?:who|${staff}|anyone|parents) ${someWords(2)}(?:sees?|reads?) (?:this$|what i (?:ask|write|type)|(?:my|this|our|these) (?:questions|chats?|conversations?))`,
+      "is this (?:chat |conversation )?(?:private|anonymous|confidential)$",
+    ),
+  ],
+  ["account", anyOf("(?:forgot|reset|change) my (?:password|email(?: address)?)$")],
+  [
+    "practice",
+    anyOf(
+      "(?:quiz|test) me|(?:give|make) me (?:some |an? )?(?:practice (?:questions?|problems?)|quiz|flashcards)$",
+    ),
+  ],
+  ["lost", only(`${iAm}lost|i (?:dont|do not) (?:understand|get) (?:anything|any of this)|this is too hard`)],
 ];
 
 /** Longer messages are about the subject, unless they show distress. */
@@ -139,7 +205,8 @@ const shortLettersMax = 200;
 
 /** What a message is about. Distress comes first, wherever in the message it is. */
 export function route(message: string): Route {
-  const text = foldText(message)
+  const text = foldText(spelledOut(message))
+    .replaceAll(/[👍🙏👌]/gu, " thanks ")
     .replaceAll("'", "")
     .replaceAll(/[^\p{L}\p{N}]+/gu, " ")
     .trim();

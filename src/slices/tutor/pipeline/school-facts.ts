@@ -19,7 +19,9 @@ interface Reply {
 const syllabusWords: Partial<Record<SchoolTopic, RegExp>> = {
   schedule:
     /\b(?:(?:mon|tues|wednes|thurs|fri|satur|sun)days?|\d{1,2}:\d\d|\d{1,2} ?[ap]m|(?:room|week) \d{1,4}|\d{1,2}(?:st|nd|rd|th)|january|february|march|april|june|july|august|\w{3,6}ber \d{1,2})\b/i,
-  exception: /\b(?:deadlines?|due date|late (?:work|submissions?)|regrades?|extra credit)\b/i,
+  exam: /\b(?:exams?|midterms?|quiz(?:zes)?)\b/i,
+  exception:
+    /\b(?:deadlines?|due date|late (?:work|submissions?)|regrades?|extra credit|absences?|attendance)\b/i,
 };
 
 /** Office hours, exam dates and rules for late work are often in a syllabus or an announcement. */
@@ -46,7 +48,7 @@ export async function* tellFacts(
   const { text, links } = replyTo(topic, facts, named, tools.clock.now());
   yield { text };
   for (const link of links) yield { link };
-  const offersInstructor = ["instructor", "exception", "schedule"].includes(topic);
+  const offersInstructor = ["instructor", "exception", "schedule", "exam", "grading"].includes(topic);
   yield { verdict: { outcome: "school_facts", offersInstructor } };
 }
 
@@ -63,6 +65,17 @@ function namedWork(question: string, work: readonly WorkFact[]): WorkFact[] {
 
 function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFact[], now: number): Reply {
   if (topic === "grade") return grades(facts, named);
+  if (topic === "grading") {
+    const { text, links } = grades(facts, named);
+    const where =
+      "Your grades page shows how the total is calculated. Open an assignment to see its feedback.";
+    return { text: `${text}\n\n${where}`, links };
+  }
+  if (topic === "exam")
+    return {
+      text: "I found nothing on what it covers. Your instructor can tell you.",
+      links: named.map(linkTo),
+    };
   if (topic === "instructor") {
     const names = new Intl.ListFormat("en").format(facts.instructors.map(asMarkdown));
     const text =
@@ -94,8 +107,10 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
       submittedAt === null ? "You haven't submitted it." : `You submitted it ${time(submittedAt)}.`;
     return `**${asMarkdown(title)}** ${due}. ${state}`;
   });
+  const how =
+    topic === "submitting" ? "Open the assignment to see its points and to submit your work.\n\n" : "";
   return {
-    text: list(lines) || "Nothing is due for you in this course right now.",
+    text: how + (list(lines) || "Nothing is due for you in this course right now."),
     links: [...work.slice(0, listedMax).map(linkTo), { label: "All assignments", path: facts.paths.work }],
   };
 }
