@@ -6,51 +6,51 @@ import type { Piece } from "#slices/tutor/pipeline/pieces.ts";
 import type { DemoCourse, PersonKey } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
-const log = "sky/03-keeping-an-observation-log.md";
-const interpreting = {
+const citedFile = "sky/09-a-first-look-at-the-sky.md";
+const twinkling = {
   place: "heading=3",
-  heading: "Observation and interpretation",
-  quote: "Put it in brackets or in a second column, so that it can be wrong without spoiling the rest.",
+  heading: "Why stars twinkle",
+  quote: "If a bright light in the night sky shines steadily, it is probably a planet.",
 };
-const repeating = {
-  place: "heading=4",
-  heading: "Three habits",
-  quote: "Three rough values with their spread are worth more than one fine value.",
+const parsec = {
+  place: "heading=10",
+  heading: "How we know the distance to a star",
+  quote: "A parsec is the distance at which the parallax is one second of arc.",
 };
 
 const asked: readonly {
   readonly by: PersonKey;
   readonly question: string;
   /** Missing if the materials have no answer. */
-  readonly passage?: typeof repeating;
+  readonly passage?: typeof parsec;
   readonly rating?: "helpful" | "unhelpful";
   readonly comment?: string;
 }[] = [
   {
     by: "jonas",
-    question: "Where do I write my guess of what I saw?",
-    passage: interpreting,
+    question: "How can I tell a planet from a star?",
+    passage: twinkling,
     rating: "helpful",
   },
   {
     by: "amina",
-    question: "Can I put the planet's name in my log?",
-    passage: interpreting,
+    question: "Do planets twinkle?",
+    passage: twinkling,
     rating: "helpful",
   },
-  { by: "jonas", question: "Is one careful measurement enough?", passage: repeating, rating: "helpful" },
+  { by: "jonas", question: "What is a parsec?", passage: parsec, rating: "helpful" },
   {
     by: "lena",
-    question: "How do I work out the spread?",
-    passage: repeating,
+    question: "How do I turn an angle into parsecs?",
+    passage: parsec,
     rating: "unhelpful",
     comment: "I need an example with numbers.",
   },
-  { by: "amina", question: "How do I work out the spread?", passage: repeating, rating: "unhelpful" },
+  { by: "amina", question: "How do I turn an angle into parsecs?", passage: parsec, rating: "unhelpful" },
   { by: "lena", question: "Which binoculars should I buy?" },
   { by: "jonas", question: "Which binoculars should I buy?" },
-  { by: "amina", question: "Why should I measure more than once?", passage: repeating },
-  { by: "lena", question: "What goes in the brackets?", passage: interpreting },
+  { by: "amina", question: "Is a parsec a time or a distance?", passage: parsec },
+  { by: "lena", question: "What is the bright light that doesn't flicker?", passage: twinkling },
 ];
 
 /** Stores the turns directly. Really asking would make the first start wait until every file is read. */
@@ -59,10 +59,10 @@ export async function seedTutor(
   course: DemoCourse,
   { courseId, materialIds }: { readonly courseId: string; readonly materialIds: readonly string[] },
 ): Promise<void> {
-  const at = course.materials.findIndex(({ file }) => file === log);
+  const at = course.materials.findIndex(({ file }) => file === citedFile);
   const [sourceId, title] = [materialIds[at], course.materials[at]?.title];
   if (sourceId === undefined || title === undefined) return;
-  const quoted = (passage: typeof repeating): Piece[] => {
+  const quoted = (passage: typeof parsec): Piece[] => {
     const path = placeAddress(materialSubject.path({ courseId, id: sourceId }), passage.place, passage.quote);
     return [
       { text: `> ${passage.quote} [1]` },
