@@ -42,6 +42,10 @@ $$W = L / \\lambda$$
   Trees:
     "## Red trees\nThey repaint nodes.\n## Splay trees\nThey rotate nodes.\n## Wide trees\nThey split nodes.",
   Heaps: "A **heap** is a structure with the smallest item on top.",
+  "07-hashing": `## Collisions
+Clashes happen because there are fewer slots than possible values, however well the table was planned. Two keys can collide in one slot, even in a table that is almost empty. The second one then moves on to the next free slot in the table. This is repeated until there is room for it somewhere.
+## Summary
+Hashing trades space for speed.`,
   Syllabus: "Office hours are on Tuesdays at 14:00.",
 };
 const documents = [
@@ -114,11 +118,44 @@ test("follow-ups keep the topic and don't repeat the quotation", async () => {
   assert.equal((await ask("Tell me more")).verdict?.outcome, "asked_back");
 });
 
+test("short follow-ups are completed from the questions before them", async () => {
+  const verdict = { outcome: "quoted", offersInstructor: false } as const;
+  const next = (followUp: string, ...earlier: string[]) =>
+    ask(followUp, {}, { history: earlier.map((question) => ({ question, answer: "", verdict })) });
+  assert.equal(
+    (await next("and a queue?", "How big is a stack?")).verdict?.searchedFor,
+    "How big is a queue",
+  );
+  assert.match(
+    (await next("whats the difference", "What is a stack?", "What is a queue?")).text,
+    /^(?=.*a pile)(?=.*a line)/s,
+  );
+  assert.equal((await next("example pls", "What is a stack?")).citations[0]?.sourceId, "Stacks");
+});
+
+test("a why question gets the reason", async () => {
+  assert.match((await ask("Why do keys collide?")).text, /because/);
+});
+
+test("a summary is the material's own, or there is none", async () => {
+  for (const question of ["Summarize chapter 7", "summary of hashing", "What is this page about?"])
+    assert.match((await ask(question, {}, { materialId: "07-hashing" })).text, /trades space/, question);
+  assert.match((await ask("Summarize chapter 8")).text, /found no summary/);
+});
+
+test("a quotation with few of the question's words is offered as a guess", async () => {
+  const near = retrieving({ relevance: 0.4, gate: builtInModel.gate });
+  const { text, verdict } = await ask("Who sells cheap wooden stacks?", near);
+  assert.match(text, /^This may be/);
+  assert(verdict?.offersInstructor);
+  assert.match((await ask("What is a splay queue?", near)).text, /didn't find "splay queue"/);
+});
+
 test("the gate answers, doubts or points to a person", async () => {
   const outcomes = [];
   for (const relevance of [0.4, 0.3, 0.1]) {
     const { verdict } = await ask(
-      "why would my stack explode",
+      "why would my stack overflow at night",
       retrieving({ relevance, gate: builtInModel.gate }),
     );
     outcomes.push(`${verdict?.outcome} ${verdict?.offersInstructor}`);

@@ -5,11 +5,12 @@ import { workAskedAbout } from "../hints/recognize.ts";
 import { answerWithModel } from "../stages/with-model.ts";
 import { type Evidence, findEvidence } from "./evidence.ts";
 import type { Pieces } from "./pieces.ts";
-import { questionsIn } from "./question.ts";
+import { questionsIn, spelledOut } from "./question.ts";
 import { quote } from "./quote.ts";
 import { comfort, smallTalk } from "./replies.ts";
 import { route } from "./route.ts";
 import { isInSyllabus, tellFacts } from "./school-facts.ts";
+import { quoteSummary } from "./summary.ts";
 import type { AnswerOptions, Tools } from "./tools.ts";
 import { traced } from "./trace.ts";
 
@@ -51,7 +52,9 @@ async function* aboutSubject(question: string, tools: Tools, options: AnswerOpti
   if (yield* answerWithModel(question, tools, options)) return;
   const graded = await workAskedAbout(question, tools, options);
   if (graded !== null) return yield* giveHint(graded, question, { tools, options });
-  return yield* quoteCourse(question, tools, options);
+  const message = spelledOut(question);
+  if (yield* quoteSummary(message, tools, options)) return;
+  return yield* quoteCourse(message, tools, options);
 }
 
 /** Searches for each question in a message and quotes what it finds. */

@@ -2,7 +2,7 @@
 import { type Retrieved, searchTerms } from "#slices/search/api.ts";
 import { closeness, type Gate, gate } from "./gate.ts";
 import type { Outcome, Pieces } from "./pieces.ts";
-import { askedNames, refersBack, subjectTerms } from "./question.ts";
+import { askedNames, completed, refersBack, subjectTerms } from "./question.ts";
 import type { AnswerOptions, Tools } from "./tools.ts";
 import { traced } from "./trace.ts";
 
@@ -55,11 +55,13 @@ async function searchInContext(asked: string, tools: Tools, options: AnswerOptio
   };
   const own = subjectTerms(asked);
   const shown = options.selectedText || options.attachmentText;
-  const context =
-    shown || (/\bthis (?:page|chapter|material|document)\b/i.test(asked) ? "" : lastQuestion(options));
+  const earlier = earlierQuestions(options);
+  const context = shown || (/\bthis (?:page|chapter|material|document)\b/i.test(asked) ? "" : earlier.at(-1));
   if (!context) return search(asked);
   if (own.length === 0) return search(context);
   if (shown) return search(askedNames(asked).length > 0 && !refersBack(asked) ? asked : `${asked} ${shown}`);
+  const whole = completed(asked, earlier);
+  if (whole !== undefined) return search(whole);
   if (own.length > followUpTermsMax || !refersBack(asked)) return search(asked);
   const together = await search(`${asked} (${askedNames(context).join(", ") || context})`);
   // "Is it raining?" only looks like a follow-up. A real one has its own words in the passages on the topic.
@@ -81,8 +83,8 @@ function withoutSubject(question: string, courseTitle: string): string {
   );
 }
 
-/** The last question about the subject, as it was understood. */
-export function lastQuestion({ history = [] }: AnswerOptions): string | undefined {
-  const turn = history.findLast(({ verdict }) => aboutSubject.includes(verdict?.outcome));
-  return turn?.verdict?.searchedFor ?? turn?.question;
+/** The questions about the subject so far, as they were understood. */
+function earlierQuestions({ history = [] }: AnswerOptions): string[] {
+  const turns = history.filter(({ verdict }) => aboutSubject.includes(verdict?.outcome));
+  return turns.map(({ question, verdict }) => verdict?.searchedFor ?? question);
 }

@@ -42,6 +42,7 @@ const weights = {
   notProse: -0.12,
   filler: -0.7,
   openMaterial: 0.08,
+  blurb: -0.3,
   courseAnswer: 1.6,
   introducesTerm: 0.5,
 };
@@ -52,7 +53,11 @@ const shortLettersMax = 280;
 const proseLettersMax = 560;
 /** Lists, tables and code up to this size are shown whole. */
 const blockLettersMax = 750;
+const blurbLettersMax = 100;
 
+const givesReason = /\b(?:because|due to|caused by)\b/i;
+/** More words in bold are only emphasis. */
+const boldTerm = /(?<![\w*])\*\*[^\s*]{1,40}(?: [^\s*]{1,40}){0,3}\*\*/;
 const contrast = /\b(?:but|whereas|unlike|differ\w{0,5}|than)\b|, while\b/i;
 const leansBack =
   /^(?:this|that|these|those|it|its|they|their|he|his|she|her|here|so|then|thus|however|but|also|such|neither|both|ex|for example)\b/i;
@@ -88,6 +93,7 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   const score =
     best +
     weights.passage * passage.score +
+    (!isCourseAnswer && isBlurb(passage) ? weights.blurb : 0) +
     (isCourseAnswer ? weights.courseAnswer * likeness(passage.title, wanted.question) : 0) +
     (passage.sourceId === wanted.materialId ? weights.openMaterial : 0);
   return {
@@ -96,6 +102,11 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
     score,
     isFiller,
   };
+}
+
+/** A material's short description matches through its title, but only says what is inside. */
+function isBlurb({ place, heading, text, markdown }: Passage): boolean {
+  return place === "" && heading === "" && text.length <= blurbLettersMax && !boldTerm.test(markdown);
 }
 
 /** A text without what differs between Markdown, a block quote and a selection on a page. */
@@ -139,7 +150,7 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
       weights.opening / (1 + at) +
       (part.text.length > blockLettersMax ? weights.notProse : 0) +
       (isProse
-        ? Number(part.markdown.includes("**")) * (weights.newTerm + weights.introducesTerm * lacking)
+        ? Number(boldTerm.test(part.markdown)) * (weights.newTerm + weights.introducesTerm * lacking)
         : weights.notProse)
     );
   });
@@ -166,7 +177,7 @@ function sentencesAround(
   anchor: Part,
   all: readonly Part[],
   allowed: readonly Part[],
-  { idf }: Wanted,
+  { idf, question }: Wanted,
 ): Part[] {
   const taken = [anchor];
   const gain = (part: Part | undefined) =>
@@ -191,6 +202,7 @@ function sentencesAround(
     const [before, after] = [all[from - 1], all[from + taken.length]];
     const needsBefore =
       leansBack.test(first.text) ||
+      (/\b(?:why|how come)\b/i.test(question) && givesReason.test(before?.text ?? "")) ||
       gain(before) > gain(after) ||
       (!fits(after) && !first.markdown.includes("**"));
     if (needsBefore && fits(before)) taken.unshift(before);

@@ -27,7 +27,9 @@ export function gate(retrieved: Retrieved, question: string): Gate {
   if (score >= limits.answer) return missingName(question, retrieved) === undefined ? "answer" : "closest";
   const isKnown = () =>
     nearest >= limits.answer || /^who (?:is|was) /i.test(question) || isDefined(question, retrieved);
-  if (isMentioned) return isKnown() ? "answer" : "closest";
+  // Numbers alone are in any course.
+  if (isMentioned && subjectTerms(question).some((term) => /\D/.test(term)))
+    return isKnown() ? "answer" : "closest";
   return score >= limits.closest ? "closest" : "off_topic";
 }
 
@@ -39,9 +41,11 @@ function isDefined(question: string, { passages }: Retrieved): boolean {
   );
 }
 
-/** The term that "What is a …?" asks about, if a word of it is in none of the best passages. */
+/** The term that "What is a …?" asks about, if none of the best passages has all its words. */
 export function missingName(question: string, { passages }: Retrieved): string | undefined {
-  const isFound = (term: string) =>
-    passages.some(({ title, heading, text }) => searchTerms(`${title} ${heading} ${text}`).includes(term));
-  return askedNames(question).find((name) => !searchTerms(name).every(isFound));
+  const isFound = (name: string) =>
+    passages.some(({ title, heading, text }) =>
+      new Set(searchTerms(name)).isSubsetOf(new Set(searchTerms(`${title} ${heading} ${text}`))),
+    );
+  return askedNames(question).find((name) => !isFound(name));
 }

@@ -80,6 +80,29 @@ export function refersBack(question: string): boolean {
   );
 }
 
+/** "And the Moon?" after "How far is the Sun?" means "How far is the Moon". `earlier` has the latest question last. */
+export function completed(question: string, earlier: readonly string[]): string | undefined {
+  const bare = (text = "") => text.replace(/[?.! ]{1,9}$/, "");
+  if (
+    /^(?:so |and )?(?:what(?: is|['’]?s) the difference|how (?:are they different|do they differ)|which (?:one )?(?:is better|should i use))$/i.test(
+      bare(question),
+    )
+  ) {
+    const names = [...new Set(earlier.slice(-2).flatMap(askedNames))].slice(-2);
+    return names.length === 2 ? `What is the difference between ${names.join(" and ")}` : earlier.at(-1);
+  }
+  const other =
+    /^(?:(?:and )?(?:what|how) about|and) (?!wh[aeoy]|how|then)((?:an? |the )?\S{1,30}(?: \S{1,30})?)$/i.exec(
+      bare(question),
+    )?.[1];
+  if (other === undefined || refersBack(other) || subjectTerms(other).length === 0) return undefined;
+  const start =
+    /^(.{0,80}\b(?:is|are|was|were|of|what['’]?s)) (?:(?:an?|the) \S{1,30} )?(?:an? |the )?\S{1,30}$/i.exec(
+      bare(earlier.at(-1)),
+    )?.[1];
+  return start && !/^why/i.test(start) ? `${start} ${other}` : undefined;
+}
+
 const partsMax = 3;
 const nextQuestion =
   /(?:\? (?:and |also,? )?|,? and (?:also )?)(?=(?:what|how|why|when|where|which|who) \S{1,30} \S)/i;

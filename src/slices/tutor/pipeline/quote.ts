@@ -8,7 +8,7 @@ import { searchTerms } from "#slices/search/api.ts";
 import { type CitationDraft, checkedCitations, hasQuote } from "./citations.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf, lettersOnly } from "./excerpts.ts";
-import { missingName } from "./gate.ts";
+import { closeness, missingName } from "./gate.ts";
 import { blockQuote, type Part, partsOf } from "./parts.ts";
 import type { Choice, Outcome, Pieces } from "./pieces.ts";
 import { askedNames, asksHow, subjectTerms } from "./question.ts";
@@ -19,6 +19,8 @@ import { traced } from "./trace.ts";
 const furtherMax = 2;
 /** The share of the best score that a second quotation, a follow-up, a next place and a choice need. */
 const shareOfBest = { second: 0.93, more: 0.6, further: 0.45, choice: 0.8 };
+/** With less of the question's words, only about half of the quotations are right (tuning half of `npm run eval`). */
+const wordShareMin = 1 / 3;
 const choicesCount = 3;
 const twoLettersMax = 1_000;
 const exampleLettersMax = 600;
@@ -36,7 +38,8 @@ export async function* quote(
   // A passage that was withdrawn since it was found makes room for the next.
   for (;;) {
     const { quoted, further } = choose(ranked, evidence);
-    if (quoted.length === 0) return yield* nothingFound(evidence, tools, options);
+    if (quoted.length === 0 || (more.length === 0 && isUnrelated(quoted, evidence)))
+      return yield* nothingFound(evidence, tools, options);
     const drafts = [...quoted, ...further].map(
       (excerpt, at): CitationDraft => ({
         number: at + 1,
@@ -62,10 +65,11 @@ export async function* quote(
     const isSure =
       relevant.every(({ gate }) => gate === "answer") && !quoted.some(({ isFiller }) => isFiller);
     const outcome = evidence.isInsufficient ? "not_in_materials" : isSure ? "quoted" : "closest";
+    const isGuess = question === asked && more.length === 0 && wordShare(quoted, evidence) < wordShareMin;
     const isComplete = relevant.length > more.length;
     const choices = isSure ? meaningsOf(evidence, [...quoted, ...further]) : [];
     const paragraphs = quoted.flatMap((excerpt, at) => [
-      `${introduction(excerpt, at, outcome, evidence)} [${at + 1}]:`,
+      `${introduction(excerpt, at, { outcome, isGuess }, evidence)} [${at + 1}]:`,
       blockQuote(excerpt.parts),
     ]);
     if (!isComplete) paragraphs.push("I found nothing on the rest of your question.");
@@ -77,7 +81,7 @@ export async function* quote(
     return yield {
       verdict: {
         outcome,
-        offersInstructor: !isSure || !isComplete,
+        offersInstructor: !isSure || isGuess || !isComplete,
         ...(retrieved.relevance !== null && { relevance: retrieved.relevance }),
         // Insights show this, and an attachment is the student's own.
         ...(question !== asked && !options.attachmentText && { searchedFor: question }),
@@ -86,7 +90,26 @@ export async function* quote(
   }
 }
 
-function rank({ asked, question, retrieved }: Evidence, options: AnswerOptions): Excerpt[] {
+/** How much of the question, by the rarity of its words, is in the excerpts or their headings. */
+function wordShare(excerpts: readonly Excerpt[], { question, retrieved: { idf } }: Evidence): number {
+  const found = excerpts.flatMap(({ passage, parts }) => [
+    ...searchTerms(`${passage.title} ${passage.heading}`),
+    ...parts.flatMap(({ terms }) => terms),
+  ]);
+  const weigh = (terms: readonly string[]) => terms.reduce((sum, term) => sum + (idf.get(term) ?? 1), 0);
+  const asked = subjectTerms(question);
+  return weigh(asked.filter((term) => found.includes(term))) / (weigh(asked) || 1);
+}
+
+/** Someone who asks what a term means isn't helped by a distant passage without it. */
+function isUnrelated(excerpts: readonly Excerpt[], evidence: Evidence): boolean {
+  const { question, retrieved } = evidence;
+  const isDistant = closeness(retrieved) < (retrieved.gate?.answer ?? 0);
+  return isDistant && askedNames(question).length > 0 && wordShare(excerpts, evidence) === 0;
+}
+
+function rank(evidence: Evidence, options: AnswerOptions): Excerpt[] {
+  const { asked, question, retrieved } = evidence;
   const { materialId, selectedText, history = [] } = options;
   const wantsMore = subjectTerms(asked).length === 0;
   const seen = selectedText || (wantsMore ? history.map(({ answer }) => answer).join("\n") : "");
@@ -100,7 +123,8 @@ function rank({ asked, question, retrieved }: Evidence, options: AnswerOptions):
   // Saying that there is no more is better than drifting off the topic.
   const best = retrieved.passages[0]?.score ?? 0;
   const more = excerpts.filter(
-    ({ passage, isFiller }) => !isFiller && passage.score >= shareOfBest.more * best,
+    (each) =>
+      !each.isFiller && each.passage.score >= shareOfBest.more * best && wordShare([each], evidence) > 0,
   );
   const examples = more.filter(({ parts }) =>
     parts.some(({ kind, text }) => kind === "code" || /\d|\bex(?:ample)?\b/i.test(text)),
@@ -164,7 +188,12 @@ function exampleFor([best]: readonly Excerpt[], others: readonly Excerpt[]): Exc
     .find(({ parts }) => parts.length > 0);
 }
 
-function introduction({ passage, parts }: Excerpt, at: number, outcome: Outcome, evidence: Evidence): string {
+function introduction(
+  { passage, parts }: Excerpt,
+  at: number,
+  { outcome, isGuess }: { readonly outcome: Outcome; readonly isGuess: boolean },
+  evidence: Evidence,
+): string {
   if (at > 0) return parts[0]?.kind === "code" ? "An example" : "The course also says";
   if (outcome === "not_in_materials") return "The materials don't say. This is the closest I found";
   if (outcome === "closest") {
@@ -174,13 +203,12 @@ function introduction({ passage, parts }: Excerpt, at: number, outcome: Outcome,
       : "I'm not sure the course covers this";
     return `${doubt}. This is the closest I found`;
   }
-  return passage.kind === courseAnswerKind
-    ? "Your instructor answered a similar question"
-    : "This is what the course says";
+  if (passage.kind === courseAnswerKind) return "Your instructor answered a similar question";
+  return isGuess ? "This may be what you're looking for" : "This is what the course says";
 }
 
 /** The start of an excerpt as it's stored. Lists and tables are stored in another form than they are shown. */
-function highlightOf({ passage, parts }: Excerpt): string {
+export function highlightOf({ passage, parts }: Pick<Excerpt, "passage" | "parts">): string {
   const starts = parts
     .map((_, at) => parts.slice(0, parts.length - at))
     .filter((start) => start.length === 1 || start.at(-1)?.kind !== "code");
