@@ -65,21 +65,23 @@ export function ContentsModule(props: ContentsModuleProps) {
       },
     };
   }
+  const publishButton = mayTeach && drafts.length > 1 && (
+    <Button look={module === null ? "primary" : "quiet"} isPending={publish.isPending} onPress={publishAll}>
+      {text("materials.publishAll", { count: drafts.length })}
+    </Button>
+  );
   return (
     <section
       className="contents-module"
       aria-label={module?.title ?? text("materials.list")}
       {...dropBefore(null)}
     >
+      {module === null && publishButton && <div className="row">{publishButton}</div>}
       {module !== null && (
         <div className="row">
           <Heading className="contents-module-title grow">{module.title}</Heading>
           {module.state === "draft" && <Badge tone="warm">{text("materials.draft")}</Badge>}
-          {mayTeach && drafts.length > 1 && (
-            <Button look="quiet" isPending={publish.isPending} onPress={publishAll}>
-              {text("materials.publishAll", { count: drafts.length })}
-            </Button>
-          )}
+          {publishButton}
           {mayTeach && <OutlineActions outline={outline} module={module} />}
         </div>
       )}
