@@ -240,7 +240,7 @@ export function DownloadLink({ getUrl, fileName }: DownloadLinkProps) {
   return (
     <button
       type="button"
-      className="button"
+      className="button reader-download"
       data-look="quiet"
       onClick={() =>
         void getUrl().then(

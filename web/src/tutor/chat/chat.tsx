@@ -50,7 +50,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   useLayoutEffect(() => {
     const turn = log.current?.querySelector<HTMLElement>(".chat-turn:last-of-type");
     log.current?.scrollTo({ top: (turn?.offsetTop ?? 0) - earlierTurnPx });
-  }, [last?.key]);
+  }, [last?.key, turns.length]);
 
   function askFromLog(question: Question) {
     session.ask(question, about);
