@@ -133,6 +133,19 @@ test("short follow-ups are completed from the questions before them", async () =
   assert.equal((await next("example pls", "What is a stack?")).citations[0]?.sourceId, "Stacks");
 });
 
+test("he and she refer to the last question, and an attachment isn't said to be checked", async () => {
+  const question = "Who was Bauer?";
+  const { text, verdict } = await ask(question);
+  const next = await ask("Was he linear?", {}, { history: [{ question, answer: text, verdict }] });
+  assert.match(next.verdict?.searchedFor ?? "", /Bauer/);
+  const attached = await ask(
+    "Is my stack right?",
+    {},
+    { attachmentText: "A stack overflows without memory" },
+  );
+  assert.match(attached.text, /^I can't check your file/);
+});
+
 test("a why question gets the reason", async () => {
   assert.match((await ask("Why do keys collide?")).text, /because/);
 });
@@ -148,6 +161,7 @@ test("a quotation with few of the question's words is offered as a guess", async
   const { text, verdict } = await ask("Who sells cheap wooden stacks?", near);
   assert.match(text, /^This may be/);
   assert(verdict?.offersInstructor);
+  assert.match((await ask("What is a memory stack?", near)).text, /didn't find "memory stack"/);
   assert.match((await ask("What is a splay queue?", near)).text, /didn't find "splay queue"/);
 });
 

@@ -64,6 +64,7 @@ async function searchInContext(asked: string, tools: Tools, options: AnswerOptio
   if (whole !== undefined) return search(whole);
   if (own.length > followUpTermsMax || !refersBack(asked)) return search(asked);
   const together = await search(`${asked} (${askedNames(context).join(", ") || context})`);
+  if (/\b(?:he|she|his|her)\b/i.test(asked)) return together;
   // "Is it raining?" only looks like a follow-up. A real one has its own words in the passages on the topic.
   const topic = subjectTerms(context);
   const best = together.retrieved.passages

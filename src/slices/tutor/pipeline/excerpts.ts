@@ -54,6 +54,8 @@ const proseLettersMax = 560;
 /** Lists, tables and code up to this size are shown whole. */
 const blockLettersMax = 750;
 const blurbLettersMax = 100;
+/** More terms come from a pasted text or a file, and no passage has them all. */
+const questionTermsMax = 20;
 
 const givesReason = /\b(?:because|due to|caused by)\b/i;
 /** More words in bold are only emphasis. */
@@ -131,7 +133,8 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
   const [wantsNumber, wantsCode] = [asksNumber(question), asksHow(question)];
   const compared = names.length > 1 ? names.flatMap(searchTerms) : null;
   // A student who lacks the course's words needs the place that teaches them.
-  const lacking = 1 - share([...headingTerms, ...parts.flatMap(({ terms }) => terms)]);
+  const lacking =
+    idf.size > questionTermsMax ? 0 : 1 - share([...headingTerms, ...parts.flatMap(({ terms }) => terms)]);
   return parts.map((part, at) => {
     const nearby = parts.slice(Math.max(0, at - 1), at + 2).flatMap(({ terms }) => terms);
     const ownPairs = pairsOf(part.terms);

@@ -24,12 +24,13 @@ export function gate(retrieved: Retrieved, question: string): Gate {
   // What a course says only once is far from most of its passages. But one of them has all the words.
   const isMentioned = retrieved.coverage >= allWords;
   const nearest = Math.max(...retrieved.passages.map(({ cosine }) => cosine ?? 0));
-  if (score >= limits.answer) return missingName(question, retrieved) === undefined ? "answer" : "closest";
+  const ifNamed = () => (missingName(question, retrieved) === undefined ? "answer" : "closest");
+  if (score >= limits.answer) return ifNamed();
   const isKnown = () =>
     nearest >= limits.answer || /^who (?:is|was) /i.test(question) || isDefined(question, retrieved);
   // Numbers alone are in any course.
   if (isMentioned && subjectTerms(question).some((term) => /\D/.test(term)))
-    return isKnown() ? "answer" : "closest";
+    return isKnown() ? ifNamed() : "closest";
   return score >= limits.closest ? "closest" : "off_topic";
 }
 
@@ -41,11 +42,17 @@ function isDefined(question: string, { passages }: Retrieved): boolean {
   );
 }
 
-/** The term that "What is a …?" asks about, if none of the best passages has all its words. */
+/** The term that "What is a …?" asks about, if none of the best passages has it. */
 export function missingName(question: string, { passages }: Retrieved): string | undefined {
-  const isFound = (name: string) =>
-    passages.some(({ title, heading, text }) =>
-      new Set(searchTerms(name)).isSubsetOf(new Set(searchTerms(`${title} ${heading} ${text}`))),
-    );
-  return askedNames(question).find((name) => !isFound(name));
+  // "Dark matter" is one term, so its words must be together. Those of "the largest planet" needn't be.
+  const isCompound = /^what(?: is| are|['’]?s) (?:an? )?(?!the |an? )\p{L}{1,30} \p{L}{1,30}\W{0,3}$/iu.test(
+    question,
+  );
+  const isFound = (wanted: readonly string[]) =>
+    passages.some(({ title, heading, text }) => {
+      const terms = searchTerms(`${title} ${heading} ${text}`);
+      const spans = isCompound ? terms.map((_, at) => terms.slice(at, at + wanted.length + 1)) : [terms];
+      return spans.some((span) => wanted.every((term) => span.includes(term)));
+    });
+  return askedNames(question).find((name) => !isFound(searchTerms(name)));
 }

@@ -72,6 +72,8 @@ export async function* quote(
       `${introduction(excerpt, at, { outcome, isGuess }, evidence)} [${at + 1}]:`,
       blockQuote(excerpt.parts),
     ]);
+    if (options.attachmentText && question !== asked)
+      paragraphs.unshift("I can't check your file, but I looked for its topic in the course.");
     if (!isComplete) paragraphs.push("I found nothing on the rest of your question.");
     if (!isSure && retrieved.isIndexing) paragraphs.push(stillReading);
     if (choices.length > 0) paragraphs.push("This comes up in several places. Which one do you mean?");
@@ -101,6 +103,13 @@ function wordShare(excerpts: readonly Excerpt[], { question, retrieved: { idf } 
   return weigh(asked.filter((term) => found.includes(term))) / (weigh(asked) || 1);
 }
 
+/** A text names its topic once, and goes on without the name. */
+function continuesTopic(excerpt: Excerpt, evidence: Evidence): boolean {
+  const all = partsOf(excerpt.passage.markdown);
+  const start = all.findIndex(({ text }) => text === excerpt.parts[0]?.text);
+  return wordShare([excerpt, { ...excerpt, parts: all.slice(0, start + 1) }], evidence) > 0;
+}
+
 /** Someone who asks what a term means isn't helped by a distant passage without it. */
 function isUnrelated(excerpts: readonly Excerpt[], evidence: Evidence): boolean {
   const { question, retrieved } = evidence;
@@ -124,7 +133,7 @@ function rank(evidence: Evidence, options: AnswerOptions): Excerpt[] {
   const best = retrieved.passages[0]?.score ?? 0;
   const more = excerpts.filter(
     (each) =>
-      !each.isFiller && each.passage.score >= shareOfBest.more * best && wordShare([each], evidence) > 0,
+      !each.isFiller && each.passage.score >= shareOfBest.more * best && continuesTopic(each, evidence),
   );
   const examples = more.filter(({ parts }) =>
     parts.some(({ kind, text }) => kind === "code" || /\d|\bex(?:ample)?\b/i.test(text)),

@@ -199,6 +199,7 @@ test("graded work is recognized, and concepts are still explained", async () => 
     task,
     "How do I do lab 3?",
     "Do my homework",
+    "How do I start the loops exercise?",
     "I need code to count the vowels of a string",
     "How do I count the vowels in a string?",
   ])
