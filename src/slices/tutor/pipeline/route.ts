@@ -64,7 +64,7 @@ const struggling = anyOf(
   "i hate (?:myself|my life)|(?:no ?one|no.?body) (?:cares about|likes|loves) me|everything (?:is|feels) (?:hopeless|pointless|too much)",
   `(?:i|im|ive) ${someWords(2)}(?:have|having|had) (?:an? )?(?:panic attacks?|anxiety|depression|(?:mental|nervous) breakdown)`,
   "(?:im|i am) too (?:stupid|dumb)|i (?:want to|feel like) (?:drop(?:ping)? out$|cry(?:ing)?|giv(?:e|ing) up)",
-  `${iAm}(?:stupid|dumb|useless|an idiot|scared|exhausted|freaking out|not (?:smart|good) enough)(?:$| and| for this| about| of failing)|i give up$`,
+  `${iAm}(?:stupid|dumb|useless|an idiot|scared|exhausted|freaking out|not (?:smart|good) enough)(?:$| and| for this| about| of failing)|(?:i|im) giv(?:e|ing) up$`,
   `(?:im|i am|ill|i will|i might) ${someWords(3)}fail(?:$| ${thisCourse}| (?:the|this|my) ${work}| everything)`,
   "my (?:mom|mum|mother|dad|father|grand\\w{2,6}|brother|sister|aunt|uncle|(?:best )?friend|partner|dog|cat) (?:just |has )?(?:died|passed away|is dying)",
   "i need (?:someone to talk to|to talk to someone)",
@@ -89,7 +89,7 @@ const schoolTopics: readonly (readonly [SchoolTopic, RegExp])[] = [
   [
     "submitting",
     anyOf(
-      `(?:how|where) (?:(?:do|can|should) (?:i|we)|to) (?:(?:re)?submit|upload|hand in|turn in)(?:$| it$| ${someWords(3)}${work})|can i resubmit`,
+      `(?:how|where) (?:(?:do|can|should) (?:i|we)|to) (?:(?:re)?submit|upload|(?:hand|turn) in)(?:$| it$| ${someWords(3)}${work})|can i resubmit`,
       `how (?:many (?:points|marks)|much) is ${someWords(3)}${work} worth|how many (?:points|marks) is (?:it|this|that)(?: worth)?$`,
     ),
   ],
