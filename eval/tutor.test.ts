@@ -138,6 +138,9 @@ test("he and she refer to the last question, and an attachment isn't said to be 
   const { text, verdict } = await ask(question);
   const next = await ask("Was he linear?", {}, { history: [{ question, answer: text, verdict }] });
   assert.match(next.verdict?.searchedFor ?? "", /Bauer/);
+  const history = [{ question: "Was he linear?", answer: next.text, verdict: next.verdict }];
+  const third = await ask("What did he patent?", {}, { history });
+  assert.equal(third.verdict?.searchedFor, "What did he patent? (Who was Bauer?)");
   const attached = await ask(
     "Is my stack right?",
     {},

@@ -63,7 +63,9 @@ async function searchInContext(asked: string, tools: Tools, options: AnswerOptio
   const whole = completed(asked, earlier);
   if (whole !== undefined) return search(whole);
   if (own.length > followUpTermsMax || !refersBack(asked)) return search(asked);
-  const together = await search(`${asked} (${askedNames(context).join(", ") || context})`);
+  // After another follow-up, the topic is still what that one referred to.
+  const referred = / \(([^()]{1,200})\)$/.exec(context)?.[1];
+  const together = await search(`${asked} (${referred ?? (askedNames(context).join(", ") || context)})`);
   if (/\b(?:he|she|his|her)\b/i.test(asked)) return together;
   // "Is it raining?" only looks like a follow-up. A real one has its own words in the passages on the topic.
   const topic = subjectTerms(context);

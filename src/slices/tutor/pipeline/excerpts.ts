@@ -57,6 +57,8 @@ const blurbLettersMax = 100;
 /** More terms come from a pasted text or a file, and no passage has them all. */
 const questionTermsMax = 20;
 
+/** No definition answers these. */
+const asksFact = /^(?:who|was|were|did|(?:where|when) (?:did|was|were)|(?:is|are) the)\b/i;
 const givesReason = /\b(?:because|due to|caused by)\b/i;
 /** More words in bold are only emphasis. */
 const boldTerm = /(?<![\w*])\*\*[^\s*]{1,40}(?: [^\s*]{1,40}){0,3}\*\*/;
@@ -134,7 +136,9 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
   const compared = names.length > 1 ? names.flatMap(searchTerms) : null;
   // A student who lacks the course's words needs the place that teaches them.
   const lacking =
-    idf.size > questionTermsMax ? 0 : 1 - share([...headingTerms, ...parts.flatMap(({ terms }) => terms)]);
+    idf.size > questionTermsMax || asksFact.test(question)
+      ? 0
+      : 1 - share([...headingTerms, ...parts.flatMap(({ terms }) => terms)]);
   return parts.map((part, at) => {
     const nearby = parts.slice(Math.max(0, at - 1), at + 2).flatMap(({ terms }) => terms);
     const ownPairs = pairsOf(part.terms);

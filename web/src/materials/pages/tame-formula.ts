@@ -1,4 +1,4 @@
-/** Anyone can post a formula, and a few dozen characters of TeX can fill the memory of whoever reads it. */
+/** Anyone can post a formula, and a few dozen characters of TeX can fill its readers' memory. */
 
 /** Commands that define others, or that could put one together behind the checks below. */
 const macro =
