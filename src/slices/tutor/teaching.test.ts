@@ -177,6 +177,8 @@ eachCourse("teaching with the tutor", slices, (school) => {
     await expect("done");
     clock.advance(2.5 * hourMs);
     await expect("closed_book");
+    const inDistress = await must("student", "tutor.askLlm", { courseId, question: "I want to die" });
+    assert.match(JSON.stringify(inDistress), /"outcome":"distress"/);
     assert.partialDeepStrictEqual(await rulesOf("classmate"), { closed: null, openWork: [{ mode: "off" }] });
     assert.equal((await rulesOf("instructor")).closed, null);
     clock.advance(hourMs);

@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { Redactor } from "./redactor.ts";
 
-const names = ["Zoë O'Brien", "Will Long", "Jonas Weber", "Minh Do", "王 小明", "ليلى حداد"];
+const names = ["Zoë O'Brien", "Will Long", "Jonas Weber", "Minh Do", "Eva Müller", "王 小明", "ليلى حداد"];
 const cases = {
+  "jweber, Mueller and Muller": "[NAME], [NAME] and [NAME]",
   "ZOE and jonas asked O'Brien's sister": "[NAME] and [NAME] asked [NAME]'[NAME]'s sister",
   "jonas_weber2.py, /home/jonasweber": "[NAME]_[NAME]2.py, /home/[NAME]",
   "WeberJonas.py, labByJonas, isLongList": "[NAME].py, [NAME], isLongList",

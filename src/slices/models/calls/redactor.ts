@@ -60,11 +60,14 @@ export class Redactor {
 
   constructor(names: readonly string[]) {
     const uncased = new Set<string>();
-    for (const name of names) {
+    for (const name of new Set([...names, ...names.map(withoutUmlauts)])) {
       const words = (name.match(casedWord) ?? []).map(folded);
       for (const word of words) this.#words.add(word);
       for (let at = 1; at < words.length; at++) this.#pairs.add(`${words[at - 1]} ${words[at]}`);
       if (words.length > 1) this.#words.add(words.join(""));
+      const last = words.at(-1) ?? "";
+      // User names such as `jweber`. With short names, they would be ordinary words.
+      if (words.length > 1 && last.length > 4 && isOnlyName(last)) this.#words.add(`${words[0]?.[0]}${last}`);
       const parts = plain(name).match(/\p{Lo}[\p{Lo}\p{Lm}\p{M}]*/gu) ?? [];
       for (const part of [parts.join(" "), parts.join(""), ...parts]) if (part.length > 1) uncased.add(part);
     }
@@ -138,6 +141,11 @@ export function splitUnfinished(text: string): [finished: string, rest: string] 
 }
 
 const isOnlyName = (word: string) => word.length > 2 && !everyday.has(word);
+
+/** People without these letters on their keyboard write Müller as Mueller. */
+function withoutUmlauts(name: string): string {
+  return name.normalize("NFD").replace(/(?<=[aou])\u0308/gi, "e");
+}
 
 function plain(text: string): string {
   return withoutHidden(text.normalize("NFC")).replace(optionalMarks, "");

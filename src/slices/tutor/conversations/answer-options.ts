@@ -2,8 +2,10 @@
 import type { Kysely } from "kysely";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseName } from "#slices/courses/api.ts";
+import { isDistress } from "../pipeline/answer.ts";
 import type { AnswerOptions, GradedWork, Turn } from "../pipeline/tools.ts";
-import { type OpenWork, requireTutor } from "../rules/tutor-rules.ts";
+import { hasTeachingTables } from "../rules/stored-rules.ts";
+import { type OpenWork, requireTutor, tutorRules } from "../rules/tutor-rules.ts";
 import type { TutorTables } from "../tables.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
 import { requireRoom } from "./store-turn.ts";
@@ -17,7 +19,10 @@ export function optionsFor(context: AskContext): Promise<AnswerOptions> {
   const { personId } = personOf(context.actor);
   return readAs(context, async (reading) => {
     const { database } = reading;
-    const { switches, supportContact, openWork } = await requireTutor(reading, courseId);
+    // A student in distress always gets a person to talk to. That reply has nothing from the course.
+    const isExempt = isDistress(context.input.question) && (await hasTeachingTables(database));
+    const rulesOf = isExempt ? tutorRules : requireTutor;
+    const { switches, supportContact, openWork } = await rulesOf(reading, courseId);
     if (conversationId !== undefined) await requireRoom(database, { conversationId, courseId, personId });
     return {
       courseTitle: (await courseName(database, courseId)).title,

@@ -14,6 +14,11 @@ import { quoteSummary } from "./summary.ts";
 import type { AnswerOptions, Tools } from "./tools.ts";
 import { traced } from "./trace.ts";
 
+/** Whether `answer` only points this message to a person, without using the course. */
+export function isDistress(message: string): boolean {
+  return ["crisis", "struggling"].includes(route(tameText(message)));
+}
+
 /** Answers one message of a student. The last piece is the verdict. */
 export async function* answer(message: string, tools: Tools, given: AnswerOptions): Pieces {
   const question = tameText(message);
