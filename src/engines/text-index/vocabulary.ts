@@ -29,13 +29,11 @@ export function createVocabulary(database: DatabaseSync) {
   let countedAt = -1;
 
   const between = (first: string, last: string) =>
-    counted
-      .all(first, last)
-      .map(({ term, uses }) => ({
-        term: String(term),
-        uses: Number(uses),
-        letters: lettersOf(String(term)),
-      }));
+    counted.all(first, last).map(({ term, uses }) => ({
+      term: String(term),
+      uses: Number(uses),
+      letters: lettersOf(String(term)),
+    }));
 
   function beginningWith(initial: string) {
     const id = Number(newest.get()?.id);

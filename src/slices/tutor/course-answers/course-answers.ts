@@ -29,7 +29,14 @@ export const CourseAnswer = z
 
 export function courseAnswerOf(row: CourseAnswersTable): z.output<typeof CourseAnswer> {
   const { id, question, answer, version } = row;
-  return { courseAnswerId: id, courseId: row.course_id, question, answer, version, updatedAt: row.updated_at };
+  return {
+    courseAnswerId: id,
+    courseId: row.course_id,
+    question,
+    answer,
+    version,
+    updatedAt: row.updated_at,
+  };
 }
 
 export const answerRows = courseRow<TutorTables>()({

@@ -5,7 +5,7 @@ import { isOpen } from "../../courses/course-context.ts";
 import { useMe } from "../../frame/me.ts";
 import { Button } from "../../ui/button.tsx";
 import { labelOf } from "../../ui/text.ts";
-import { showPanel, useIsTutorTab } from "./dock.tsx";
+import { showPanel, useIsTutorTab } from "./opening.ts";
 import "./ask-button.css";
 
 const selectionLengthMax = 2_000;

@@ -10,7 +10,7 @@ import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { Composer } from "./composer.tsx";
-import { type Opening, showPanel } from "./dock.tsx";
+import { type Opening, showPanel } from "./opening.ts";
 import { type About, isNotFound, type Question, useChatSession } from "./session.ts";
 import { shownTurns } from "./shown-turns.ts";
 import { TurnView } from "./turn.tsx";

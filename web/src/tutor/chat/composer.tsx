@@ -9,7 +9,7 @@ import { IconButton } from "../../ui/button.tsx";
 import { useKeptState } from "../../ui/forms/draft.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { useText } from "../../ui/text.ts";
-import type { Opening } from "./dock.tsx";
+import type { Opening } from "./opening.ts";
 import type { Question } from "./session.ts";
 
 const questionLengthMax = 8_000;

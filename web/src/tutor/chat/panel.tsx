@@ -7,8 +7,8 @@ import { IconButton } from "../../ui/button.tsx";
 import { useMedia } from "../../ui/media.ts";
 import { useText } from "../../ui/text.ts";
 import { Chat, roomForPanel } from "./chat.tsx";
-import { type Opening, showPanel } from "./dock.tsx";
 import { Conversations } from "./list-conversations.tsx";
+import { type Opening, showPanel } from "./opening.ts";
 import { useChatSession } from "./session.ts";
 
 export function Panel({ opening }: { readonly opening: Opening }) {

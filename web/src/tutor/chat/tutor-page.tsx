@@ -8,8 +8,8 @@ import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { TutorNav } from "../tutor-nav.tsx";
 import { Chat } from "./chat.tsx";
-import { showPanel } from "./dock.tsx";
 import { Conversations } from "./list-conversations.tsx";
+import { showPanel } from "./opening.ts";
 import { useChatSession } from "./session.ts";
 
 export function TutorPage() {
