@@ -1,6 +1,7 @@
 /**
  * Follows README.md and the pages of docs/operate to the letter: runs each command in order on fresh machines, and
  * compares what it prints. New commands are included automatically. Needs Linux with systemd, and root.
+ * The full run also needs nginx and curl.
  */
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
@@ -22,6 +23,8 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     return;
   }
   assert.equal(missing, null);
+  for (const needed of isSample ? [] : ["nginx", "curl"])
+    assert.equal(spawnSync(needed, ["-V"]).status, 0, `Install ${needed} first.`);
   const folder = mkdtempSync(join(tmpdir(), "lyceum-documents-"));
   try {
     const words = [...apart, process.execPath, reader, folder, isSample ? "sample" : "all"];

@@ -1,10 +1,12 @@
 /** The pages for a school on one machine, followed in the program's folder as README.md describes. */
+import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { samplePdf } from "#engines/inspector/sample-pdfs.ts";
+import { check, checkMentioned, done } from "./checks.ts";
 import { follow, type Note } from "./follow.ts";
 import type { Machine } from "./machine.ts";
-import { programOf } from "./page.ts";
+import { blockOf, blocksOf } from "./page.ts";
 import { openTerminal, program, setUpSchool, typedPassword, writeCertificate } from "./preparations.ts";
 import type { Shell } from "./shell.ts";
 
@@ -19,11 +21,40 @@ export async function readOnOneMachine(machine: Machine): Promise<string[]> {
     await shell.run("export LYCEUM_PROFILE=rowan");
     faults.push(...(await follow(`docs/operate/${page}.md`, shell)));
   }
+  faults.push(...(await readSentences(await openTerminal(machine))));
   await server.interrupt();
   const mail = await openTerminal(machine);
   faults.push(...(await follow("docs/operate/mail.md", mail)));
   await mail.interrupt();
-  faults.push(...(await readBackup(machine)));
+  faults.push(...(await readTutor(machine)), ...(await readBackup(machine)));
+  return faults;
+}
+
+/** Commands that the pages only mention, and what they must print. */
+const mentioned = {
+  backup: { "lyceum system check-files": /checked/i },
+  cli: {
+    "npx lyceum --help": /assignments/,
+    "npx lyceum assignments --help": /create-assignment/,
+    "lyceum use": /^\* rowan/m,
+    "lyceum completion bash": /complete /,
+  },
+  search: {
+    "lyceum search get-index-state": /feed position/,
+    "lyceum cluster get-cluster": /laptop .* http:\S+:8080 +\S+:50051 +\d+\.\d+\.\d+/,
+    "lyceum search rebuild-index": /\S/,
+  },
+  settings: { "npx lyceum config": /^http-port +8080 +default$/m },
+};
+
+async function readSentences(shell: Shell): Promise<string[]> {
+  await shell.run("export LYCEUM_PROFILE=rowan");
+  const faults = await check("docs/operate/processes.md", {
+    "a sample of the benchmark runs": async () =>
+      assert.match(await done(shell, "npm run bench -- processes --sample"), /home.*course/s),
+  });
+  for (const [page, commands] of Object.entries(mentioned))
+    faults.push(...(await checkMentioned(`docs/operate/${page}.md`, shell, commands)));
   return faults;
 }
 
@@ -67,7 +98,7 @@ async function readCli(machine: Machine, shell: Shell): Promise<string[]> {
     },
   ];
   const faults = await follow("docs/operate/cli.md", shell, notes);
-  writeFileSync(path("submit.mjs"), programOf("docs/operate/cli.md", "import { readFileSync }"));
+  writeFileSync(path("submit.mjs"), blockOf("docs/operate/cli.md", "js"));
   const { status, said } = await shell.run("node submit.mjs");
   return status === 0 && said.trim() !== "" ? faults : [...faults, `cli.md: submit.mjs: ${said}`];
 }
@@ -84,6 +115,32 @@ async function writeLevels(shell: Shell, file: string): Promise<void> {
     note: "Which stick?",
   }));
   writeFileSync(file, JSON.stringify({ levels }));
+}
+
+/** The demo school with a tutoring server, each with the page's environment. */
+function readTutor(machine: Machine): Promise<string[]> {
+  const page = "docs/operate/tutor.md";
+  return check(page, {
+    async "the school asks its tutoring server over TLS"() {
+      const [tutor, school] = [await openTerminal(machine), await openTerminal(machine)];
+      const token = (await done(tutor, "openssl rand -hex 32")).trim();
+      const [ofTutor, ofSchool] = blocksOf(page, "ini").map((text) =>
+        text.replace(/<.*>/, token).replaceAll("\n", " "),
+      );
+      await done(tutor, "mkdir /etc/lyceum && echo 10.0.0.2 tutor.school.example >> /etc/hosts");
+      await writeCertificate(tutor, "/etc/lyceum", ["tutor.school.example"]);
+      const find = "lyceum models find-servers --profile rowan";
+      // Both are on one machine here, so the school gives up its gRPC port.
+      await school.serve(`${ofSchool} NODE_EXTRA_CA_CERTS=/etc/lyceum/cert.pem LYCEUM_GRPC_PORT=0 npm start`);
+      try {
+        await tutor.serve(`${ofTutor} lyceum serve --roles tutor`);
+        await done(school, find).finally(() => tutor.interrupt());
+        assert.match((await school.run(find)).said, /tutoring server can't be reached/);
+      } finally {
+        await school.interrupt();
+      }
+    },
+  });
 }
 
 /** A new school. Its copy runs on the same machine, so the school is stopped first. */

@@ -9,10 +9,11 @@ export function operatingPages(): readonly string[] {
   return files.filter((file) => file.endsWith(".md")).map((file) => `docs/operate/${file}`);
 }
 
+export const textOf = (page: string) => readFileSync(join(repository, page), "utf8");
+
 /** A command can have several lines. */
 export function commandsOf(page: string): readonly string[] {
-  const blocks = readFileSync(join(repository, page), "utf8").matchAll(/^```sh\n(.*?)^```$/gms);
-  return [...blocks].flatMap(([, text = ""]) =>
+  return blocksOf(page, "sh").flatMap((text) =>
     text
       .split(/(?<!\\)\n/)
       .map((line) => line.trim())
@@ -20,10 +21,15 @@ export function commandsOf(page: string): readonly string[] {
   );
 }
 
-/** The JavaScript program on the page that starts with these words. */
-export function programOf(page: string, beginning: string): string {
-  const blocks = readFileSync(join(repository, page), "utf8").matchAll(/^```js\n(.*?)^```$/gms);
-  const found = [...blocks].map(([, text = ""]) => text).find((text) => text.startsWith(beginning));
-  if (found === undefined) throw new Error(`${page} has no program that begins with ${beginning}`);
-  return found;
+/** The page's only block in this language. */
+export function blockOf(page: string, language: string): string {
+  const [block, ...others] = blocksOf(page, language);
+  if (block === undefined || others.length > 0)
+    throw new Error(`${page} must have one block of ${language}.`);
+  return block;
+}
+
+export function blocksOf(page: string, language: string): readonly string[] {
+  const blocks = [...textOf(page).matchAll(/^```(\w+)\n(.*?)^```$/gms)];
+  return blocks.flatMap(([, name, text = ""]) => (name === language ? [text] : []));
 }

@@ -7,7 +7,7 @@ import type { Shell } from "./shell.ts";
 
 /** The program's folder for a new reader. */
 export const program = "/home/reader/lyceum";
-const password = "seven quiet otters";
+export const password = "seven quiet otters";
 export const typedPassword = `${password}\n`;
 
 /** Sets the password of the demo school, because `npm start` would create a random one. */
@@ -43,9 +43,10 @@ export async function writeCertificate(
   shell: Shell,
   folder: string,
   names: readonly string[],
+  days = 90,
 ): Promise<void> {
   const { status, said } = await shell.run(
-    `openssl req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days 90 -subj /CN=${names[0]} \
+    `openssl req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days ${days} -subj /CN=${names[0]} \
       -addext subjectAltName=${names.map((name) => `DNS:${name}`).join(",")} -keyout ${folder}/key.pem -out ${folder}/cert.pem`,
   );
   if (status !== 0) throw new Error(`There is no certificate: ${said}`);

@@ -1,38 +1,35 @@
 /** cluster.md, on three machines with the page's certificate and unit file, under systemd. */
-import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "#base/assert.ts";
+import { readBehindNginx } from "./behind-nginx.ts";
+import { done, until, untilWell } from "./checks.ts";
+import { certifiedNames, type Node, readDayByDay, readRemoving, readUpdate } from "./day-by-day.ts";
 import { follow } from "./follow.ts";
 import { type Machine, startMachine } from "./machine.ts";
-import { commandsOf } from "./page.ts";
-import { openTerminal, setUpSchool, typedPassword, unpackProgram, writeCertificate } from "./preparations.ts";
+import { commandsOf, repository } from "./page.ts";
+import {
+  openTerminal,
+  program,
+  setUpSchool,
+  typedPassword,
+  unpackProgram,
+  writeCertificate,
+} from "./preparations.ts";
 import type { Shell } from "./shell.ts";
 
 const page = "docs/operate/cluster.md";
-const patienceMs = 300_000;
 const names = ["a", "b", "c"] as const;
 type Name = (typeof names)[number];
 const hosts = names.map((name, index) => `10.0.0.${index + 1} ${name}.school.example school.example\n`);
-
-interface Node {
-  readonly name: Name;
-  readonly machine: Machine;
-  readonly shell: Shell;
-}
 
 /** `laptop` has the program, to try what the page shows first. After that, it's turned off. */
 export async function readOnThreeMachines(folder: string, laptop: Machine): Promise<string[]> {
   // Does "on each machine" once, and starts the three machines as copies.
   const installed = await startMachine("installed", `${folder}/installed`);
-  const nodes: Node[] = [];
+  const nodes = new Map<Name, Node>();
   let at = await openTerminal(laptop);
   let token = "";
-  const node = (name: Name) =>
-    present(
-      nodes.find((each) => each.name === name),
-      name,
-    );
+  const node = (name: Name) => present(nodes.get(name), name);
 
   const faults = await follow(page, () => at, [
     { begins: "npm run cluster", after: ({ said }) => at.run(`kill -9 ${pidOfSecond(said)}`) },
@@ -44,7 +41,7 @@ export async function readOnThreeMachines(folder: string, laptop: Machine): Prom
         writeFileSync(installed.path("/etc/hosts"), `127.0.0.1 localhost\n${hosts.join("")}`);
         // Takes the place of a public certificate authority.
         writeFileSync(installed.path("/etc/environment"), "NODE_EXTRA_CA_CERTS=/home/reader/cert.pem\n");
-        await writeCertificate(at, "~", ["school.example", ...names.map((name) => `${name}.school.example`)]);
+        await writeCertificate(at, "~", certifiedNames);
       },
     },
     { begins: "sudo mkdir -p /opt/lyceum", after: () => unpackProgram(installed, "/opt/lyceum") },
@@ -60,7 +57,7 @@ export async function readOnThreeMachines(folder: string, laptop: Machine): Prom
           const machine = await startMachine(name, `${folder}/${name}`, installed.layers);
           const shell = await machine.login();
           await shell.run(alias);
-          nodes.push({ name, machine, shell });
+          nodes.set(name, { machine, shell });
         }
         at = node("a").shell;
       },
@@ -91,8 +88,14 @@ export async function readOnThreeMachines(folder: string, laptop: Machine): Prom
       },
     },
   ]);
-  if (faults.length > 0) return faults;
-  return dayByDay(nodes);
+  const cluster = { a: node("a"), b: node("b"), c: node("c") };
+  // The other pages need the cluster.
+  await untilWell(cluster.a.shell);
+  cluster.a.machine.borrow(repository, program);
+  for (const read of [readDayByDay, readUpdate, readBehindNginx, readRemoving])
+    faults.push(...(await read(cluster)));
+  for (const { machine } of nodes.values()) await machine.turnOff();
+  return faults;
 }
 
 /** The process of `node-2`, as `npm run cluster` prints it. */
@@ -114,38 +117,4 @@ async function joinThird(first: Shell, third: Shell): Promise<void> {
     .replace("https://b.", "https://c.");
   await done(third, join);
   await done(third, "sudo systemctl enable --now lyceum");
-}
-
-/** The page's table of the same name: each node reloaded and restarted, one after the other. */
-async function dayByDay(nodes: readonly Node[]): Promise<string[]> {
-  // The admin is signed in there.
-  const admin = present(nodes[0], "the first node").shell;
-  try {
-    for (const { name, shell } of nodes) {
-      await done(shell, "systemctl reload lyceum");
-      await done(shell, "systemctl restart lyceum");
-      await until(shell, "journalctl --unit=lyceum --output=cat", /"msg":"stopped"/);
-      await untilWell(admin);
-      console.log(`  ${page}: ${name} was reloaded and restarted, and stopped in good order`);
-    }
-    return [];
-  } catch (error) {
-    return [`${page}, day by day: ${error instanceof Error ? error.message : error}`];
-  }
-}
-
-const untilWell = (shell: Shell) => until(shell, "lyceum cluster status", /All is well/);
-
-/** Repeats the command until it prints this, and returns its output. */
-async function until(shell: Shell, text: string, wanted: RegExp): Promise<string> {
-  for (const end = Date.now() + patienceMs; ; await sleep(1_000)) {
-    const { said } = await shell.run(text);
-    if (wanted.test(said)) return said;
-    assert.ok(Date.now() < end, `${text} does not come to ${wanted}: ${said}`);
-  }
-}
-
-async function done(shell: Shell, text: string, typed?: string): Promise<void> {
-  const { status, said } = await shell.run(text, typed);
-  assert.equal(status, 0, `${text}: ${said}`);
 }
