@@ -14,6 +14,8 @@ const differs: readonly RegExp[] = [
   // Ids, and their endings where only those are shown.
   /\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g,
   /\b(?=[\da-f]*\d)([\da-f]{12}|[\da-f]{32})\b/g,
+  // An id in a path that a table has cut off.
+  /(?<=\/)[\da-f]{8}-[\da-f-]*…/g,
   // Times, for people and for programs.
   /\b\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d)?(\.\d+)?( UTC|Z)?/g,
   /\b1[789]\d{11}\b/g,
