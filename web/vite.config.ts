@@ -20,6 +20,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 900,
     rolldownOptions: {
+      // On a busy machine, it would warn people who are only installing.
+      checks: { bundlerTimings: false },
       input: { index: `${root}index.html`, "sign-in": `${root}sign-in.html` },
     },
   },

@@ -62,6 +62,8 @@ async function serveProxy({ machine, shell }: Node, processes: number): Promise<
   const file = machine.path("/var/lib/lyceum/lyceum.json");
   const settings: Record<string, unknown> = JSON.parse(readFileSync(file, "utf8"));
   for (const name of ["tls-cert", "tls-key", "http-port", "node-url"]) delete settings[name];
+  // Without TLS, gRPC listens on loopback, which these machines share.
+  settings["grpc-port"] = 0;
   writeFileSync(file, JSON.stringify({ ...settings, "trusted-proxies": [proxyAddress], processes }));
   await done(shell, "systemctl restart lyceum");
 }
