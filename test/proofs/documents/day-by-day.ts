@@ -103,7 +103,7 @@ function grpcExample(): string {
     });`;
 }
 
-/** Updates one node and takes it back. The new release is this one with another number. */
+/** Updates one node and undoes it. The new release is this one with another number. */
 export async function readUpdate({ a: { machine, shell } }: Nodes): Promise<string[]> {
   const update = "docs/operate/update.md";
   const faults = await follow(update, shell, [

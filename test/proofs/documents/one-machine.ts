@@ -130,7 +130,7 @@ function readTutor(machine: Machine): Promise<string[]> {
       await done(tutor, "mkdir /etc/lyceum && echo 10.0.0.2 tutor.school.example >> /etc/hosts");
       await writeCertificate(tutor, "/etc/lyceum", ["tutor.school.example"]);
       const find = "lyceum models find-servers --profile rowan";
-      // Both are on one machine here, so the school gives up its gRPC port.
+      // Both are on one machine here, so the school uses another gRPC port.
       await school.serve(`${ofSchool} NODE_EXTRA_CA_CERTS=/etc/lyceum/cert.pem LYCEUM_GRPC_PORT=0 npm start`);
       try {
         await tutor.serve(`${ofTutor} lyceum serve --roles tutor`);
