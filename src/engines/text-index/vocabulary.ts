@@ -59,14 +59,14 @@ export function createVocabulary(database: DatabaseSync) {
           Math.abs(term.length - word.length) <= slips && hasAtMost(2 * slips, own ^ letters),
       );
       const swapped = [second, first, ...others].join("");
-      const mended = new Set([
+      const corrected = new Set([
         rest,
         swapped,
         ...alphabet.flatMap((letter) => [letter + rest, letter + word]),
       ]);
       return [
         ...alike,
-        ...[...mended].flatMap((each) => (each.startsWith(first) ? [] : between(each, each))),
+        ...[...corrected].flatMap((each) => (each.startsWith(first) ? [] : between(each, each))),
       ];
     },
   };
