@@ -15,6 +15,7 @@ import { noticesSlice } from "#slices/notices/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import { progressSlice } from "#slices/progress/slice.ts";
 import { queriesSlice } from "#slices/queries/slice.ts";
+import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
 import { tutorSlice } from "#slices/tutor/slice.ts";
@@ -36,6 +37,7 @@ const owners = [
   progressSlice,
   modelsSlice,
   tutorSlice,
+  quizzesSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

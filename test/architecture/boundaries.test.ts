@@ -38,6 +38,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   models: ["identity", "courses"],
   tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models"],
   decks: ["identity", "courses", "materials", "search", "models"],
+  quizzes: ["identity", "courses", "assignments", "items"],
   access: ["identity", "courses"],
 };
 

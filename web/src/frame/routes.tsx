@@ -13,6 +13,7 @@ import { noticesRoutes } from "../notices/routes.ts";
 import { observersRoutes } from "../observers/routes.ts";
 import { progressRoutes } from "../progress/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
+import { quizzesRoutes } from "../quizzes/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { systemRoutes } from "../system/routes.ts";
 import { tutorRoutes } from "../tutor/routes.ts";
@@ -42,6 +43,7 @@ const routes = [
   ...observersRoutes,
   ...progressRoutes,
   ...queriesRoutes,
+  ...quizzesRoutes,
   ...searchRoutes,
   ...systemRoutes,
   ...tutorRoutes,

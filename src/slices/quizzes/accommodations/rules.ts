@@ -1,0 +1,113 @@
+/**
+ * When, how long and how often a student can take a quiz. Every page, list and deadline asks here, so that no one is
+ * told one time and given another.
+ */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
+import { attemptsMax } from "../quiz/settings-schema.ts";
+import type { QuizAccommodationsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+
+export const QuizRules = z
+  .object({
+    opensAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
+    closesAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
+    hasOwnDates: z.boolean().meta({ description: "Whether the dates differ from those for everyone." }),
+    timeLimitMinutes: z
+      .int()
+      .nullable()
+      .meta({ description: "`baseMinutes` × `timeFactor` + `extraMinutes`, rounded up. Null for no limit." }),
+    baseMinutes: z.int().nullable().meta({ description: "The time limit for everyone." }),
+    timeFactor: z.number(),
+    extraMinutes: z.int(),
+    attemptsMax: z.int().nullable().meta({ description: "Including extra attempts. Null for unlimited." }),
+    extraAttempts: z.int(),
+  })
+  .meta({ id: "QuizRules" });
+export type QuizRules = z.output<typeof QuizRules>;
+
+export type RuledQuiz = Pick<
+  QuizzesTable,
+  "id" | "course_id" | "opens_at" | "closes_at" | "time_limit_minutes" | "attempts_max"
+>;
+
+const minuteMs = 60_000;
+
+/**
+ * The rules for a student with these accommodations, which may include some for other quizzes. The quiz's time factor
+ * replaces the course's. Extra minutes and attempts add up. Dates only ever widen the window.
+ */
+export function rulesFor(quiz: RuledQuiz, accommodations: readonly QuizAccommodationsTable[]): QuizRules {
+  const general = accommodations.find(({ scope_id }) => scope_id === quiz.course_id);
+  const own = accommodations.find(({ scope_id }) => scope_id === quiz.id);
+  const timePercent = own?.time_percent ?? general?.time_percent ?? 100;
+  const extraMinutes = (own?.extra_minutes ?? 0) + (general?.extra_minutes ?? 0);
+  const extraAttempts = (own?.extra_attempts ?? 0) + (general?.extra_attempts ?? 0);
+  const base = quiz.time_limit_minutes;
+  const addedMinutes = (base === null ? 0 : Math.ceil((base * timePercent) / 100) - base) + extraMinutes;
+  const opensAt = quiz.opens_at === null ? null : Math.min(quiz.opens_at, own?.opens_at ?? Infinity);
+  // Extra time moves the closing date too. Otherwise an exam from 9 to 10 would cut it off.
+  const closesAt =
+    quiz.closes_at === null ? null : Math.max(quiz.closes_at + addedMinutes * minuteMs, own?.closes_at ?? 0);
+  return {
+    opensAt,
+    closesAt,
+    hasOwnDates: opensAt !== quiz.opens_at || closesAt !== quiz.closes_at,
+    timeLimitMinutes: base === null ? null : base + addedMinutes,
+    baseMinutes: base,
+    timeFactor: timePercent / 100,
+    extraMinutes,
+    attemptsMax: quiz.attempts_max === null ? null : Math.min(attemptsMax, quiz.attempts_max + extraAttempts),
+    extraAttempts,
+  };
+}
+
+const accommodationsOf = prepared<QuizzesTables>()((db, p: Parameter<{ studentId: string }>) =>
+  db.selectFrom("quiz_accommodations").selectAll().where("student_id", "=", p("studentId")),
+);
+
+/** The rules that apply to one student. */
+export async function loadRules(
+  db: Kysely<QuizzesTables>,
+  quiz: RuledQuiz,
+  studentId: string,
+): Promise<QuizRules> {
+  return rulesFor(quiz, await accommodationsOf(db, { studentId }));
+}
+
+/** The rules of many quizzes and students. */
+export interface ClassRules {
+  of(quiz: RuledQuiz, studentId: string): QuizRules;
+  /** Each date on which the quiz closes for someone. Empty if it never closes. */
+  closingDates(quiz: RuledQuiz): number[];
+}
+
+/** Loads the rules of everyone in these courses with one query. */
+export async function loadClassRules(
+  db: Kysely<QuizzesTables>,
+  courseIds: readonly string[],
+): Promise<ClassRules> {
+  const rows =
+    courseIds.length === 0
+      ? []
+      : await db.selectFrom("quiz_accommodations").selectAll().where("course_id", "in", courseIds).execute();
+  const byStudent = Map.groupBy(rows, (row) => row.student_id);
+  return {
+    of: (quiz, studentId) => rulesFor(quiz, byStudent.get(studentId) ?? []),
+    closingDates: (quiz) => [
+      ...new Set([[], ...byStudent.values()].flatMap((own) => rulesFor(quiz, own).closesAt ?? [])),
+    ],
+  };
+}
+
+/** Whether a student can start an attempt at this time. */
+export function windowAt({ opensAt, closesAt }: QuizRules, now: number): "upcoming" | "open" | "closed" {
+  if (opensAt !== null && now < opensAt) return "upcoming";
+  return closesAt !== null && now >= closesAt ? "closed" : "open";
+}
+
+/** When the time is up for an attempt, or null for never. */
+export function deadlineOf({ timeLimitMinutes, closesAt }: QuizRules, startedAt: number): number | null {
+  if (timeLimitMinutes === null) return closesAt;
+  return Math.min(startedAt + timeLimitMinutes * minuteMs, closesAt ?? Infinity);
+}

@@ -1,0 +1,64 @@
+/** Who may see, take and change quizzes. For students, drafts don't exist. Observers of a course see no quizzes. */
+import { withFact } from "#kernel/access/explain-policy.ts";
+import { allowIf, type Decision, denyNotFound } from "#kernel/declare/policy.ts";
+import {
+  type CourseAccess,
+  coursePolicy,
+  courseRow,
+  type FoundRow,
+  manages,
+  only,
+  studies,
+  takesPart,
+  teaches,
+} from "#slices/courses/api.ts";
+import type { QuizzesTable, QuizzesTables } from "./tables.ts";
+
+/** The quizzes of a course, including drafts. */
+export const quizRows = courseRow<QuizzesTables>()({ table: "quizzes", noun: "quiz", idField: "quizId" });
+
+const observersDoNot = "Observers of a course can't see its quizzes.";
+
+/** Whether someone may know of a quiz: its title and dates. Everything that lists quizzes asks here. */
+export function knowsOf(access: CourseAccess, { published }: Pick<QuizzesTable, "published">): boolean {
+  return teaches(access) || (studies(access) && published === 1);
+}
+
+function quizRule(claim: (access: CourseAccess, row: QuizzesTable) => boolean, otherwise: string) {
+  return ({ row, access }: FoundRow<QuizzesTable>): Decision => {
+    const published = row.published === 1;
+    const decision =
+      published || teaches(access) ? allowIf(claim(access, row), otherwise) : denyNotFound("quiz");
+    return withFact(decision, "quiz", row.id, { published });
+  };
+}
+
+/** The rule of `seesQuiz`, for what belongs to a quiz. */
+export const maySeeQuiz = quizRule(knowsOf, observersDoNot);
+
+/** The rule of `teachesQuiz`, for what belongs to a quiz. */
+export const mayTeachQuiz = quizRule(teaches, "Only people who teach the course can do this.");
+
+/** Everyone who studies or teaches in the course. */
+export const takesPartInCourse = coursePolicy("is in the course", only(takesPart, observersDoNot));
+
+/** People who teach the course, and its students once it's published. */
+export const seesQuiz = quizRows.policy("can see the quiz", maySeeQuiz);
+
+/** Students of the course, once it's published. */
+export const takesQuiz = quizRows.policy(
+  "is a student of the published quiz's course",
+  quizRule(
+    (access, row) => studies(access) && row.published === 1,
+    "Only students of the course can take a published quiz.",
+  ),
+);
+
+/** Instructors and teaching assistants. */
+export const teachesQuiz = quizRows.policy("teaches the quiz's course", mayTeachQuiz);
+
+/** Instructors and admins. They release results and regrade. */
+export const managesQuiz = quizRows.policy(
+  "manages the quiz's course",
+  quizRule(manages, "Only instructors of the course can do this."),
+);

@@ -1,0 +1,61 @@
+/** Converts between the row of a quiz and its settings, sections and corrections. */
+import type { Correction } from "../schema.ts";
+import type { QuizzesTable } from "../tables.ts";
+import type { QuizSection } from "./section-schema.ts";
+import type { QuizSettings } from "./settings-schema.ts";
+
+/** All settings, including the password. Only for people who teach. */
+export function settingsOf(row: QuizzesTable): QuizSettings {
+  return {
+    title: row.title,
+    instructions: row.instructions,
+    isGraded: row.graded === 1,
+    opensAt: row.opens_at,
+    closesAt: row.closes_at,
+    timeLimitMinutes: row.time_limit_minutes,
+    attemptsMax: row.attempts_max,
+    gradeMethod: row.grade_method,
+    password: row.password,
+    shuffleOptions: row.shuffle_options === 1,
+    feedback: row.feedback_mode,
+    triesMax: row.tries_max,
+    tryPenaltyPercent: row.try_penalty_percent,
+    asksCertainty: row.asks_certainty === 1,
+    reviewGrade: row.review_grade,
+    reviewAnswers: row.review_answers,
+    reviewSolutions: row.review_solutions,
+  };
+}
+
+/** The columns for these settings. */
+export function columnsOfSettings(settings: QuizSettings) {
+  return {
+    title: settings.title,
+    instructions: settings.instructions,
+    graded: settings.isGraded ? 1 : 0,
+    opens_at: settings.opensAt,
+    closes_at: settings.closesAt,
+    time_limit_minutes: settings.timeLimitMinutes,
+    attempts_max: settings.attemptsMax,
+    grade_method: settings.gradeMethod,
+    password: settings.password,
+    shuffle_options: settings.shuffleOptions ? 1 : 0,
+    feedback_mode: settings.feedback,
+    tries_max: settings.triesMax,
+    try_penalty_percent: settings.tryPenaltyPercent,
+    asks_certainty: settings.asksCertainty ? 1 : 0,
+    review_grade: settings.reviewGrade,
+    review_answers: settings.reviewAnswers,
+    review_solutions: settings.reviewSolutions,
+  } satisfies Partial<QuizzesTable>;
+}
+
+/** The sections, in order. */
+export function sectionsOf(row: Pick<QuizzesTable, "sections">): QuizSection[] {
+  return JSON.parse(row.sections) as QuizSection[];
+}
+
+/** What instructors decided about flawed items, by the item's id. */
+export function correctionsOf(row: Pick<QuizzesTable, "corrections">): Map<string, Correction> {
+  return new Map(Object.entries(JSON.parse(row.corrections) as Record<string, Correction>));
+}

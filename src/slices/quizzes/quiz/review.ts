@@ -1,0 +1,43 @@
+/** What students may see of submitted attempts. Pages, the gradebook, notifications and exports all ask here. */
+import type { Kysely } from "kysely";
+import { type ClassRules, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
+import type { QuizzesTable, QuizzesTables } from "../tables.ts";
+import type { ReviewTime } from "./settings-schema.ts";
+
+/** Each includes the ones before it, because it would reveal them. */
+export interface Review {
+  readonly grade: boolean;
+  /** The questions, with the student's answers, points and comments. */
+  readonly answers: boolean;
+  /** The correct answers, and feedback that gives them away. */
+  readonly solutions: boolean;
+}
+
+type ReviewedQuiz = RuledQuiz &
+  Pick<QuizzesTable, "review_grade" | "review_answers" | "review_solutions" | "released_at">;
+
+/** What students may see at this time. */
+export function reviewAt(quiz: ReviewedQuiz, rules: ClassRules, now: number): Review {
+  const grade = shownFrom(quiz.review_grade, quiz, rules) <= now;
+  const answers = grade && shownFrom(quiz.review_answers, quiz, rules) <= now;
+  return { grade, answers, solutions: answers && shownFrom(quiz.review_solutions, quiz, rules) <= now };
+}
+
+/** `reviewAt` for a single quiz. */
+export async function loadReview(
+  db: Kysely<QuizzesTables>,
+  quiz: ReviewedQuiz,
+  now: number,
+): Promise<Review> {
+  return reviewAt(quiz, await loadClassRules(db, [quiz.course_id]), now);
+}
+
+/** From when something is shown. Infinity if no such time is known. */
+export function shownFrom(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): number {
+  if (time === "after_submit") return 0;
+  if (time === "never") return Infinity;
+  const released = quiz.released_at ?? Infinity;
+  if (time === "on_release" || quiz.closes_at === null) return released;
+  // Otherwise classmates could pass the answers to someone who has more time.
+  return Math.min(released, Math.max(...rules.closingDates(quiz)));
+}

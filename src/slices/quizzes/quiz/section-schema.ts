@@ -1,0 +1,48 @@
+/** What a quiz asks: sections of slots. A slot is one item, or a random draw from the question bank. */
+import { z } from "zod";
+import { hasTwoDecimals } from "#slices/assignments/api.ts";
+import { idField } from "#slices/courses/api.ts";
+
+export const sectionsMax = 30;
+/** Items per attempt. Starting one writes a row for each, in one command. */
+export const itemsMax = 200;
+
+const Draw = z
+  .strictObject({
+    pool: z.strictObject({ category: z.array(z.string()), tags: z.array(z.string()) }),
+    count: z.int().min(1).max(itemsMax).meta({ description: "How many questions each attempt gets." }),
+  })
+  .meta({ id: "QuizDraw" });
+export type Draw = z.output<typeof Draw>;
+
+const slotFields = {
+  itemId: idField("the question, or null for a draw").nullable().default(null),
+  draw: Draw.nullable().default(null),
+  points: z
+    .number()
+    .min(0)
+    .max(1_000)
+    .refine(hasTwoDecimals, "Use at most two decimals.")
+    .default(1)
+    .meta({ description: "The points for each question." }),
+};
+
+const sectionFields = {
+  title: z.string().trim().max(200).default(""),
+  instructions: z.string().max(5_000).default("").meta({ description: "In Markdown." }),
+  shuffle: z.boolean().default(false).meta({ description: "Whether its questions come in random order." }),
+};
+
+export const QuizSectionInput = z
+  .strictObject({
+    ...sectionFields,
+    slots: z.array(z.strictObject(slotFields).meta({ id: "QuizSlotInput" })).max(itemsMax),
+  })
+  .meta({ id: "QuizSectionInput" });
+export type QuizSectionInput = z.output<typeof QuizSectionInput>;
+
+export const QuizSlot = z.object({ slotId: z.string(), ...slotFields });
+export type QuizSlot = z.output<typeof QuizSlot>;
+
+export const QuizSection = z.object({ sectionId: z.string(), ...sectionFields, slots: z.array(QuizSlot) });
+export type QuizSection = z.output<typeof QuizSection>;

@@ -1,0 +1,3 @@
+/** The addresses of the pages in this folder. */
+
+export const quizzesRoutes = [] as const;
