@@ -12,7 +12,8 @@ import { dataPathsOf } from "../settings/data-paths.ts";
 import { openRoundRobin, type RoundRobin } from "../testing/round-robin.ts";
 import { type ClusterMember, openTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 
-const bytes = Buffer.from(Buffer.from(seededRandom(22).bytes(2_250_000)).toString("base64"));
+/** A sound file, because each node would spend seconds indexing this much text. */
+const bytes = Buffer.concat([Buffer.from([0xff, 0xfb, 0x90, 0x00]), seededRandom(22).bytes(3_000_000)]);
 const sha256 = createHash("sha256").update(bytes).digest("hex");
 const limit = { timeout: 60_000 };
 
@@ -38,7 +39,7 @@ function send(options: { readonly beforeRequest?: (url: string) => Promise<void>
     const upload = new Upload(bytes, {
       endpoint: `http://127.0.0.1:${balancer.port}/api/v1/uploads`,
       headers: { authorization: `Bearer ${cluster.adminToken()}` },
-      metadata: { filename: "clouds.md" },
+      metadata: { filename: "clouds.mp3" },
       chunkSize: 400_000,
       retryDelays: [50, 200, 500, 1_000, 2_000],
       onUploadUrlAvailable: () => void urls.add(upload.url ?? ""),
