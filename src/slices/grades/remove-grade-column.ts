@@ -25,7 +25,7 @@ export const removeGradeColumn = operation({
     if (column === undefined || column.assignment_id !== null)
       throw new Refusal(
         "not_found",
-        "This gradebook doesn't have this column, or it belongs to an assignment.",
+        "This gradebook doesn't have this column, or it belongs to an assignment or quiz.",
       );
     const marked = await tx
       .selectFrom("grade_cells")

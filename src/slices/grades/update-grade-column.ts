@@ -40,7 +40,7 @@ export const updateGradeColumn = operation({
     if (column.assignmentId !== null)
       for (const field of ["title", "pointsMax"] as const)
         if (input[field] !== undefined)
-          throw invalidField(field, "This comes from the assignment. Change it there.");
+          throw invalidField(field, "This comes from the assignment or quiz. Change it there.");
     if (input.categoryId !== undefined) await requireCategory(tx, courseId, input.categoryId);
     const { categoryId, posted, counts, title, pointsMax } = { ...column, ...definedOf(input) };
     if (pointsMax !== column.pointsMax) await requireNoGradeAbove(tx, columnId, pointsMax);

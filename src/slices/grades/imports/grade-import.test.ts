@@ -243,10 +243,7 @@ eachCourse("marks as CSV", slices, (built) => {
     const text = await exported(built());
     const cleared = await preview(built(), edited(text, student, { [assignmentId]: "" }));
     assert.equal(cleared.invalid, 1);
-    assert.match(
-      (await cellsOf(built(), cleared.importId))[0]?.reason ?? "",
-      /can't clear an assignment's grade/,
-    );
+    assert.match((await cellsOf(built(), cleared.importId))[0]?.reason ?? "", /can't clear this grade/);
     await apply(built(), (await preview(built(), edited(text, student, { [assignmentId]: "9" }))).importId);
     assert.equal((await markOf(built(), assignmentId)).points, 9);
     const old = await preview(built(), edited(text, student, { [assignmentId]: "7" }));

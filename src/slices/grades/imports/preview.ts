@@ -192,7 +192,7 @@ function cellOf(
   if (cell.kind === "empty" && column.assignmentId !== null && here.ownHundredths === null && !here.excused)
     return {
       ...place,
-      reason: "You can't clear an assignment's grade here. Change it in the assignment, or enter EX.",
+      reason: "You can't clear this grade here. Change it in the assignment or quiz, or enter EX.",
     };
   const hundredths =
     cell.kind === "points" ? cell.hundredths : cell.kind === "excused" ? here.ownHundredths : null;

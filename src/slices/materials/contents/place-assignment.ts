@@ -33,7 +33,8 @@ export const placeAssignment = operation({
       .where("assignment_id", "=", assignmentId)
       .where("course_id", "=", courseId)
       .executeTakeFirst();
-    if (row === undefined) throw invalidField("assignmentId", "This course doesn't have this assignment.");
+    if (row === undefined)
+      throw invalidField("assignmentId", "This course doesn't have this assignment or quiz.");
     const moduleId = await requireModule(tx, courseId, placed ? input.moduleId : null);
     const place = placed ? await makeRoom(tx, { id: assignmentId }, { courseId, moduleId, beforeId }) : 0;
     const changes = { placed: placed ? 1 : 0, module_id: moduleId, place } as const;

@@ -265,7 +265,7 @@ function sayLock(lock: Lock, { titles, groupNames }: Facts): MaterialLock {
       return { ...nothing, kind: lock.kind, materialId, materialTitle: title, reason };
     }
     case "after_assignment": {
-      const reason = "Opens when you've submitted an earlier assignment.";
+      const reason = "Opens when you've submitted an earlier assignment or quiz.";
       return { ...nothing, kind: lock.kind, assignmentId: lock.id, reason };
     }
     case "group": {
