@@ -7,6 +7,7 @@ import { basename, join } from "node:path";
 import { test } from "node:test";
 import type { JsonValue } from "#base/json.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
@@ -36,10 +37,14 @@ for (const file of readdirSync(keptFolder))
     }
   });
 
-test("until the last node is updated, new features say so, and nothing is stored that old nodes can't read", async (t) => {
+test("until the last node is updated, old features work, new ones say so, and nothing is stored that old nodes can't read", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-upgrade-"));
   const store = await openSqliteStore({ folder });
-  await store.migrate(migrationsOf(slices.filter(({ name }) => name !== "tutor" && name !== "models")));
+  const firstNew = slices.findIndex(({ name }) => name === "models");
+  const old: readonly Slice[] = slices.filter(
+    ({ migrations }, at) => at < firstNew || migrations.length === 0,
+  );
+  await store.migrate(migrationsOf(old));
   t.mock.method(store, "migrate", async () => {});
   const school = await openTestKernel({ slices, store });
   t.after(async () => {
@@ -61,6 +66,22 @@ test("until the last node is updated, new features say so, and nothing is stored
       { name: "Refusal", message: /being updated/ },
       name,
     );
+  const now = school.clock.now();
+  const inputs = [
+    {},
+    { courseId },
+    { from: now, to: now + 1 },
+    { text: "week" },
+    { kind: "course", id: courseId },
+  ];
+  for (const { name, kind } of old.flatMap(({ operations }) => operations))
+    for (const input of kind === "read" ? inputs : [])
+      for (const person of [people.instructor, people.student])
+        assert.doesNotMatch(
+          JSON.stringify(await school.call(person.token, name, input)),
+          /being updated/,
+          name,
+        );
   const copy = { courseId, code: "COPY", term: "Fall" };
   const { choices } = await school.must<{ choices: string[] }>(token, "courses.copyCourse", copy);
   assert.deepEqual(choices, ["outline", "materials", "assignments"]);

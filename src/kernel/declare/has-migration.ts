@@ -1,9 +1,8 @@
 /** During an upgrade, new code runs on the old schema until every voter has the new version. */
 import { PostgresAdapter } from "kysely";
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "./errors.ts";
 import { type Parameter, prepared } from "./prepared.ts";
-import type { Slice } from "./slice.ts";
 
 type Migrations = { _migrations: { name: string } };
 
@@ -23,12 +22,14 @@ export function beingUpdated(): Refusal {
 }
 
 /** The slices without those that are new in this version and have no tables yet. For work that affects all slices. */
-export async function migratedSlices(
+export async function migratedSlices<Slice extends { readonly migrations?: readonly Migration[] }>(
   database: Database,
   slices: readonly Slice[],
 ): Promise<readonly Slice[]> {
-  if (tablesOf(database).getExecutor().adapter instanceof PostgresAdapter) return slices;
-  const rows = await tablesOf<Migrations>(database).selectFrom("_migrations").select("name").execute();
-  const done = new Set(rows.map(({ name }) => name));
-  return slices.filter(({ migrations: [first] }) => first === undefined || done.has(first.name));
+  const migrated: Slice[] = [];
+  for (const slice of slices) {
+    const first = slice.migrations?.[0];
+    if (first === undefined || (await hasMigration(database, first.name))) migrated.push(slice);
+  }
+  return migrated;
 }

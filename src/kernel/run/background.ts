@@ -6,6 +6,7 @@ import { NotLeader, OutcomeUnknown } from "#engines/errors.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { type Background, createLeaderWork } from "../cluster/leader-work.ts";
 import type { Leadership } from "../cluster/leadership.ts";
+import { migratedSlices } from "../declare/has-migration.ts";
 import type { Log } from "../declare/log.ts";
 import type { NodeScheduleRun } from "../declare/node-schedule.ts";
 import type { Services } from "../declare/services.ts";
@@ -142,12 +143,16 @@ export function nodeWork({
   };
 }
 
-function scheduled({ schedules = [] }: Slice, parts: StepParts, services: Services): readonly Schedule[] {
+function scheduled(slice: Slice, parts: StepParts, services: Services): readonly Schedule[] {
   const steps = stepsOf<never>(parts);
-  return schedules.map(({ name, everyMs, run }) => ({
+  let hasTables = false;
+  return (slice.schedules ?? []).map(({ name, everyMs, run }) => ({
     name,
     everyMs,
-    run: (now) => run({ now, services, ...steps } as never),
+    async run(now) {
+      hasTables ||= (await steps.read((database) => migratedSlices(database, [slice]))).length > 0;
+      return hasTables && run({ now, services, ...steps } as never);
+    },
   }));
 }
 

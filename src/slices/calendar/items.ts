@@ -45,7 +45,7 @@ export async function gatherItems(
   const more = { ...stretch, limit: stretch.limit + 1 };
   const found = [
     ...(await eventItems(db, courses, more)),
-    ...(await gather(calendarDates.of(slices), async ({ about, between }) => {
+    ...(await gather(await calendarDates.ready(db, slices), async ({ about, between }) => {
       const things = await between({ database: db, actor, courses, ...more });
       return things.flatMap((thing) => itemsOf(about, thing, stretch));
     })),

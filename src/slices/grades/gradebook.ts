@@ -44,7 +44,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     .where("course_id", "=", courseId)
     .orderBy("id")
     .execute();
-  const sources = gradeColumns.of(slices);
+  const sources = await gradeColumns.ready(db, slices);
   const work = await gather(sources, async (source) =>
     (await source.columns(db, courseId)).map((column) => ({ ...column, source })),
   );

@@ -1,5 +1,6 @@
 /** Reminds students who haven't submitted yet, a day before their due date. Once for each date. */
 import { z } from "zod";
+import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { membersOfCourse, notification } from "#slices/courses/api.ts";
 import { newsOf } from "./kinds.ts";
@@ -15,8 +16,9 @@ const takenPerRun = 100;
 const peoplePerStep = 200;
 
 /** The kinds that due dates trigger. */
-function remindersOf(slices: Contributors) {
-  return notification.of(slices).flatMap(({ kind, when }) => ("dates" in when ? [{ kind, when }] : []));
+async function remindersOf(database: Database, slices: Contributors) {
+  const all = await notification.ready(database, slices);
+  return all.flatMap(({ kind, when }) => ("dates" in when ? [{ kind, when }] : []));
 }
 
 /** Finds due dates within a day, and creates a job for each that has no reminders yet. */
@@ -25,8 +27,8 @@ export const remindOfDueDates = schedule({
   everyMs: 5 * 60_000,
   async run({ read, write, now, services }) {
     const window = { from: now, to: now + remindBeforeMs, limit: datesPerRun };
-    const dates = await read((db) =>
-      gather(remindersOf(services.slices), ({ when }) => when.dates(db, window)),
+    const dates = await read(async (db) =>
+      gather(await remindersOf(db, services.slices), ({ when }) => when.dates(db, window)),
     );
     if (dates.length === 0) return false;
     return write(async ({ tx, now: remindedAt, enqueue }) => {
@@ -63,7 +65,7 @@ export const remindStudents = job({
         membersOfCourse(db, { courseId, roles: ["student"], after: from, limit: peoplePerStep }),
       );
       if (page.personIds.length === 0) break;
-      for (const { kind, when } of remindersOf(slices)) {
+      for (const { kind, when } of await read((db) => remindersOf(db, slices))) {
         const owing = await read((db) => when.owing(db, { id, courseId, dueAt }, page.personIds));
         const news = newsOf(kind, { courseId, id, oncePer: dueAt });
         await write(({ tx, now, newId }) => tell({ database: tx, slices, now, newId }, news, owing));

@@ -113,7 +113,7 @@ async function everybody(
   const reading = await readingOfCourse(db, { courseId, studentIds, now });
   const excused = await excusedIn(db, courseId);
   const work = await workOfClass({ db, slices }, { courseId, studentIds, excused, now });
-  const active = await gather(lastActive.of(slices), async (read) => [await read(db, courseId)]);
+  const active = await gather(await lastActive.ready(db, slices), async (read) => [await read(db, courseId)]);
   const facts = students.map(({ personId, since }) => {
     const read = reading.get(personId);
     const done = work.of(personId);

@@ -24,7 +24,7 @@ export type Work = Awaited<ReturnType<typeof workOfPerson>>[number];
 /** A student's work of all kinds. */
 export async function workOfPerson({ db, slices }: Sources, question: PersonQuestion) {
   if (question.courseIds.length === 0) return [];
-  return gather(dueWork.of(slices), async ({ about, ofPerson, progress }) =>
+  return gather(await dueWork.ready(db, slices), async ({ about, ofPerson, progress }) =>
     (await ofPerson(db, question)).map((work) => ({
       ...work,
       kind: about.kind,
@@ -36,7 +36,7 @@ export async function workOfPerson({ db, slices }: Sources, question: PersonQues
 
 /** The work of a class that counts as progress. `of` has a student's figures, one entry for each kind. */
 export async function workOfClass({ db, slices }: Sources, question: ClassQuestion) {
-  const kinds = await gather(dueWork.of(slices), async ({ progress }) =>
+  const kinds = await gather(await dueWork.ready(db, slices), async ({ progress }) =>
     progress === undefined ? [] : [await progress(db, question)],
   );
   return {
@@ -48,7 +48,7 @@ export async function workOfClass({ db, slices }: Sources, question: ClassQuesti
 /** What there is to grade or release, longest waiting first. */
 export async function waitingWork({ db, slices }: Sources, question: GraderQuestion) {
   if (question.taught.length === 0) return [];
-  const all = await gather(gradeColumns.of(slices), async ({ about, waiting, gradingPath }) =>
+  const all = await gather(await gradeColumns.ready(db, slices), async ({ about, waiting, gradingPath }) =>
     ((await waiting?.(db, question)) ?? []).map((work) => ({
       ...work,
       kind: about.kind,
@@ -62,7 +62,7 @@ export async function waitingWork({ db, slices }: Sources, question: GraderQuest
 export async function newGrades({ db, slices }: Sources, question: NewGradesQuestion) {
   if (question.courseIds.length === 0) return [];
   const hidden = await hiddenColumns(db, question.courseIds);
-  const all = await gather(gradeColumns.of(slices), async ({ about, released }) =>
+  const all = await gather(await gradeColumns.ready(db, slices), async ({ about, released }) =>
     ((await released?.(db, question)) ?? []).map((grade) => ({
       ...grade,
       kind: "grade",
@@ -78,7 +78,7 @@ export async function newGrades({ db, slices }: Sources, question: NewGradesQues
 /** Everything else that is new for a student. */
 export async function newThings(slices: Contributors, question: NewsQuestion) {
   if (question.courses.length === 0) return [];
-  return gather(news.of(slices), async ({ kind, about, since }) =>
+  return gather(await news.ready(question.database, slices), async ({ kind, about, since }) =>
     (await since(question)).map((thing) => ({ ...thing, kind, path: about.path(thing) })),
   );
 }

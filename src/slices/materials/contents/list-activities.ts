@@ -28,7 +28,7 @@ export const listActivities = operation({
   output: z.object({ items: z.array(Activity) }),
   policy: belongsToCourse,
   async handle({ input: { courseId }, actor, db, now, slices }) {
-    const items = await gather(courseContents.of(slices), async ({ about, inCourse }) => {
+    const items = await gather(await courseContents.ready(db, slices), async ({ about, inCourse }) => {
       const all = await inCourse(db, courseId);
       if (all.length === 0) return [];
       const ids = all.map(({ id }) => id);

@@ -1,6 +1,5 @@
 /** Deletes old requests and usage, a limited number at a time. */
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { hasTables } from "../rules/rules.ts";
 import { requestRetentionMs, usageRetentionMs } from "../schema.ts";
 import type { ModelsTables } from "../tables.ts";
 import { monthOf } from "./usage.ts";
@@ -11,7 +10,6 @@ export const trimRecords = scheduleFor<ModelsTables>()({
   name: "models.trimRecords",
   everyMs: 3_600_000,
   async run({ read, write, now }) {
-    if (!(await read(hasTables))) return false;
     const firstMonth = monthOf(new Date(now - usageRetentionMs).toISOString());
     const old = await read(async (db) => ({
       model_requests: await db

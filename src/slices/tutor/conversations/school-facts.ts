@@ -29,7 +29,7 @@ export async function schoolFacts(
     if (cell?.isExcused === true) return "excused";
     return column === undefined || cell?.points == null ? null : `${cell.points} of ${column.pointsMax}`;
   };
-  const due = await gather(dueWork.of(slices), async ({ about, ofPerson }) =>
+  const due = await gather(await dueWork.ready(database, slices), async ({ about, ofPerson }) =>
     (await ofPerson(database, { personId, courseIds: [courseId], now })).map(
       (work): WorkFact => ({
         title: work.title,

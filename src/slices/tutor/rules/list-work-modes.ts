@@ -34,7 +34,7 @@ export const listWorkModes = operation({
     if (!(await hasTeachingTables(db))) return { enabled: false, items: [] };
     const rules = [await schoolRow(db), await courseRulesRow(db, courseId)];
     const modeOf = await modesIn(db, courseId);
-    const items = await gather(attemptedWork.of(slices), async ({ about, inCourse }) => {
+    const items = await gather(await attemptedWork.ready(db, slices), async ({ about, inCourse }) => {
       const all = await inCourse(db, courseId);
       if (all.length === 0) return [];
       const ids = all.map(({ id }) => id);

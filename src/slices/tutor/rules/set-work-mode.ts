@@ -15,7 +15,7 @@ export const setWorkMode = operation({
   output: z.object({ mode: WorkMode }),
   policy: managesCourse,
   async handle({ input: { courseId, workId, mode }, tx, slices }) {
-    const all = await gather(attemptedWork.of(slices), ({ inCourse }) => inCourse(tx, courseId));
+    const all = await gather(await attemptedWork.ready(tx, slices), ({ inCourse }) => inCourse(tx, courseId));
     const work = all.find(({ id }) => id === workId);
     if (work === undefined) throw refusalOfDecision(denyNotFound("assignment"));
     if (mode === "closed_book" && work.endsAt === null)

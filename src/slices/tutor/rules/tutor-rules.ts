@@ -97,7 +97,7 @@ export async function closedBooksAmong(asking: Asking, courseIds: readonly strin
 async function openWorkOf(asking: Asking, courseId: string): Promise<OpenWork<WorkMode>[]> {
   if (!studies(await loadCourseAccess(asking.database, asking.actor, courseId))) return [];
   const modeOf = await modesIn(asking.database, courseId);
-  return gather(attemptedWork.of(asking.slices), async ({ about, open }) =>
+  return gather(await attemptedWork.ready(asking.database, asking.slices), async ({ about, open }) =>
     (await open(asking, courseId)).map((work) => ({
       ...work,
       kind: about.kind,
