@@ -163,6 +163,8 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
       group === null ? null : (nodeId) => hasOnlyCopies({ store, replicas: group.blobs }, nodeId),
     lastUse,
     languageModels: parts.languageModels ?? createModels(localHost({ clock }), { clock }),
+    command: async ({ name }, input) =>
+      (await kernel.callAs({ kind: "system", name: "job" }, name, input as JsonValue)).output as never,
     leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
     logArchive: parts.logArchive ?? null,
     restoredCopy: { closedSince: restoredCopy.closedSince, copyId: copyIdOf(store) },

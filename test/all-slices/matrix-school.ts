@@ -512,6 +512,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       updateRules: {},
       getUsage: {},
       listRequests: {},
+      getCourseModel: { courseId },
       getConsent: {},
       setConsent: { consent: "school" },
       beginCall: { person: student.id, course: courseId, day: "2030-01-01", answers: 1, cost: 0 },

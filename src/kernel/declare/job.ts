@@ -25,6 +25,8 @@ export const lanes = {
   bulk: { name: "bulk", runningMax: 2 },
   /** Each keeps a processor busy. */
   documents: { name: "documents", runningMax: 2 },
+  /** Each mostly waits for a chat model or the embedding model. */
+  inference: { name: "inference", runningMax: 3 },
 } as const satisfies Record<string, Lane>;
 
 export interface JobType<Input extends JsonObject> {

@@ -1,4 +1,5 @@
 /** Slow or secret services that `prepare` and secret fields can use. */
+import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Models } from "#engines/chat/models.ts";
@@ -9,6 +10,7 @@ import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { LastUse } from "../access/last-use.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
+import type { TypedOperation } from "./operation.ts";
 import type { Slice } from "./slice.ts";
 
 export type { FileInspector } from "#engines/inspector/port.ts";
@@ -62,6 +64,11 @@ export interface Services {
   readonly limiter: AttemptLimiter;
   /** Language models and web search, without consent or limits. Features get them from the slice that adds those. */
   readonly languageModels: Models;
+  /** Runs a `systemOnly` command on the leader. For what a job must record each time, even if it's canceled. */
+  readonly command: <Input extends z.ZodObject, Output extends z.ZodType>(
+    command: TypedOperation<string, "command", Input, Output>,
+    input: z.input<Input>,
+  ) => Promise<z.output<Output>>;
   readonly inspector: FileInspector;
   readonly mailer: Mailer;
   /** This node's search index. It's derived from the store and can be a moment behind. */

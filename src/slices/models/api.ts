@@ -2,8 +2,9 @@
 import { beginCall } from "./calls/begin-call.ts";
 import { settleCall } from "./calls/settle-call.ts";
 
-export { modelsFor, type NoModelReason, namesAround } from "./calls/models-for.ts";
+export { modelsFor, modelsForJob, namesAround } from "./calls/models-for.ts";
 export { Redactor } from "./calls/redactor.ts";
+export { type NoModelReason, noModelReasonField } from "./schema.ts";
 
 /** A stream that calls `modelsFor` lists these in its `commands`. */
 export const modelCommands = [beginCall, settleCall] as const;

@@ -9,7 +9,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
-import { modelCommands, modelsFor } from "./api.ts";
+import { modelCommands, modelsFor, modelsForJob } from "./api.ts";
 import { defaultRules, requestRetentionMs } from "./schema.ts";
 import { modelsSlice } from "./slice.ts";
 import { operation } from "./tables.ts";
@@ -228,5 +228,32 @@ eachCourse("models", [{ ...modelsSlice, operations: [...modelsSlice.operations, 
       { ability: { name: "json", works: true } },
       { ability: { name: "tools", works: false } },
     ]);
+  });
+
+  test("a job has no daily limit, and leaves a part of the budget for the tutor", async () => {
+    const { test: school, people, course } = built();
+    await admin("setServer", hosted);
+    await admin("updateRules", { ...defaultRules, studentAnswers: 1, courseAnswers: 1, courseBudget: 1.27 });
+    const forJob = () =>
+      modelsForJob(
+        {
+          read: async (work) => (await school.kernel.store.read(work)).value,
+          services: school.kernel.services,
+          now: school.clock.now(),
+        },
+        { personId: people.student.id, courseId: course.courseId, purpose: "test" },
+      );
+    const request = {
+      system: "Be brief.",
+      messages: [],
+      tokensMax: 1_000,
+      signal: new AbortController().signal,
+    };
+    const call = async () => (await forJob()).chat?.text(request);
+    assert.deepEqual([await call(), await call()], ["Yes.", "Yes."]);
+    await assert.rejects(call(), { kind: "not_allowed" });
+    assert.equal(await ask(), "Yes.");
+    await consent("school");
+    assert.equal((await forJob()).reason, "student_refused");
   });
 });

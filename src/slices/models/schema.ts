@@ -8,6 +8,16 @@ export const usageRetentionMs = 366 * dayMs;
 export const recordedLengthMax = 20_000;
 /** Costs are stored in millionths, so that they add up exactly. */
 export const million = 1_000_000;
+/** Batches stop when this much of a budget is spent, so that the tutor still has the rest. */
+export const batchShare = 0.8;
+
+export const noModelReasonField = z
+  .enum(["not_set_up", "school_refused", "student_refused", "limit_reached", "down"])
+  .meta({
+    id: "NoChatModelReason",
+    description: "Why there is no chat model. Anyone who refuses counts as `student_refused`.",
+  });
+export type NoModelReason = z.output<typeof noModelReasonField>;
 
 export const serverKindField = z
   .enum(["chat", "search"])

@@ -8,6 +8,7 @@ import { modelsLife } from "./course-life.ts";
 import { models } from "./migrations/0001-models.ts";
 import { modelsPerson } from "./person-life.ts";
 import { getConsent } from "./rules/get-consent.ts";
+import { getCourseModel } from "./rules/get-course-model.ts";
 import { getSettings } from "./rules/get-settings.ts";
 import { setConsent } from "./rules/set-consent.ts";
 import { updateRules } from "./rules/update-rules.ts";
@@ -30,6 +31,7 @@ export const modelsSlice = {
     updateRules,
     getUsage,
     listRequests,
+    getCourseModel,
     getConsent,
     setConsent,
     ...modelCommands,

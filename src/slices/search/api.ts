@@ -3,6 +3,7 @@ export { searchTerms, stopWords } from "#engines/text-index/ranking/terms.ts";
 export type { Search } from "./access.ts";
 export { closedBookRefusals, requireOpenBook } from "./closed-books.ts";
 export { embedNext } from "./embed-passages.ts";
+export { type MaterialPassage, materialIdsField, passagesOfMaterials } from "./material-passages.ts";
 export {
   neighborsOf,
   type Passage,

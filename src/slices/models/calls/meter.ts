@@ -17,7 +17,7 @@ const everyTime = { repeatsOnRetry: true };
 
 interface MeterOptions {
   readonly command: StreamContext<never, unknown>["command"];
-  readonly account: Pick<Charge, "person" | "course" | "day">;
+  readonly account: Pick<Charge, "person" | "course" | "day" | "isBatch">;
   readonly purpose: string;
   readonly keepsText: boolean;
 }

@@ -4,16 +4,19 @@ import { chatModel } from "#engines/chat/chat-model.ts";
 import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
+import type { Services } from "#kernel/declare/services.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { everEnrolledQuery } from "#slices/courses/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { hasTables, rulesOf } from "../rules/rules.ts";
+import type { NoModelReason } from "../schema.ts";
 import { chatServerOf, costOf, type Server, searchServerOf, serverInUse } from "../servers/servers.ts";
 import type { ModelsTables } from "../tables.ts";
+import { inBatchTurns } from "./batch-turns.ts";
 import { createMeter } from "./meter.ts";
 import { redacted } from "./redacted.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
-import { dayOf, type Obstacle, obstacleTo } from "./usage.ts";
+import { dayOf, obstacleTo, smallCall } from "./usage.ts";
 
 export interface ModelUse {
   readonly personId: string;
@@ -21,8 +24,6 @@ export interface ModelUse {
   /** The feature, for the record of what was sent: `tutor`. */
   readonly purpose: string;
 }
-
-export type NoModelReason = Obstacle | "not_set_up" | "down";
 
 export interface ModelsInUse {
   readonly chat: ChatModel | null;
@@ -33,10 +34,8 @@ export interface ModelsInUse {
 
 interface Context extends Pick<StreamContext<never, unknown>, "command" | "services" | "now"> {
   read<Result>(work: (database: Database) => Promise<Result>): Promise<Result>;
+  readonly isBatch?: true;
 }
-
-/** With less than this left in a budget, it isn't worth starting an answer. */
-const smallCall = { inputTokens: 1_000, outputTokens: 100 };
 
 /** The models for one answer. Nothing is counted until one is called. The stream must list `modelCommands`. */
 export async function modelsFor(context: Context, use: ModelUse): Promise<ModelsInUse> {
@@ -60,7 +59,8 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
       await meter.begin(server, { prompt: "", text, removed: countPlaceholders(hidden), cost: 0 });
       return models.search(searchServerOf(server))(text, signal);
     };
-  const complete = meter.metered(chat, models.chat(chatServerOf(chat), chat.waitSeconds * 1_000));
+  const metered = meter.metered(chat, models.chat(chatServerOf(chat), chat.waitSeconds * 1_000));
+  const complete = context.isBatch ? inBatchTurns(metered, chat, use.courseId) : metered;
   return {
     chat: chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, chat),
     webSearch: search === null ? null : searchOn(search),
@@ -68,15 +68,31 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   };
 }
 
+/**
+ * The chat model for a job in `lanes.inference`. `personId` is the person whose words are sent: their consent counts,
+ * and the record is erased with them. The course pays.
+ */
+export function modelsForJob(
+  { read, services, now }: Pick<Context, "read" | "now"> & { readonly services: Services },
+  use: ModelUse,
+): Promise<Omit<ModelsInUse, "webSearch">> {
+  return modelsFor({ read, services, now, command: services.command, isBatch: true }, use);
+}
+
 /** A first look, to say why there is no model. `beginCall` decides for each call. */
 async function planFor(
   db: Kysely<ModelsTables>,
-  { services, now }: Context,
+  { services, now, isBatch }: Context,
   { personId, courseId }: ModelUse,
 ) {
   const chat = (await hasTables(db)) ? await serverInUse(db, services, "chat") : null;
   if (chat === null) return "not_set_up";
-  const account = { person: personId, course: courseId, day: await dayOf(db, now) };
+  const account = {
+    person: personId,
+    course: courseId,
+    day: await dayOf(db, now),
+    ...(isBatch && { isBatch }),
+  };
   const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };
   const obstacle = await obstacleTo(db, charge, chat.isHosted);
   if (obstacle !== null) return obstacle;

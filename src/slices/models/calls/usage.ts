@@ -4,7 +4,7 @@ import { z } from "zod";
 import { idField } from "#slices/courses/api.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
 import { consentOf, covers, rulesOf } from "../rules/rules.ts";
-import { million } from "../schema.ts";
+import { batchShare, million } from "../schema.ts";
 import type { ModelsTables, ModelUsageTable } from "../tables.ts";
 
 /** Not `personId` and `courseId`: the audit trail would show admins who asked when. */
@@ -18,8 +18,12 @@ export const Charge = z.strictObject({
     .meta({ description: "The day that it counts for." }),
   answers: z.int().min(-1).max(1).meta({ description: "1 for the first call of an answer." }),
   cost: z.int().meta({ description: "In millionths. Negative for a refund." }),
+  isBatch: z.boolean().optional().meta({ description: "Work of a job, such as grading a class." }),
 });
 export type Charge = z.output<typeof Charge>;
+
+/** With less than this left in a budget, it isn't worth starting an answer. */
+export const smallCall = { inputTokens: 1_000, outputTokens: 100 };
 
 export type Obstacle = "school_refused" | "student_refused" | "limit_reached";
 
@@ -35,7 +39,7 @@ export function monthOf(day: string): string {
   return day.slice(0, 7);
 }
 
-/** Why a call isn't allowed, or null. */
+/** Why a call isn't allowed, or null. Daily limits and personal budgets are for questions, so batches have none. */
 export async function obstacleTo(
   db: Kysely<ModelsTables>,
   charge: Charge,
@@ -44,9 +48,16 @@ export async function obstacleTo(
   const rules = await rulesOf(db);
   if (!covers(rules.consent, isHosted)) return "school_refused";
   if (!covers(await consentOf(db, charge.person), isHosted)) return "student_refused";
+  const { person, course, school } = await usageAfter(db, charge);
+  if (charge.isBatch) {
+    const isSpent = (row: ModelUsageTable, budget: number) =>
+      charge.cost > 0 && row.cost > batchShare * budget * million;
+    return isSpent(course, rules.courseBudget) || isSpent(school, rules.schoolBudget)
+      ? "limit_reached"
+      : null;
+  }
   const exceeds = (row: ModelUsageTable, answersMax: number, budget: number) =>
     (charge.answers > 0 && row.day_answers > answersMax) || (charge.cost > 0 && row.cost > budget * million);
-  const { person, course, school } = await usageAfter(db, charge);
   const isOver =
     exceeds(person, rules.studentAnswers, rules.studentBudget) ||
     exceeds(course, rules.courseAnswers, rules.courseBudget) ||
@@ -56,7 +67,8 @@ export async function obstacleTo(
 
 /** Adds a charge or a refund. */
 export async function addUsage(tx: Kysely<ModelsTables>, charge: Charge): Promise<void> {
-  for (const row of Object.values(await usageAfter(tx, charge)))
+  const { person, course, school } = await usageAfter(tx, charge);
+  for (const row of charge.isBatch ? [course, school] : [person, course, school])
     await tx
       .insertInto("model_usage")
       .values(row)
@@ -65,7 +77,7 @@ export async function addUsage(tx: Kysely<ModelsTables>, charge: Charge): Promis
 }
 
 /** The three rows as they would be with the charge. */
-async function usageAfter(db: Kysely<ModelsTables>, { person, course, day, answers, cost }: Charge) {
+async function usageAfter(db: Kysely<ModelsTables>, { person, course, day, answers, cost, isBatch }: Charge) {
   const month = monthOf(day);
   async function rowOf(personId: string | null, courseId: string | null): Promise<ModelUsageTable> {
     const id = `${month}:${personId ?? courseId ?? "school"}`;
@@ -86,7 +98,7 @@ async function usageAfter(db: Kysely<ModelsTables>, { person, course, day, answe
     return {
       ...row,
       answers: row.answers + answers,
-      day_answers: row.day_answers + answers,
+      day_answers: row.day_answers + (isBatch ? 0 : answers),
       cost: row.cost + cost,
     };
   }

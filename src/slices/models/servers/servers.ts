@@ -106,6 +106,9 @@ export function searchServerOf({ url, name, key }: Server): SearchServer {
 }
 
 /** In millionths. */
-export function costOf({ inputPrice, outputPrice }: Server, { inputTokens, outputTokens }: Usage): number {
+export function costOf(
+  { inputPrice, outputPrice }: Pick<Server, "inputPrice" | "outputPrice">,
+  { inputTokens, outputTokens }: Usage,
+): number {
   return Math.ceil(inputTokens * inputPrice + outputTokens * outputPrice);
 }

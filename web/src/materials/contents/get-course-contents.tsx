@@ -1,5 +1,5 @@
 /** The contents of a course. Instructors can also add, sort, publish and remove them. */
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
@@ -17,6 +17,7 @@ import { contentsOf } from "./contents-order.ts";
 import type { OpenDialog } from "./moves.ts";
 import { OutlineActions } from "./outline-actions.tsx";
 import { MaterialReleaseDialog } from "./set-material-release.tsx";
+import { useWhole } from "./use-whole.ts";
 import "../messages.ts";
 import "../materials.css";
 
@@ -103,16 +104,4 @@ export function ContentsPage() {
       <MaterialHistoryDialog material={openIn("history")} onClose={() => setDialog(null)} />
     </div>
   );
-}
-
-/** Loads every page, because the contents are sorted as a whole. */
-function useWhole(pages: {
-  readonly hasNextPage: boolean;
-  readonly isFetchingNextPage: boolean;
-  readonly fetchNextPage: () => Promise<unknown>;
-}): void {
-  const { hasNextPage, isFetchingNextPage, fetchNextPage } = pages;
-  useEffect(() => {
-    if (hasNextPage && !isFetchingNextPage) void fetchNextPage();
-  }, [hasNextPage, isFetchingNextPage, fetchNextPage]);
 }
