@@ -1,5 +1,6 @@
 /** Answers a question about graded work. Nothing that a model writes is shown before all of it has been checked. */
 import { z } from "zod";
+import { numbered, tagged, withoutOrders } from "#engines/chat/untrusted.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { type Evidence, findEvidence } from "../pipeline/evidence.ts";
 import type { Piece, Pieces } from "../pipeline/pieces.ts";
@@ -10,7 +11,6 @@ import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { checkedReply } from "../stages/output/checked-reply.ts";
 import { type Answering, requestFor, UnusableReply, unlessFailed } from "../stages/request.ts";
 import { citing, questionText, sourceText, workText } from "../stages/sources.ts";
-import { numbered, tagged, withoutOrders } from "../stages/untrusted.ts";
 import { isOnlyHint, isOtherProblem } from "./giveaways.ts";
 import { type Level, rungFor } from "./ladder.ts";
 import { containsTask, type Recognized, taskText } from "./recognize.ts";

@@ -1,7 +1,8 @@
 /** What code can tell about whether a model's text gives a solution away. */
+
+import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import type { Statement } from "../stages/output/checked-reply.ts";
-import { hasPhrase, sharedCount, termsOf, wordsOf } from "../stages/wording.ts";
 import { containsTask, restrictedWork } from "./recognize.ts";
 
 const hintWordsMax = 90;

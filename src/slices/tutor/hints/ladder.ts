@@ -2,8 +2,9 @@
  * The hint ladder: 1 is a nudge, 2 a hint about the student's own mistake, 3 a similar example. No level is the
  * solution, so there is nothing to win by climbing it with tricks. Only an attempt climbs it, one level at a time.
  */
+
+import { sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
-import { sharedCount, termsOf, wordsOf } from "../stages/wording.ts";
 
 export type Level = 1 | 2 | 3;
 

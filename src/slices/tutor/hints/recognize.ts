@@ -1,15 +1,7 @@
 /** Recognizes questions about open graded work. Code decides first. A model can only find more, never clear one. */
 import { z } from "zod";
+import { numbered, tagged } from "#engines/chat/untrusted.ts";
 import { cosine } from "#engines/embedder/port.ts";
-import type { Evidence } from "../pipeline/evidence.ts";
-import type { Pieces } from "../pipeline/pieces.ts";
-import { askedNames, asksHow, refersBack, subjectTerms } from "../pipeline/question.ts";
-import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
-import { traced } from "../pipeline/trace.ts";
-import { type Answering, requestFor } from "../stages/request.ts";
-import { workText } from "../stages/sources.ts";
-import { memoryOf } from "../stages/understand.ts";
-import { numbered, tagged } from "../stages/untrusted.ts";
 import {
   phrasesIn,
   sentenceGap,
@@ -18,7 +10,15 @@ import {
   shinglesOf,
   termsOf,
   wordsOf,
-} from "../stages/wording.ts";
+} from "#engines/prose/wording.ts";
+import type { Evidence } from "../pipeline/evidence.ts";
+import type { Pieces } from "../pipeline/pieces.ts";
+import { askedNames, asksHow, refersBack, subjectTerms } from "../pipeline/question.ts";
+import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
+import { traced } from "../pipeline/trace.ts";
+import { type Answering, requestFor } from "../stages/request.ts";
+import { workText } from "../stages/sources.ts";
+import { memoryOf } from "../stages/understand.ts";
 
 export interface Recognized {
   readonly work: GradedWork;

@@ -1,6 +1,7 @@
 /** Tells the sentence that defines a term from the many that use it. */
+
+import type { Part } from "#engines/prose/parts.ts";
 import { searchTerms } from "#slices/search/api.ts";
-import type { Part } from "./parts.ts";
 
 const definingVerb = /:| (?:is|are|means|refers? to|states|describes|represents?) /;
 const naming = /\b(?:called|known as|termed) ([^,.;]{1,40})/;

@@ -2,10 +2,11 @@
  * Chooses the few sentences of a passage that answer a question. Meaning has already chosen the passages. Within them,
  * words decide, because embedding each sentence would take longer than the whole answer may.
  */
+
+import { fillerIn } from "#engines/prose/filler.ts";
+import { type Part, partsOf } from "#engines/prose/parts.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import { defines } from "./definitions.ts";
-import { fillerIn } from "./filler.ts";
-import { type Part, partsOf } from "./parts.ts";
 import { askedNames, asksHow, asksNumber, subjectTerms } from "./question.ts";
 import { courseAnswerKind } from "./tools.ts";
 

@@ -1,7 +1,8 @@
 /** The relevance gate: whether the course has something to say about a question. */
+
+import { partsOf } from "#engines/prose/parts.ts";
 import { type Retrieved, searchTerms } from "#slices/search/api.ts";
 import { defines } from "./definitions.ts";
-import { partsOf } from "./parts.ts";
 import { askedNames, subjectTerms } from "./question.ts";
 
 export type Gate = "answer" | "closest" | "off_topic";

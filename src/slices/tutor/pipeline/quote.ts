@@ -4,12 +4,12 @@
  */
 import { plainText } from "#base/plain-text.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
+import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type CitationDraft, checkedCitations, hasQuote } from "./citations.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf, lettersOnly } from "./excerpts.ts";
 import { closeness, missingName } from "./gate.ts";
-import { blockQuote, type Part, partsOf } from "./parts.ts";
 import type { Choice, Outcome, Pieces } from "./pieces.ts";
 import { askedNames, asksHow, subjectTerms } from "./question.ts";
 import { nothingFound, stillReading } from "./replies.ts";

@@ -1,7 +1,8 @@
 /** Without a chat model, the only honest summary of a material is the one that its author wrote. */
+
+import { blockQuote, partsOf } from "#engines/prose/parts.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import { checkedCitations } from "./citations.ts";
-import { blockQuote, partsOf } from "./parts.ts";
 import type { Pieces } from "./pieces.ts";
 import { highlightOf } from "./quote.ts";
 import type { AnswerOptions, Tools } from "./tools.ts";

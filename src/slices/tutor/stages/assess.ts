@@ -1,7 +1,7 @@
 /** The stages in which the model assesses texts. It only returns numbers and choices, so none of its words are shown. */
 import { z } from "zod";
+import { numbered, tagged } from "#engines/chat/untrusted.ts";
 import { type Model, requestFor } from "./request.ts";
-import { numbered, tagged } from "./untrusted.ts";
 
 /** The positions of all sources, best first (Sun and others, RankGPT, EMNLP 2023). Those it forgets come last. */
 export async function reranked(

@@ -1,8 +1,8 @@
 /** The stages that search for a question in other words, and merge what is found. */
 import { z } from "zod";
+import { tagged } from "#engines/chat/untrusted.ts";
 import { checkedQuestion } from "./output/leaks.ts";
 import { type Model, requestFor } from "./request.ts";
-import { tagged } from "./untrusted.ts";
 
 /**
  * A guess at the answer in a textbook's words (Gao and others, HyDE, ACL 2023). It's only for searching. Never show it:

@@ -1,4 +1,6 @@
 /** Improves on the first search: other wordings, a better order, and a wider search if the evidence is weak. */
+
+import { wordsOf } from "#engines/prose/wording.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Evidence } from "../pipeline/evidence.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
@@ -7,7 +9,6 @@ import { reranked, type Sufficiency, sufficiencyOf } from "./assess.ts";
 import { hypotheticalAnswer, merged, stepBackQuestion, subQuestions } from "./expand.ts";
 import { type Answering, orElse } from "./request.ts";
 import { sourcesMax, sourceText, workText } from "./sources.ts";
-import { wordsOf } from "./wording.ts";
 
 const candidatesMax = 10;
 /** The start of a passage is enough to rank it. */

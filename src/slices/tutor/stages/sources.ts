@@ -1,4 +1,7 @@
 /** What the model gets to read, and how that becomes citations. The model never writes a citation's quote or address. */
+
+import { withoutOrders } from "#engines/chat/untrusted.ts";
+import { sentenceGap, sharedCount, termsOf } from "#engines/prose/wording.ts";
 import type { WebResult } from "#engines/web-search/port.ts";
 import type { Passage } from "#slices/search/api.ts";
 import { checkedCitations } from "../pipeline/citations.ts";
@@ -7,8 +10,6 @@ import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import type { Statement } from "./output/checked-reply.ts";
 import { withCitations } from "./output/markup.ts";
 import { UnusableReply } from "./request.ts";
-import { withoutOrders } from "./untrusted.ts";
-import { sentenceGap, sharedCount, termsOf } from "./wording.ts";
 
 export type Source = Passage | WebResult;
 

@@ -1,11 +1,11 @@
 /** The stages that work out what the student means. */
 import { z } from "zod";
 import type { ChatImage } from "#engines/chat/port.ts";
+import { numbered, tagged, withoutOrders } from "#engines/chat/untrusted.ts";
 import type { Outcome } from "../pipeline/pieces.ts";
 import type { Turn } from "../pipeline/tools.ts";
 import { checkedQuestion, hasCarrier, requireNoPrompt } from "./output/leaks.ts";
 import { type Model, requestFor } from "./request.ts";
-import { numbered, tagged, withoutOrders } from "./untrusted.ts";
 
 const turnsMax = 4;
 const lettersMax = { question: 300, answer: 500 };

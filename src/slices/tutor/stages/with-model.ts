@@ -1,5 +1,6 @@
 /** The order of the stages with a chat model. See the README in this folder. */
 import { ModelFailure } from "#engines/chat/port.ts";
+import { wordsOf } from "#engines/prose/wording.ts";
 import { giveHint } from "../hints/give-hint.ts";
 import { disguisedWork, workAskedAbout } from "../hints/recognize.ts";
 import { type Evidence, findEvidence } from "../pipeline/evidence.ts";
@@ -12,7 +13,6 @@ import { bestPassages, judgedPassages } from "./gather.ts";
 import { type Answering, orElse, unlessFailed } from "./request.ts";
 import { headingOf, questionText, requireReadable, sourcesMax, workText } from "./sources.ts";
 import { meaningsOf, memoryOf, photoText, standaloneQuestion } from "./understand.ts";
-import { wordsOf } from "./wording.ts";
 import { write } from "./write.ts";
 
 /** For all calls of one answer together. The stream's deadline must leave time to quote after it. */

@@ -1,4 +1,7 @@
 /** Writes the answer, streams it, and has it checked against its sources. */
+
+import { numbered, tagged } from "#engines/chat/untrusted.ts";
+import { wordsOf } from "#engines/prose/wording.ts";
 import { solvesGradedWork } from "../hints/giveaways.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import { traced } from "../pipeline/trace.ts";
@@ -7,8 +10,6 @@ import { checkedReply, type Statement } from "./output/checked-reply.ts";
 import { type Answering, type Model, orElse, requestFor, UnusableReply } from "./request.ts";
 import { attachmentNote, citing, requireReadable, type Source, sourceText, workText } from "./sources.ts";
 import { memoryOf } from "./understand.ts";
-import { numbered, tagged } from "./untrusted.ts";
-import { wordsOf } from "./wording.ts";
 
 /** Shorter sentences, such as "Yes.", can't be checked alone. */
 const claimWordsMin = 3;

@@ -1,7 +1,7 @@
 /** Everything that a model writes for a student passes through here. The model is treated as hostile. */
 import type { ChatRequest } from "#engines/chat/port.ts";
+import { hasPhrase, sharedCount, shareIn, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import { type Model, UnusableReply } from "../request.ts";
-import { hasPhrase, sharedCount, shareIn, termsOf, wordsOf } from "../wording.ts";
 import { hasCarrier, requireNoPrompt } from "./leaks.ts";
 import { fencedBlock, readSentence, type Sentence } from "./markup.ts";
 import { type Segment, segmentsOf } from "./segments.ts";

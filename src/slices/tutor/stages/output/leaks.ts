@@ -1,8 +1,8 @@
 /** Finds the ways in which a model's text could take something out of the conversation. */
 import { withoutHidden } from "#base/folding.ts";
 import type { ChatRequest } from "#engines/chat/port.ts";
+import { shareIn, shinglesOf, termsOf } from "#engines/prose/wording.ts";
 import { UnusableReply } from "../request.ts";
-import { shareIn, shinglesOf, termsOf } from "../wording.ts";
 import { readSentence } from "./markup.ts";
 
 const leakWordsMin = 7;

@@ -2,7 +2,7 @@
 import { LRUCache } from "lru-cache";
 import { markdownBlocks } from "#base/markdown-blocks.ts";
 import { formulaPattern, plainText } from "#base/plain-text.ts";
-import { searchTerms } from "#slices/search/api.ts";
+import { searchTerms } from "../text-index/ranking/terms.ts";
 
 export interface Part {
   /** A `figure` is a picture, a formula or a code span on its own line. */

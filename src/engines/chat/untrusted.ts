@@ -1,6 +1,6 @@
-/** Prepares other people's text for a prompt. This stops common injections. The checks in `output/` expect the rest. */
+/** Prepares other people's text for a prompt. This stops common injections. Checks of the reply must expect the rest. */
 import { withoutHidden } from "#base/folding.ts";
-import { sentenceGap, wordsOf } from "./wording.ts";
+import { sentenceGap, wordsOf } from "../prose/wording.ts";
 
 const tags = ["course", "source", "task", "conversation", "work", "question", "claim", "hint"] as const;
 type Tag = (typeof tags)[number];

@@ -1,6 +1,6 @@
 /** Compares texts by their words. These checks need no model, so no text can talk them out of their result. */
 import { foldText } from "#base/folding.ts";
-import { searchTerms } from "#slices/search/api.ts";
+import { searchTerms } from "../text-index/ranking/terms.ts";
 
 /** The different stems of a text, without stop words. */
 export function termsOf(text: string): Set<string> {
