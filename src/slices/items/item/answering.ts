@@ -1,0 +1,60 @@
+/** What students see of an item, what they send, and what they get back. */
+import { z } from "zod";
+import { ItemType, responseFilesMax } from "./content.ts";
+import { GapKind, ImagePoint, ItemRegion, listOf, typedLengthMax } from "./parts.ts";
+
+export const essayLengthMax = 100_000;
+
+const ShownOption = z.object({ id: z.string(), text: z.string() }).meta({ id: "ShownOption" });
+
+export const ShownItem = z
+  .object({
+    type: ItemType,
+    text: z.string(),
+    options: z.array(ShownOption).describe("For a hotspot, the labels of its regions, if it offers a list."),
+    prompts: z.array(ShownOption),
+    gaps: z.array(z.object({ id: z.string(), kind: GapKind, options: z.array(ShownOption) })),
+    unit: z.string().describe("The unit that is assumed if none is typed."),
+    needsUnit: z.boolean(),
+    image: z.object({ imageId: z.string(), alt: z.string() }).nullable(),
+    template: z.string(),
+    wordsMin: z.int(),
+    wordsMax: z.int(),
+    filesMax: z.int(),
+    extensions: z.array(z.string()),
+  })
+  .meta({ id: "ShownItem", description: "A question without its key." });
+export type ShownItem = z.output<typeof ShownItem>;
+
+const id = z.string().max(40);
+
+export const ItemResponse = z
+  .strictObject({
+    optionIds: listOf(id).describe("The chosen options or region, or all options in order."),
+    text: z.string().max(essayLengthMax).default("").describe("A short text, a number with its unit, or an essay."),
+    parts: listOf(z.strictObject({ id, value: z.string().max(typedLengthMax) })).describe("For each prompt or gap, the id of an option or what was typed."),
+    point: ImagePoint.optional(),
+    fileIds: listOf(id, responseFilesMax),
+  })
+  .meta({ id: "ItemResponse" });
+export type ItemResponse = z.output<typeof ItemResponse>;
+
+export const ItemScore = z
+  .object({
+    fraction: z.number().nullable().describe("The share of the points, from -1 to 1. Null if a person has to grade it."),
+    parts: z
+      .array(z.object({ id: z.string(), fraction: z.number(), feedback: z.string() }))
+      .describe("For each chosen or ordered option, prompt or gap: 1 if it's correct."),
+    feedback: z.string().describe("For this answer. The general feedback is in the solution."),
+  })
+  .meta({ id: "ItemScore" });
+export type ItemScore = z.output<typeof ItemScore>;
+
+export const ItemSolution = z
+  .object({
+    response: ItemResponse,
+    regions: z.array(ItemRegion).describe("The correct regions of a hotspot."),
+    feedback: z.string(),
+  })
+  .meta({ id: "ItemSolution", description: "A correct answer, or the model answer." });
+export type ItemSolution = z.output<typeof ItemSolution>;

@@ -1,0 +1,121 @@
+/** The parts of an item: options, accepted answers, gaps, regions and parameters. */
+import { z } from "zod";
+
+/** Of each kind, in one item. */
+export const partsMax = 100;
+export const partTextLengthMax = 4_000;
+/** Of a short text, a number or a gap. */
+export const typedLengthMax = 500;
+
+export const partIdField = z
+  .string()
+  .regex(/^[\w-]{1,40}$/, "Use up to 40 letters, digits and dashes.")
+  .describe("Stays the same in all versions. Name a new part as you like: it gets a random id when it's saved.");
+const markdown = z.string().max(partTextLengthMax);
+const feedback = markdown.default("").describe("Markdown, for students who give this answer.");
+const credit = z.number().min(-1).max(1).describe("The share of the points, from -1 to 1.");
+const formula = z.string().max(500);
+
+/** A list that is empty by default. */
+export const listOf = <Part extends z.ZodType>(part: Part, max = partsMax) => z.array(part).max(max).default([]);
+
+export const ItemOption = z
+  .strictObject({ id: partIdField, text: markdown, credit: credit.default(0), feedback })
+  .meta({ id: "ItemOption" });
+export type ItemOption = z.output<typeof ItemOption>;
+
+export const ItemPrompt = z
+  .strictObject({ id: partIdField, text: markdown, optionId: z.string().max(40), feedback })
+  .meta({ id: "ItemPrompt", description: "Something to match, and the option that belongs to it." });
+export type ItemPrompt = z.output<typeof ItemPrompt>;
+
+export const AcceptedText = z
+  .strictObject({
+    text: z.string().max(typedLengthMax),
+    match: z
+      .enum(["exact", "wildcard", "pattern"])
+      .default("exact")
+      .describe("In a wildcard, * is any text and \\* is a star. A pattern (RE2) must match the whole answer."),
+    credit: credit.default(1),
+    feedback,
+  })
+  .meta({ id: "AcceptedText" });
+export type AcceptedText = z.output<typeof AcceptedText>;
+
+export const AcceptedNumber = z
+  .strictObject({
+    value: formula.default("").describe("A number, or a formula such as sqrt(a^2 + b^2)."),
+    match: z
+      .enum(["absolute", "relative", "range", "digits", "any"])
+      .default("absolute")
+      .describe("Within the tolerance, from `value` to `upTo`, equal in significant digits, or any number."),
+    tolerance: z.number().min(0).default(0).describe("An amount, a percentage if relative, or a count of digits."),
+    upTo: formula.default(""),
+    credit: credit.default(1),
+    feedback,
+  })
+  .meta({ id: "AcceptedNumber" });
+export type AcceptedNumber = z.output<typeof AcceptedNumber>;
+
+export const ItemUnit = z
+  .strictObject({
+    name: z.string().max(40),
+    multiplier: z.number().positive().default(1).describe("100 for cm, if the accepted numbers are in m."),
+  })
+  .meta({ id: "ItemUnit" });
+export type ItemUnit = z.output<typeof ItemUnit>;
+
+/** The key of a whole item or of one gap. */
+export const keyFields = {
+  options: listOf(ItemOption).describe("To choose from, to match with, or in the correct order."),
+  answers: listOf(AcceptedText).describe("For typed text. The first that matches counts."),
+  isCaseSensitive: z.boolean().default(false),
+  typos: z.int().min(0).max(2).default(0).describe("Typos to forgive, but none in numbers or short words."),
+  numbers: listOf(AcceptedNumber, 20).describe("For a typed number. The first that matches counts."),
+  shuffle: z.boolean().default(true).describe("Whether a quiz may shuffle the options."),
+};
+
+export const GapKind = z.enum(["text", "number", "dropdown"]).meta({ id: "GapKind" });
+
+export const ItemGap = z
+  .strictObject({
+    id: partIdField.describe("The gap 1 is where the text says [[1]]. Students can see this id."),
+    kind: GapKind,
+    weight: z.number().positive().max(1_000).default(1),
+    ...keyFields,
+  })
+  .meta({ id: "ItemGap" });
+export type ItemGap = z.output<typeof ItemGap>;
+
+export const ImagePoint = z
+  .strictObject({ x: z.number().min(0).max(1), y: z.number().min(0).max(1) })
+  .meta({ id: "ImagePoint", description: "Shares of the width and height, from the top left." });
+export type ImagePoint = z.output<typeof ImagePoint>;
+
+export const ItemRegion = z
+  .strictObject({
+    id: partIdField,
+    shape: z.enum(["rectangle", "ellipse", "polygon"]),
+    points: listOf(ImagePoint).describe("A polygon's corners, or two opposite corners of the shape's box."),
+    label: z.string().max(200).default("").describe("For students who choose from a list instead of pointing."),
+    credit: credit.default(1),
+    feedback,
+  })
+  .meta({ id: "ItemRegion" });
+export type ItemRegion = z.output<typeof ItemRegion>;
+
+export const ItemParameter = z
+  .strictObject({
+    name: z.string().regex(/^[A-Za-z_]\w{0,29}$/, "Start with a letter, and use only letters and digits."),
+    kind: z
+      .enum(["range", "list", "column", "formula"])
+      .default("range")
+      .describe("Lists are drawn separately. All columns take their value from the same row."),
+    min: z.number().default(1),
+    max: z.number().default(10),
+    step: z.number().positive().default(1),
+    values: listOf(z.number(), 200),
+    formula: formula.default("").describe("Can use the parameters before it."),
+  })
+  .meta({ id: "ItemParameter" });
+export type ItemParameter = z.output<typeof ItemParameter>;
