@@ -1,0 +1,13 @@
+/** What other slices may use from items. Everything else in this folder is private. */
+
+export { imagesFor } from "./bank/images.ts";
+export { currentItems, itemsInPool, itemVersions } from "./bank/look-ups.ts";
+export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
+export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
+export { criteriaOf } from "./item/part-ids.ts";
+export { isBlank, responseProblem } from "./item/response.ts";
+export { score } from "./item/score.ts";
+export { show } from "./item/show.ts";
+export { solutionOf } from "./item/solution.ts";
+export { chanceOf, type Variant, variantOf } from "./item/variant.ts";
+export { ItemImage, ItemPool, itemIdField, StoredItem } from "./schema.ts";

@@ -1,0 +1,104 @@
+/** Arithmetic with parameters. jsep only parses, and nothing but the operators and functions below can run. */
+import jsep from "jsep";
+import { readingsOf } from "./typed-quantity.ts";
+
+jsep.addBinaryOp("^", 11, true);
+
+/** The parameters of one variant, by name. */
+export type Values = ReadonlyMap<string, number>;
+
+/** Without the noise of binary fractions: 0.1 + 0.2 is 0.3. */
+export const tidyNumber = (value: number): number =>
+  Number.isSafeInteger(value) ? value : Number(value.toPrecision(14));
+
+type Calculation = (...numbers: number[]) => number;
+const table = (entries: Record<string, Calculation>) => new Map(Object.entries(entries));
+
+const operators = table({
+  "+": (a, b) => a + b,
+  "-": (a, b) => a - b,
+  "*": (a, b) => a * b,
+  "/": (a, b) => a / b,
+  "%": (a, b) => a % b,
+  "^": Math.pow,
+});
+
+const fromMath =
+  "abs acos acosh asin asinh atan atan2 atanh cbrt ceil cos cosh exp expm1 floor hypot log10 log1p log2 max min pow sign sin sinh sqrt tan tanh";
+
+const factorial = (n: number): number =>
+  !Number.isInteger(n) || n < 0 || n > 170 ? Number.NaN : n === 0 ? 1 : n * factorial(n - 1);
+
+/** The names are those of Moodle's calculated questions, and a few of Canvas's. */
+const functions = table({
+  ...Object.fromEntries(fromMath.split(" ").map((name) => [name, Reflect.get(Math, name)])),
+  ln: Math.log,
+  log: (x, base = Math.E) => Math.log(x) / Math.log(base),
+  round: (x, decimals = 0) =>
+    (Math.sign(x) * Math.round(tidyNumber(Math.abs(x) * 10 ** decimals))) / 10 ** decimals,
+  sigfig: (x, digits) => (digits >= 1 && digits <= 15 ? Number(x.toPrecision(digits)) : Number.NaN),
+  fmod: (a, b) => a % b,
+  deg2rad: (x) => (x * Math.PI) / 180,
+  rad2deg: (x) => (x * 180) / Math.PI,
+  fact: factorial,
+  pi: () => Math.PI,
+  group: (x, ...more) => (more.length === 0 ? x : Number.NaN),
+});
+
+const constants: Values = new Map(Object.entries({ pi: Math.PI, e: Math.E }));
+
+class BadFormula extends Error {}
+const unreadable = "Write a number, or a formula such as 2 * (a + 1.5).";
+
+function parse(formula: string): jsep.Expression {
+  // jsep forgets parentheses, but -a^2 isn't (-a)^2. So they become calls.
+  const source = formula
+    .replaceAll("**", "^")
+    .replaceAll(/\s+/g, " ")
+    .replaceAll(/(?<!\w ?)\(/g, "group(");
+  try {
+    return jsep(source);
+  } catch {
+    throw new BadFormula(unreadable);
+  }
+}
+
+function resultOf(expression: jsep.Expression, values: Values): number {
+  const node = expression as jsep.CoreExpression;
+  if (node.type === "Literal" && typeof node.value === "number") return node.value;
+  if (node.type === "Identifier") {
+    const value = values.get(node.name) ?? constants.get(node.name);
+    if (value === undefined) throw new BadFormula(`There is no variable named ${node.name}.`);
+    return value;
+  }
+  if (node.type === "UnaryExpression" && "+-".includes(node.operator))
+    return (node.operator === "-" ? -1 : 1) * resultOf(node.argument, values);
+  if (node.type === "BinaryExpression") {
+    const left = node.left as jsep.CoreExpression;
+    if (node.operator === "^" && left.type === "UnaryExpression")
+      return resultOf({ ...left, argument: { ...node, left: left.argument } }, values);
+    const operator = operators.get(node.operator);
+    if (operator !== undefined) return operator(resultOf(left, values), resultOf(node.right, values));
+  }
+  if (node.type === "CallExpression" && node.callee.type === "Identifier") {
+    const call = functions.get(String(node.callee.name));
+    if (call === undefined) throw new BadFormula(`There is no function named ${node.callee.name}.`);
+    return call(...node.arguments.map((each) => resultOf(each, values)));
+  }
+  throw new BadFormula(unreadable);
+}
+
+/** The value of a number or formula, or NaN and what is wrong. */
+export function calculate(formula: string, values: Values): { value: number; problem: string | null } {
+  try {
+    const [typed, other] = readingsOf(formula);
+    if (other !== undefined) throw new BadFormula(`Write either ${typed} or ${other}.`);
+    const value = typed ?? resultOf(parse(formula), values);
+    if (Number.isFinite(value)) return { value: tidyNumber(value), problem: null };
+    const when = [...values].map(([name, each]) => `${name} = ${each}`).join(", ");
+    throw new BadFormula(`${formula} has no result${when === "" ? "" : ` for ${when}`}.`);
+  } catch (error) {
+    if (!(error instanceof BadFormula)) throw error;
+    return { value: Number.NaN, problem: error.message };
+  }
+}

@@ -1,0 +1,58 @@
+/** Finds the accepted answer that a student's text matches. */
+import { distance } from "fastest-levenshtein";
+import { cleanLine } from "#base/folding.ts";
+import type { AcceptedText, ItemGap } from "./parts.ts";
+import { compilePattern, fitsWildcard } from "./patterns.ts";
+
+type TextKey = Pick<ItemGap, "answers" | "isCaseSensitive" | "typos">;
+
+/** Phones curl quotation marks as people type. */
+const straight = (text: string) => cleanLine(text).replaceAll(/[‘’]/g, "'").replaceAll(/[“”„]/g, '"');
+
+/** The first that matches as typed. Only then are typos forgiven, so a listed wrong answer stays wrong. */
+export function matchText(
+  { answers, isCaseSensitive, typos }: TextKey,
+  typed: string,
+): AcceptedText | undefined {
+  const fold = (text: string) => (isCaseSensitive ? straight(text) : straight(text).toLowerCase());
+  const given = fold(typed);
+  if (given === "") return undefined;
+  const found = answers.find(({ text, match }) => {
+    if (match === "exact") return fold(text) === given;
+    if (match === "wildcard") return fitsWildcard(fold(text), given);
+    const pattern = compilePattern(straight(text), isCaseSensitive);
+    return typeof pattern !== "string" && pattern.testExact(straight(typed));
+  });
+  const isCatchAll = found?.match !== "exact" && /^(\*|\.[*+])$/.test(found?.text ?? "*");
+  if (typos === 0 || !isCatchAll) return found;
+  const [nearest] = answers
+    .filter(({ match }) => match === "exact")
+    .map((answer) => ({ answer, count: typosBetween(fold(answer.text), given) }))
+    .filter(({ count }) => count <= typos)
+    .sort((one, other) => one.count - other.count || one.answer.credit - other.answer.credit);
+  return nearest?.answer ?? found;
+}
+
+function typosBetween(key: string, given: string): number {
+  const [wanted = [], typed = []] = [key, given].map((text) => [
+    ...(text.match(/[\p{L}\p{M}\p{N}]+|\S/gu) ?? []),
+  ]);
+  if (wanted.length !== typed.length) return Infinity;
+  return wanted.reduce((sum, word, at) => sum + typosInWord(word, typed[at] ?? ""), 0);
+}
+
+const numberWord =
+  /^(?:[ivxlcdm]+|(?:thir|four|for|fif|six|seven|eigh?t?|nine?)(?:teen|ty|tie)?(?:th)?|[a-z]{1,6}illion(?:th)?|(?:hundred|thousand|eleven)(?:th)?)$/i;
+
+/** One letter changes the meaning of numbers, short words ("vitamin C"), beginnings ("atypical") and Chinese. */
+function typosInWord(word: string, typed: string): number {
+  if (word === typed) return 0;
+  if (word.length < 5 || word[0] !== typed[0] || /[\p{N}\p{sc=Han}]/u.test(word + typed)) return Infinity;
+  if (numberWord.test(word) && numberWord.test(typed)) return Infinity;
+  const edits = distance(word, typed);
+  if (edits > distance(word.toLowerCase(), typed.toLowerCase())) return Infinity;
+  const at = word.split("").findIndex((letter, place) => letter !== typed[place]);
+  const isSwap = typed === word.slice(0, at) + word.charAt(at + 1) + word.charAt(at) + word.slice(at + 2);
+  if (isSwap) return 1;
+  return edits > 1 && word.length < 9 ? Infinity : edits;
+}

@@ -1,0 +1,61 @@
+/** Twenty variants of an item, for its author to check. */
+import { z } from "zod";
+import type { ItemContent } from "./content.ts";
+import { calculate } from "./formula.ts";
+import { matchNumber } from "./match-number.ts";
+import { matchText } from "./match-text.ts";
+import { solutionOf } from "./solution.ts";
+import { sampleSeeds, type Variant, variantOf } from "./variant.ts";
+
+export const SampleVariant = z
+  .object({
+    seed: z.int(),
+    values: z.array(z.object({ name: z.string(), value: z.string() })),
+    answer: z.string(),
+    hasClash: z.boolean().describe("Two options are the same, or a listed mistake gives the correct answer."),
+  })
+  .meta({ id: "SampleVariant" });
+
+function hasClash(variant: Variant): boolean {
+  const { values } = variant;
+  return [variant, ...variant.gaps].some((key) => {
+    const { options, numbers } = key;
+    const answers = key.answers.filter(({ match, credit }) => match === "exact" && credit === 1);
+    const correct = numbers.filter(({ credit }) => credit === 1);
+    const isHidden = (value: string) =>
+      matchNumber(numbers, [calculate(value, values).value], values)?.credit !== 1;
+    const passes = (value: string) =>
+      matchNumber(correct, [calculate(value, values).value], values) !== undefined;
+    return (
+      (variant.type !== "ordering" &&
+        new Set(options.map(({ text }) => text.trim())).size < options.length) ||
+      numbers.some(
+        ({ credit, match, value }) =>
+          match !== "any" && (credit === 1 ? isHidden(value) : credit <= 0 && passes(value)),
+      ) ||
+      key.answers.some(
+        ({ credit, text }) => credit <= 0 && matchText({ ...key, answers, typos: 0 }, text) !== undefined,
+      )
+    );
+  });
+}
+
+function answerOf(variant: Variant): string {
+  const { text, optionIds, parts } = solutionOf(variant).response;
+  const named = (value: string, { options }: Pick<Variant, "options"> = variant) =>
+    options.find(({ id }) => id === value)?.text ?? value;
+  const pieces = [
+    ...optionIds.map((id) => named(id)),
+    ...parts.map(({ value }, at) => named(value, variant.gaps[at])),
+  ];
+  return (text || pieces.join("; ")).slice(0, 200).toWellFormed();
+}
+
+/** The samples of an item without problems. Without parameters there is only one. */
+export function samplesOf(content: ItemContent): z.output<typeof SampleVariant>[] {
+  return (content.parameters.length > 0 ? sampleSeeds : [1]).map((seed) => {
+    const variant = variantOf(content, seed);
+    const values = [...variant.values].map(([name, value]) => ({ name, value: String(value) }));
+    return { seed, values, answer: answerOf(variant), hasClash: hasClash(variant) };
+  });
+}

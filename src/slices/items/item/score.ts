@@ -1,0 +1,161 @@
+/** Scores an answer. In a regrade it may name options that no longer exist: they count for nothing. */
+import type { ItemResponse, ItemScore } from "./answering.ts";
+import { isGradedByHand } from "./content.ts";
+import { calculate } from "./formula.ts";
+import { formulasOf, matchNumber } from "./match-number.ts";
+import { matchText } from "./match-text.ts";
+import { type ItemGap, type ItemOption, typedLengthMax } from "./parts.ts";
+import { contains, listedRegions } from "./regions.ts";
+import { isBlank } from "./response.ts";
+import { quantityIn, readingsOf } from "./typed-quantity.ts";
+import type { Variant } from "./variant.ts";
+
+type Scored = ItemScore & { fraction: number };
+type Match = { readonly credit: number; readonly feedback: string } | undefined;
+
+const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each, 0);
+const whole = (match: Match): Scored => ({
+  fraction: match?.credit ?? 0,
+  feedback: match?.feedback ?? "",
+  parts: [],
+});
+const part = (id: string, match: Match) => ({
+  id,
+  fraction: match?.credit ?? 0,
+  feedback: match?.feedback ?? "",
+});
+const paragraphs = (...texts: string[]) => texts.filter((text) => text !== "").join("\n\n");
+
+/** The part with the most credit, and of those the first. */
+export const bestOf = <Part extends { readonly credit: number }>(parts: readonly Part[]): Part | undefined =>
+  parts.toSorted((one, other) => other.credit - one.credit)[0];
+
+/** The share of the points and the feedback. A blank answer gets 0, also for an essay. */
+export function score(variant: Variant, response: ItemResponse | null): ItemScore {
+  if (response === null || isBlank(response)) return whole(undefined);
+  if (isGradedByHand(variant.type) || lacksKey(variant)) return { fraction: null, parts: [], feedback: "" };
+  const scored = scoreByType(variant, response);
+  const share = Math.round(scored.fraction * 1e9) / 1e9;
+  const fraction = variant.scoring === "all_or_nothing" && share < 1 ? 0 : share;
+  const ifNotCorrect = fraction > 0 ? variant.feedbackIfPartial : variant.feedbackIfWrong;
+  const feedback = paragraphs(scored.feedback, fraction === 1 ? variant.feedbackIfCorrect : ifNotCorrect);
+  return { fraction, parts: scored.parts, feedback };
+}
+
+/** A rare draw can divide by zero. That isn't the student's fault, so a person decides. */
+function lacksKey({ numbers, gaps, values }: Variant): boolean {
+  return [...numbers, ...gaps.flatMap((gap) => gap.numbers)]
+    .filter(({ credit }) => credit > 0)
+    .flatMap(formulasOf)
+    .some(([, formula]) => calculate(formula, values).problem !== null);
+}
+
+function scoreByType(variant: Variant, response: ItemResponse): Scored {
+  const { optionIds, point } = response;
+  const typed = response.text.slice(0, typedLengthMax);
+  const given = (id: string) => response.parts.find((each) => each.id === id)?.value ?? "";
+  switch (variant.type) {
+    case "multiple_choice":
+      return scoreChoices(variant, optionIds);
+    case "short_text":
+      return whole(matchText(variant, typed));
+    case "numeric":
+      return scoreQuantity(variant, typed);
+    case "ordering":
+      return scoreOrder(variant, optionIds);
+    case "matching":
+      return mean(
+        variant.prompts.map(({ id, optionId, feedback }) => {
+          const isCorrect = alike(variant.options, given(id)).some((option) => option.id === optionId);
+          return part(id, given(id) === "" ? undefined : { credit: Number(isCorrect), feedback });
+        }),
+      );
+    case "gap_text":
+      return mean(
+        variant.gaps.map((gap) => part(gap.id, matchGap(variant, gap, given(gap.id)))),
+        variant.gaps.map(({ weight }) => weight),
+      );
+    case "hotspot":
+      return whole(
+        point === undefined
+          ? listedRegions(variant.regions).find(({ id }) => id === optionIds[0])
+          : variant.regions.find((region) => contains(region, point)),
+      );
+    default: {
+      const parts = optionIds.map((id) => part(id, bestOf(alike(variant.options, id))));
+      return { fraction: parts.length === 1 ? (parts[0]?.fraction ?? 0) : 0, parts, feedback: "" };
+    }
+  }
+}
+
+/** The options that read like this one. Students can't tell them apart, so any of them will do. */
+function alike(options: readonly ItemOption[], id: string | undefined): ItemOption[] {
+  const chosen = options.find((option) => option.id === id);
+  return options.filter(({ text }) => text === chosen?.text);
+}
+
+function mean(parts: Scored["parts"], weights = parts.map(() => 1)): Scored {
+  const earned = sum(parts.map(({ fraction }, at) => fraction * (weights[at] ?? 0)));
+  return { fraction: Math.max(0, earned / sum(weights)), parts, feedback: "" };
+}
+
+function matchGap({ values }: Variant, gap: ItemGap, given: string): Match {
+  if (gap.kind === "dropdown") return bestOf(alike(gap.options, given));
+  return gap.kind === "text" ? matchText(gap, given) : matchNumber(gap.numbers, readingsOf(given), values);
+}
+
+function scoreChoices({ options, scoring }: Variant, ids: readonly string[]): Scored {
+  const chosen = options.filter(({ id }) => ids.includes(id));
+  const isExact = options.every((option) => option.credit > 0 === chosen.includes(option));
+  // Three times 33.3% must be full points.
+  const share =
+    sum(chosen.map(({ credit }) => credit)) / sum(options.map(({ credit }) => Math.max(0, credit)));
+  const parts = chosen.map(({ id, credit, feedback }) => ({ id, fraction: Number(credit > 0), feedback }));
+  return {
+    fraction: scoring === "all_or_nothing" ? Number(isExact) : Math.max(0, share),
+    parts,
+    feedback: "",
+  };
+}
+
+function scoreQuantity({ numbers, units, unitPenalty, values }: Variant, typed: string): Scored {
+  const { readings, hasUnit } = quantityIn(typed, units);
+  if (readings.length === 0)
+    return whole({
+      credit: 0,
+      feedback: units.length > 0 ? "Check the number and its unit." : "Enter only a number.",
+    });
+  const match = matchNumber(numbers, readings, values);
+  if (match === undefined || match.credit <= 0 || hasUnit || units.length === 0 || unitPenalty === 0)
+    return whole(match);
+  return whole({
+    credit: match.credit * (1 - unitPenalty),
+    feedback: paragraphs(match.feedback, "The unit is missing."),
+  });
+}
+
+function scoreOrder({ options, scoring }: Variant, ids: readonly string[]): Scored {
+  const given = [...new Set(ids)].flatMap((id) => options.find((option) => option.id === id) ?? []);
+  const inPlace = given.filter(({ text }, at) => text === options[at]?.text);
+  const correct = scoring === "position" ? inPlace : longestRun(given, options);
+  const parts = given.map((option) =>
+    part(option.id, { ...option, credit: Number(correct.includes(option)) }),
+  );
+  return { fraction: correct.length / options.length, parts, feedback: "" };
+}
+
+/** The longest common subsequence, so that one misplaced option doesn't make all the others wrong. One alone is no run. */
+function longestRun(given: readonly ItemOption[], key: readonly ItemOption[]): ItemOption[] {
+  let above: ItemOption[][] = [];
+  for (const option of given) {
+    const row: ItemOption[][] = [];
+    for (const [at, { text }] of key.entries()) {
+      const [left = [], up = [], diagonal = []] = [row[at - 1], above[at], above[at - 1]];
+      const longer = left.length > up.length ? left : up;
+      row.push(text === option.text ? [...diagonal, option] : longer);
+    }
+    above = row;
+  }
+  const run = above.at(-1) ?? [];
+  return run.length > 1 ? run : [];
+}

@@ -1,0 +1,59 @@
+/** Takes the key out of a variant. */
+import type { ShownItem } from "./answering.ts";
+import { imageIn } from "./image-ids.ts";
+import { listedRegions } from "./regions.ts";
+import { chanceOf, type Variant } from "./variant.ts";
+
+type Options = ShownItem["options"];
+
+/** What a student sees. `shuffle` is the quiz's setting. An order that would reveal the key is always shuffled. */
+export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean }): ShownItem {
+  const { type, seed } = variant;
+  const listed = (options: Options, isShuffled: boolean, salt = ""): Options =>
+    options
+      .map(({ id, text }) => ({ id, text, place: isShuffled ? chanceOf(seed, `${salt}/${id}`) : 0 }))
+      .sort((one, other) => one.place - other.place)
+      .map(({ id, text }) => ({ id, text }));
+
+  function options(): Options {
+    if (type === "hotspot")
+      return listed(
+        listedRegions(variant.regions).map(({ id, label }) => ({ id, text: label })),
+        true,
+      );
+    if (type === "true_false")
+      return listed(variant.options, false).sort((one) => (one.id === "true" ? -1 : 1));
+    if (type !== "ordering")
+      return listed(variant.options, type === "matching" || (shuffle && variant.shuffle));
+    // It doesn't start solved, except with two options, where "never solved" would be the key.
+    const tries = ["a", "b", "c", "d", "e", "f", "g", "h"]
+      .values()
+      .map((salt) => listed(variant.options, true, salt));
+    const mixed = tries.find(
+      (order) => order.length < 3 || order.some(({ id }, at) => id !== variant.options[at]?.id),
+    );
+    return mixed ?? listed(variant.options, false).reverse();
+  }
+
+  const needsUnit = variant.units.length > 0 && variant.unitPenalty > 0;
+  return {
+    type,
+    text: variant.text,
+    options: options(),
+    prompts: listed(variant.prompts, shuffle && variant.shuffle, "prompts"),
+    // Authors nearly always write a gap's correct choice first, so this doesn't wait for the quiz's setting.
+    gaps: variant.gaps.map((gap) => ({
+      id: gap.id,
+      kind: gap.kind,
+      options: gap.kind === "dropdown" ? listed(gap.options, gap.shuffle, gap.id) : [],
+    })),
+    unit: needsUnit ? "" : (variant.units.find(({ multiplier }) => multiplier === 1)?.name ?? ""),
+    needsUnit,
+    image: imageIn(variant.image),
+    template: variant.template,
+    wordsMin: variant.wordsMin,
+    wordsMax: variant.wordsMax,
+    filesMax: variant.filesMax,
+    extensions: variant.extensions,
+  };
+}

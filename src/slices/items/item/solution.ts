@@ -1,0 +1,67 @@
+/** The correct answer, for reviews. */
+import type { ItemResponse, ItemSolution } from "./answering.ts";
+import { calculate, tidyNumber, type Values } from "./formula.ts";
+import { matchNumber } from "./match-number.ts";
+import type { AcceptedNumber, AcceptedText, ItemGap, ItemUnit } from "./parts.ts";
+import { piecesOf } from "./patterns.ts";
+import { pointIn } from "./regions.ts";
+import { bestOf } from "./score.ts";
+import type { Variant } from "./variant.ts";
+
+/** An answer that gets full points, and the general feedback. If only a pattern is accepted, the pattern stands in. */
+export function solutionOf(variant: Variant): ItemSolution {
+  return {
+    response: { optionIds: [], text: "", parts: [], fileIds: [], ...correctAnswer(variant) },
+    regions: variant.regions.filter(({ credit }) => credit > 0),
+    feedback: variant.feedback,
+  };
+}
+
+function correctAnswer(variant: Variant): Partial<ItemResponse> {
+  const { options, values } = variant;
+  switch (variant.type) {
+    case "single_choice":
+    case "true_false":
+      return { optionIds: [bestOf(options)?.id ?? ""] };
+    case "multiple_choice":
+      return { optionIds: options.filter(({ credit }) => credit > 0).map(({ id }) => id) };
+    case "ordering":
+      return { optionIds: options.map(({ id }) => id) };
+    case "short_text":
+      return { text: correctText(variant.answers) };
+    case "numeric":
+      return { text: correctNumber(variant.numbers, values, variant.units[0]) };
+    case "matching":
+      return { parts: variant.prompts.map(({ id, optionId }) => ({ id, value: optionId })) };
+    case "gap_text":
+      return { parts: variant.gaps.map((gap) => ({ id: gap.id, value: correctInGap(gap, values) })) };
+    case "hotspot": {
+      const region = bestOf(variant.regions);
+      return { point: region && pointIn(region) };
+    }
+    default:
+      return { text: variant.modelAnswer };
+  }
+}
+
+function correctInGap(gap: ItemGap, values: Values): string {
+  if (gap.kind === "dropdown") return bestOf(gap.options)?.id ?? "";
+  return gap.kind === "text" ? correctText(gap.answers) : correctNumber(gap.numbers, values);
+}
+
+function correctText(answers: readonly AcceptedText[]): string {
+  const best = bestOf(
+    ["exact", "wildcard", "pattern"].flatMap((kind) => answers.filter(({ match }) => match === kind)),
+  );
+  return best?.match === "wildcard" ? piecesOf(best.text).join("…") : (best?.text ?? "");
+}
+
+function correctNumber(numbers: readonly AcceptedNumber[], values: Values, unit?: ItemUnit): string {
+  const best = bestOf(numbers);
+  if (best === undefined) return "";
+  const from = best.match === "any" ? 0 : calculate(best.value, values).value;
+  const exact = best.match === "range" ? (from + calculate(best.upTo, values).value) / 2 : from;
+  const short = Number.isInteger(exact) ? exact : Number(exact.toPrecision(6));
+  const value = matchNumber([best], [short], values) === undefined ? exact : short;
+  return `${tidyNumber(value * (unit?.multiplier ?? 1))} ${unit?.name ?? ""}`.trim();
+}

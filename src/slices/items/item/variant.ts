@@ -1,0 +1,48 @@
+/** One student's form of an item: its parameters drawn from a seed, and filled into its texts. */
+import { hash } from "node:crypto";
+import type { ItemContent } from "./content.ts";
+import { calculate, tidyNumber, type Values } from "./formula.ts";
+import type { ItemParameter } from "./parts.ts";
+
+/** Has the key. Students only get what `show` makes of it. */
+export type Variant = ItemContent & { readonly seed: number; readonly values: Values };
+
+/** The variants that are previewed and checked. */
+export const sampleSeeds = Array.from({ length: 20 }, (_, at) => at + 1);
+
+/** From 0 to below 1. It depends on nothing else, so fixing a key doesn't change what a student was asked. */
+export function chanceOf(seed: number, name: string): number {
+  return Number.parseInt(hash("sha256", `${seed}:${name}`).slice(0, 12), 16) / 2 ** 48;
+}
+
+/** The value of each parameter for a seed. */
+export function valuesOf(parameters: readonly ItemParameter[], seed: number): Values {
+  const drawn = new Map<string, number>();
+  for (const { name, kind, min, max, step, values, formula } of parameters) {
+    const among = (count: number) => Math.floor(chanceOf(seed, kind === "column" ? "" : name) * count);
+    if (kind === "formula") drawn.set(name, calculate(formula, drawn).value);
+    else if (kind === "range") {
+      const steps = among(Math.floor((max - min) / step + 1e-9) + 1);
+      // Counted in steps, because -0.3 + 3 * 0.1 isn't quite 0.
+      drawn.set(name, tidyNumber((tidyNumber(min / step) + steps) * step));
+    } else drawn.set(name, values[among(values.length)] ?? Number.NaN);
+  }
+  return drawn;
+}
+
+/** Replaces each {{a}} and {{=a*b}}. Other braces are left alone, because code and TeX have them too. */
+export function withMarkers(content: ItemContent, replace: (formula: string) => string): ItemContent {
+  if (content.parameters.length === 0) return content;
+  const fill = (marker: string, isFormula: string, inner: string) =>
+    isFormula || content.parameters.some(({ name }) => name === inner.trim()) ? replace(inner) : marker;
+  return JSON.parse(JSON.stringify(content), (_, value: unknown) =>
+    typeof value === "string" ? value.replaceAll(/\{\{(=?)([^{}]{1,500})\}\}/g, fill) : value,
+  );
+}
+
+/** The same seed always gives the same variant. */
+export function variantOf(content: ItemContent, seed: number): Variant {
+  const values = valuesOf(content.parameters, seed);
+  const filled = withMarkers(content, (formula) => String(calculate(formula, values).value));
+  return { ...filled, seed, values };
+}

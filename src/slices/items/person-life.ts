@@ -1,0 +1,11 @@
+/** Items belong to the course, and stay when their author is erased. */
+import { personLifeFor } from "#kernel/declare/person-life.ts";
+import type { ItemsTables } from "./tables.ts";
+
+export const itemsPerson = personLifeFor<ItemsTables>()({
+  tables: {
+    items: { key: ["id"], authored: ["updated_by"] },
+    item_versions: { key: ["id"], authored: ["created_by"] },
+    item_images: "nobody",
+  },
+});

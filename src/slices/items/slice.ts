@@ -1,0 +1,44 @@
+/** Everything that belongs to the items slice. */
+import type { Slice } from "#kernel/declare/slice.ts";
+import { copyChoice } from "#slices/courses/api.ts";
+import { addItemImage } from "./bank/add-item-image.ts";
+import { copyItems } from "./bank/copy-items.ts";
+import { createItem } from "./bank/create-item.ts";
+import { getBank } from "./bank/get-bank.ts";
+import { getItem } from "./bank/get-item.ts";
+import { dropUnusedImages } from "./bank/images.ts";
+import { listItemVersions } from "./bank/list-item-versions.ts";
+import { listItems } from "./bank/list-items.ts";
+import { organizeItems } from "./bank/organize-items.ts";
+import { restoreItemVersion } from "./bank/restore-item-version.ts";
+import { tryItem } from "./bank/try-item.ts";
+import { updateItem } from "./bank/update-item.ts";
+import { itemsLife } from "./course-life.ts";
+import { bank } from "./migrations/0001-bank.ts";
+import { itemsPerson } from "./person-life.ts";
+import { itemsTables } from "./tables.ts";
+
+export const itemsSlice = {
+  name: "items",
+  grpcService: "ItemsService",
+  summary: "The question bank of a course.",
+  operations: [
+    createItem,
+    updateItem,
+    getItem,
+    listItems,
+    getBank,
+    organizeItems,
+    copyItems,
+    listItemVersions,
+    restoreItemVersion,
+    addItemImage,
+    tryItem,
+  ],
+  migrations: [bank],
+  tables: itemsTables,
+  schedules: [dropUnusedImages],
+  course: itemsLife,
+  person: itemsPerson,
+  contributes: [copyChoice({ name: "items", isDefault: true })],
+} as const satisfies Slice;
