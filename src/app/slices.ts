@@ -9,6 +9,7 @@ import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
+import { itemsSlice } from "#slices/items/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { modelsSlice } from "#slices/models/slice.ts";
 import { noticesSlice } from "#slices/notices/slice.ts";
@@ -37,6 +38,7 @@ const owners = [
   progressSlice,
   modelsSlice,
   tutorSlice,
+  itemsSlice,
   quizzesSlice,
 ] as const satisfies readonly Slice[];
 

@@ -11,6 +11,7 @@ import {
   fixturePassword,
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
+import { bankInputs } from "./matrix-bank.ts";
 
 export interface MatrixSchool {
   /** By the name of the column. */
@@ -596,6 +597,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listAskedQuestions: { courseId },
       exportRatings: { courseId },
       listCourseAnswers: { courseId },
+    },
+    items: {
+      ...(await bankInputs(kernel, instructor.token, courseId)),
     },
   } satisfies Record<string, Record<string, JsonObject>>;
 

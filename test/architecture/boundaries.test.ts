@@ -37,6 +37,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   progress: ["identity", "courses", "observers", "materials", "queries", "grades"],
   models: ["identity", "courses"],
   tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models"],
+  items: ["identity", "courses", "assignments"],
   decks: ["identity", "courses", "materials", "search", "models"],
   quizzes: ["identity", "courses", "assignments", "items"],
   access: ["identity", "courses"],

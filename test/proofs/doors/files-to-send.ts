@@ -76,6 +76,7 @@ export function handsOf({ recordingId }: Things): Readonly<Record<string, Hand>>
     "assignments.submitAssignment": { by: "student", file: { ...pdf, fileName: "Größe 🌍.pdf" } },
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
     "queries.addAttachment": { by: "student", file: fromDemo("04-orion.png") },
+    "items.addItemImage": { by: "teacher", file: fromDemo("04-orion.png") },
     "tutor.attachFile": { by: "student", file: text("my-work.py", ["print(2)"]) },
   };
 }

@@ -13,7 +13,7 @@ export const restoreItemVersion = operation({
   kind: "command",
   input: z.strictObject({
     itemId: itemIdField,
-    version: versionField,
+    version: versionField("the question"),
     fromVersion: z.int().min(1).describe("The version to restore."),
   }),
   output: StoredItem,

@@ -23,7 +23,7 @@ export const updateItem = operation({
   kind: "command",
   input: z.strictObject({
     itemId: itemIdField,
-    version: versionField,
+    version: versionField("the question"),
     content: ItemContent.optional(),
     title: titleField.optional(),
     category: categoryField.optional(),

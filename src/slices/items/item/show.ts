@@ -26,9 +26,7 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
     if (type !== "ordering")
       return listed(variant.options, type === "matching" || (shuffle && variant.shuffle));
     // It doesn't start solved, except with two options, where "never solved" would be the key.
-    const tries = ["a", "b", "c", "d", "e", "f", "g", "h"]
-      .values()
-      .map((salt) => listed(variant.options, true, salt));
+    const tries = ["a", "b", "c", "d", "e", "f", "g", "h"].map((salt) => listed(variant.options, true, salt));
     const mixed = tries.find(
       (order) => order.length < 3 || order.some(({ id }, at) => id !== variant.options[at]?.id),
     );
