@@ -18,6 +18,8 @@ export interface MarkdownProps {
   readonly imageUrl?: (id: string) => string | null;
   /** Returns what to show for `[3]`, or undefined to leave it as typed. */
   readonly reference?: (number: number) => ReactNode;
+  /** Returns what to show for a run of plain text or code, such as that text with fields in it. */
+  readonly fill?: (text: string) => ReactNode;
 }
 
 type Setting = MarkdownProps & { readonly levelOf: (depth: number) => number };
@@ -39,6 +41,7 @@ const safeAddress = /^(https?:|mailto:|\/(?![/\\\s])|#)/i;
 
 function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
   const inner = "tokens" in token && token.tokens ? nodesOf(token.tokens, setting) : null;
+  const { fill = (text) => text } = setting;
   switch (token.type) {
     case "section":
     case "heading": {
@@ -68,9 +71,9 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
     case "checkbox":
       return token.raw;
     case "code":
-      return <pre dir="ltr">{token.text}</pre>;
+      return <pre dir="ltr">{fill(token.text)}</pre>;
     case "codespan":
-      return <code>{token.text}</code>;
+      return <code>{fill(token.text)}</code>;
     case "table":
       return tableOf(token, setting);
     case "link":
@@ -93,7 +96,7 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
       // "[1]: Smith" is more often a footnote than the definition of a link.
       return safeAddress.test(token.href) && !/^\^?\d+$/.test(token.tag) ? null : <p>{token.raw.trim()}</p>;
     default:
-      return inner ?? token.text;
+      return inner ?? fill(token.text);
   }
 }
 

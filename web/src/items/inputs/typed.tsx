@@ -1,0 +1,73 @@
+/** Answers that people type: a short text, a number or an essay. */
+import { useId, useState } from "react";
+import { useText } from "../../ui/text.ts";
+import { type ControlProps, typedLengthMax, unaided } from "./control.tsx";
+
+const essayLengthMax = 100_000;
+const words = new Intl.Segmenter(undefined, { granularity: "word" });
+
+/** Numbers get the full keyboard too, because a phone's number pad has no minus sign or units. */
+export function ShortAnswer({ item, response, answer, questionId }: ControlProps) {
+  const text = useText();
+  if (answer === null) return <Written value={response.text} />;
+  const label = item.unit === "" ? text("input.answer") : text("input.answerIn", { unit: item.unit });
+  return (
+    <label className="field answer-short">
+      <span className="field-label">{item.needsUnit ? text("input.answerWithUnit") : label}</span>
+      <input
+        {...unaided}
+        className="input"
+        dir="auto"
+        aria-describedby={questionId}
+        maxLength={typedLengthMax}
+        value={response.text}
+        onChange={({ target }) => answer({ text: target.value })}
+      />
+    </label>
+  );
+}
+
+export function Essay({ item, response, answer, questionId }: ControlProps) {
+  const text = useText();
+  const countId = useId();
+  // The template must not come back when people delete everything.
+  const [isTouched, setTouched] = useState(false);
+  if (answer === null) return <Written value={response.text} />;
+  const value = isTouched || response.text !== "" ? response.text : item.template;
+  let count = 0;
+  for (const { isWordLike } of words.segment(value)) if (isWordLike) count++;
+  const facts = [
+    text("input.words", { count }),
+    count < item.wordsMin && text("input.wordsMin", { count: item.wordsMin }),
+    item.wordsMax > 0 && text("input.wordsMax", { count: item.wordsMax }),
+  ];
+  return (
+    <div className="field">
+      <textarea
+        className="input"
+        dir="auto"
+        rows={8}
+        aria-label={text("input.answer")}
+        aria-describedby={`${questionId} ${countId}`}
+        maxLength={essayLengthMax}
+        value={value}
+        onChange={({ target }) => {
+          setTouched(true);
+          answer({ text: target.value });
+        }}
+      />
+      <p id={countId} className={item.wordsMax > 0 && count > item.wordsMax ? "field-error" : "field-hint"}>
+        {facts.filter(Boolean).join(" · ")}
+      </p>
+    </div>
+  );
+}
+
+function Written({ value }: { readonly value: string }) {
+  const text = useText();
+  return (
+    <p className="answer-given preserve" dir="auto">
+      {value || <em className="soft">{text("input.none")}</em>}
+    </p>
+  );
+}
