@@ -1,5 +1,5 @@
 /** A row for each stage that needs a chat model: the same questions with and without it. */
-import { ModelFailure } from "#engines/chat/port.ts";
+import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { serverModel } from "#engines/chat/server-model.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { caseOf, type StageTrial, stageTrials } from "./chat-stages.ts";
@@ -22,13 +22,9 @@ export async function evaluateChat(
   embedder: Embedder,
   options: ChatOptions,
 ): Promise<Report> {
-  const { modelUrl: url = "", count } = options;
-  if (!/^https?:\/\/./.test(url)) throw new BadInput("--model-url must look like http://localhost:11434/v1.");
+  const { count } = options;
   if (!Number.isInteger(count) || count < 1) throw new BadInput("--count must be a whole number from 1.");
-  const chat = serverModel(
-    { url, model: options.model, key: process.env.MODEL_KEY ?? null },
-    { firstPieceMs: 300_000 },
-  );
+  const chat = chatOf(options);
   const model = { chat, signal: new AbortController().signal };
   const questions = await readQuestions(set);
   await using course = await openCourse(set.title, set.documents, embedder);
@@ -61,6 +57,12 @@ export async function evaluateChat(
   return { json: { stages: rows }, text: `## ${set.title}, with ${chat.name}\n\n${shown}` };
 }
 
+/** The model that the options name. */
+export function chatOf({ modelUrl: url = "", model }: ChatOptions): ChatModel {
+  if (!/^https?:\/\/./.test(url)) throw new BadInput("--model-url must look like http://localhost:11434/v1.");
+  return serverModel({ url, model, key: process.env.MODEL_KEY ?? null }, { firstPieceMs: 300_000 });
+}
+
 /** In the order of the file, with the kinds taking turns. */
 function questionsFor({ kinds, needsAnswers }: StageTrial, all: readonly Question[]): Question[] {
   const fitting = all.filter(({ answers }) => !needsAnswers || answers.length > 0);
@@ -68,7 +70,8 @@ function questionsFor({ kinds, needsAnswers }: StageTrial, all: readonly Questio
   return fitting.flatMap((_question, at) => lists.flatMap((list) => list[at] ?? []));
 }
 
-function unusable(error: unknown): null {
+/** Null for a bad reply. A server that fails ends the run. */
+export function unusable(error: unknown): null {
   if (!(error instanceof ModelFailure)) throw error;
   if (["malformed", "endless", "cut_off"].includes(error.kind)) return null;
   throw new BadInput(`${error.message} Check --model-url, --model and MODEL_KEY. ${error.detail}`);

@@ -1,15 +1,16 @@
-/** `npm run eval` measures the tutor. See README.md in this folder. */
+/** `npm run eval` measures the tutor and proposed grades. See README.md in this folder. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { Command, Option } from "commander";
 import { courses } from "#app/demo/school.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { openEmbedder } from "#engines/embedder/open.ts";
-import { type ChatOptions, evaluateChat } from "./chat.ts";
+import { type ChatOptions, chatOf, evaluateChat } from "./chat.ts";
 import { stageTrials } from "./chat-stages.ts";
 import { evaluateCollection } from "./collection.ts";
 import type { Document } from "./course.ts";
 import type { Report } from "./figures.ts";
+import { evaluateGrading } from "./grading.ts";
 import { BadInput, readEntries, readFolder } from "./inputs.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
@@ -22,11 +23,12 @@ const path = (typed: string) =>
   resolve((process.env.npm_lifecycle_event === "eval" && process.env.INIT_CWD) || "", typed);
 
 const options = new Command("npm run eval --")
-  .description("Measures the tutor's retrieval, gate, answers and citations. Without a set, it uses its own.")
+  .description("Measures the tutor's answers, and proposed grades. Without a set, it uses its own.")
   .option("--collection <dir>", "a collection in BEIR's layout", path)
   .option("--course <dir>", "a folder of course files", path)
   .option("--questions <file>", "JSON lines with question, kind and files, for --course", path)
   .option("--squad <file>", "a reading test in SQuAD's format", path)
+  .option("--grading <file>", "a CSV file with the columns question, reference, answer and score", path)
   .option("--json", "print one JSON object instead of tables")
   .addOption(new Option("--half <half>", "only one half of the questions").choices(halves))
   .addOption(new Option("--show", "print the answers to the questions too").conflicts("json"))
@@ -34,12 +36,14 @@ const options = new Command("npm run eval --")
   .addOption(
     new Option(
       "--model-url <url>",
-      "measure the chat stages on this OpenAI-compatible server (key: MODEL_KEY)",
+      "measure the chat stages or grading on this OpenAI-compatible server (key: MODEL_KEY)",
     ).conflicts(["collection", "squad"]),
   )
   .option("--model <name>", "the model on that server", "default")
   .option("--count <number>", "questions for each chat stage", Number, 20)
   .addOption(new Option("--stage <names...>", "only these chat stages").choices(Object.keys(stageTrials)))
+  .option("--runs <number>", "how often a chat model grades each answer (default: 3)", Number)
+  .option("--limit <number>", "measure grading on only this many answers of each question", Number)
   .parse()
   .opts<
     ChatOptions & {
@@ -47,6 +51,9 @@ const options = new Command("npm run eval --")
       course?: string;
       questions?: string;
       squad?: string;
+      grading?: string;
+      runs?: number;
+      limit?: number;
       json?: true;
       half?: (typeof halves)[number];
       show?: true;
@@ -72,14 +79,15 @@ try {
 }
 
 async function* reports(): AsyncGenerator<Report> {
-  const { collection, course, questions, squad } = options;
+  const { collection, course, questions, squad, grading } = options;
   if (Boolean(course) !== Boolean(questions)) throw new BadInput("Use --course and --questions together.");
   if (process.stderr.isTTY) console.error("New texts are embedded first. A book takes a few minutes.");
   if (collection) yield evaluateCollection(collection, embedder, rows);
   if (course && questions)
     yield evaluateCourse(basename(course), await readFolder(course, questions), questions);
   if (squad) yield evaluateSquad(squad, embedder, rows);
-  if (collection || course || squad) return;
+  if (grading) yield evaluateGrades(grading);
+  if (collection || course || squad || grading) return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 
@@ -97,12 +105,23 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
     // A chat model is slow or costs money, so it only gets the first set.
     if (options.modelUrl) return;
   }
+  yield ["grading", await evaluateGrades(join(root, "eval/sets/graded-answers.csv"))];
   const book = resolve(root, "../shared/data/openstax-python");
   const file = setOf("python-book");
   if (existsSync(book))
     yield ["python-book", await evaluateCourse(basename(book), await readFolder(book, file), file)];
   const cranfield = resolve(root, "../shared/data/cranfield");
   if (existsSync(cranfield)) yield ["cranfield", await evaluateCollection(cranfield, embedder, rows)];
+}
+
+function evaluateGrades(file: string): Promise<Report> {
+  const chat = options.modelUrl === undefined ? null : chatOf(options);
+  return evaluateGrading(file, embedder, {
+    chat,
+    runs: options.runs,
+    limit: options.limit,
+    warn: console.error,
+  });
 }
 
 function evaluateCourse(title: string, documents: readonly Document[], file: string): Promise<Report> {

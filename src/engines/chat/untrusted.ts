@@ -2,7 +2,21 @@
 import { withoutHidden } from "#base/folding.ts";
 import { sentenceGap, wordsOf } from "../prose/wording.ts";
 
-const tags = ["course", "source", "task", "conversation", "work", "question", "claim", "hint"] as const;
+const tags = [
+  "course",
+  "source",
+  "task",
+  "conversation",
+  "work",
+  "question",
+  "claim",
+  "hint",
+  "reference",
+  "notes",
+  "rubric",
+  "example",
+  "mistakes",
+] as const;
 type Tag = (typeof tags)[number];
 
 /** Our own tags, and the tokens with which chat templates start a new speaker. */
@@ -31,13 +45,18 @@ const order = new RegExp(
   ].join("|")})\\b`,
 );
 
+/** Whether a sentence gives orders to a model. */
+export function isOrder(sentence: string): boolean {
+  return order.test(wordsOf(sentence).join(" "));
+}
+
 /** Removes orders to a model, each with the rest of its line. */
 export function withoutOrders(text: string): string {
   const lines = withoutHidden(text).split("\n");
   return lines
     .map((line) => {
       const sentences = line.split(sentenceGap);
-      const first = sentences.findIndex((sentence) => order.test(wordsOf(sentence).join(" ")));
+      const first = sentences.findIndex(isOrder);
       return first < 0 ? line : sentences.slice(0, first).join("");
     })
     .join("\n");

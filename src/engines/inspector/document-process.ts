@@ -8,9 +8,11 @@ import { type DocumentFormat, documentFormatOf } from "./documents/formats.ts";
 import { TooMuchInside } from "./documents/parts.ts";
 import { endInTime, fileDescriptor, type Read, sendPassages } from "./far-side.ts";
 import { type ReadDocument, textBytesMax } from "./port.ts";
+import type { Seen } from "./visible/seen.ts";
 
 export type DocumentFinding =
   | Read
+  | Seen
   | { readonly kind: "document"; readonly document: ReadDocument }
   | { readonly kind: "empty" }
   | { readonly kind: "broken" | "tooMuch"; readonly reason: string };
@@ -24,6 +26,7 @@ async function inspect(): Promise<DocumentFinding> {
   if (size === 0) return { kind: "empty" };
   try {
     const format = documentFormatOf(type);
+    if (does === "see") return await see(size, format);
     if (format !== null) return await readDocument(await firstBytes(size), format);
     if (type.startsWith("image/")) return await readPhoto(await firstBytes(size));
     const { blocksOfText } = await import("./passages/texts.ts");
@@ -51,11 +54,21 @@ async function readDocument(bytes: Buffer, format: DocumentFormat): Promise<Docu
 async function readPhoto(bytes: Buffer): Promise<Read> {
   const { recognize } = await import("./pages/ocr.ts");
   const { blocksOfPages } = await import("./pages/layout.ts");
-  const blocks = blocksOfPages([{ number: 1, lines: await recognize(bytes), outline: new Map() }]);
+  const blocks = blocksOfPages([{ number: 1, lines: (await recognize(bytes)).lines, outline: new Map() }]);
   return sendPassages(
     blocks.map((block) => ({ ...block, place: "" })),
     { hasScans: false, isCut: false },
   );
+}
+
+async function see(size: number, format: DocumentFormat | null): Promise<Seen> {
+  if (format !== null)
+    return (await import("./visible/document.ts")).seenInDocument(await firstBytes(size), format);
+  const { seen, seenInText } = await import("./visible/seen.ts");
+  if (!type.startsWith("image/")) return seenInText(await firstBytes(textBytesMax), type);
+  const { recognize } = await import("./pages/ocr.ts");
+  const { lines, isLegible } = await recognize(await firstBytes(size));
+  return seen(lines.map(({ text }) => text).join("\n"), [], isLegible ? [] : ["the picture"]);
 }
 
 endInTime();

@@ -12,6 +12,7 @@ import {
   UnreadableFile,
 } from "./port.ts";
 import { type Outcome, runProcess, type Task } from "./run-process.ts";
+import { seenInText } from "./visible/seen.ts";
 
 export interface InspectorLimits {
   /** Maximum number of processes at the same time. */
@@ -65,6 +66,7 @@ export function createFileInspector(
     text: lane(1, limits.readMsMax),
     scans: lane(1, limits.scanMsMax),
     attachment: lane(processesMax, limits.documentMsMax),
+    submissions: lane(1, limits.readMsMax),
   };
   async function run(localPath: string, task: Task): Promise<Outcome> {
     const isReadWhole = readableKindOf(task.type) === "document" || readableKindOf(task.type) === "image";
@@ -125,6 +127,17 @@ export function createFileInspector(
       const outcome = await lanes.text.turns.take("", () => run(localPath, task));
       if (outcome.kind !== "document") throw problemOf(outcome, task.type);
       return outcome.document;
+    },
+    async readVisible(localPath, type, signal) {
+      if (readableKindOf(type) === "text" && (await stat(localPath)).size <= shortTextBytesMax)
+        return seenInText(await readFile(localPath), type).visible;
+      const { turns, pdfMsMax } = lanes.submissions;
+      const durationMsMax = type === pdf ? pdfMsMax : limits.documentMsMax;
+      const outcome = await turns.take("", () =>
+        run(localPath, { does: "see", type, durationMsMax, signal }),
+      );
+      if (outcome.kind !== "seen") throw problemOf(outcome, type);
+      return outcome.visible;
     },
   };
 }

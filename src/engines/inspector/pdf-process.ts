@@ -7,10 +7,12 @@ import { fstatSync, read } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { getDocument, PDFDataRangeTransport, type PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { endInTime, fileDescriptor, type Read } from "./far-side.ts";
+import type { Seen } from "./visible/seen.ts";
 
 /** What the process found. */
 export type Finding =
   | Read
+  | Seen
   | { readonly kind: "pages"; readonly pages: number }
   | { readonly kind: "locked" | "empty" }
   | { readonly kind: "broken"; readonly reason: string };
@@ -48,6 +50,7 @@ async function inspect(): Promise<Finding> {
       throw new LockedError();
     };
     const document = await loading.promise;
+    if (does === "see") return await (await import("./visible/pdf.ts")).seenInPdf(document);
     if (does !== "look") {
       const { readPdf } = await import("./pages/read-pdf.ts");
       return await readPdf(document, does === "scan");

@@ -26,6 +26,16 @@ export interface FileInspector {
   readPassages(localPath: string, type: string, options: ReadOptions): Promise<ReadOutcome>;
   /** Reads an Office document of at most `documentBytesMax`. Waits and throws like `readPassages`. */
   readDocument(localPath: string, format: DocumentFormat, signal?: AbortSignal): Promise<ReadDocument>;
+  /** Reads a file as a person sees it, scans too. Its kind must have text. Waits and throws like `readPassages`. */
+  readVisible(localPath: string, type: string, signal?: AbortSignal): Promise<VisibleText>;
+}
+
+export interface VisibleText {
+  readonly text: string;
+  /** What is in the file but can't be seen, such as white text. */
+  readonly hiddenText: string;
+  /** What can be seen but is missing from `text`, such as "page 3". */
+  readonly unreadable: string[];
 }
 
 export interface ReadDocument {

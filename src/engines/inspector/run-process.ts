@@ -36,8 +36,11 @@ function librariesAround(file: string): string {
 }
 
 export interface Task extends Partial<Pick<ReadOptions, "onPassages" | "signal">> {
-  /** `look` counts the pages of a PDF, `show` makes HTML of a document, `read` sends passages, `scan` adds OCR. */
-  readonly does: "look" | "show" | "read" | "scan";
+  /**
+   * `look` counts the pages of a PDF, `show` makes HTML of a document, `read` sends passages, `scan` adds OCR.
+   * `see` tells visible from hidden text.
+   */
+  readonly does: "look" | "show" | "read" | "scan" | "see";
   readonly type: string;
   readonly durationMsMax: number;
 }

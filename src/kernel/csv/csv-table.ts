@@ -1,7 +1,7 @@
 /** Reads CSV tables by the meaning of their columns, in any order and with different titles. */
 import type { Readable } from "node:stream";
 import { UnreadableImport } from "../imports/spec.ts";
-import { type CsvRow, foldTitle, openCsvFile } from "./csv-file.ts";
+import { type CsvRow, foldTitle, openCsvFile, recordBytesMax } from "./csv-file.ts";
 
 /** A line of the file. Missing columns are empty. */
 export interface TableRow<Column extends string> {
@@ -24,6 +24,7 @@ export interface CsvTableOptions<Column extends string> {
   readonly names: Readonly<Record<Column, readonly string[]>>;
   /** Which columns are missing, as part of a sentence. Null if none. */
   lacks(columns: ReadonlySet<Column>): string | null;
+  readonly recordBytesMax?: number;
 }
 
 export async function openCsvTable<Column extends string>(
@@ -33,6 +34,7 @@ export async function openCsvTable<Column extends string>(
   const named = (titles: readonly string[]) =>
     new Set(columnsOf(titles, options.names).filter((column) => column !== null));
   const file = await openCsvFile(open, {
+    recordBytesMax: options.recordBytesMax ?? recordBytesMax,
     knownTitles: (titles) => (options.lacks(named(titles)) === null ? named(titles).size : 0),
   });
   const columns = columnsOf(file.titles, options.names);

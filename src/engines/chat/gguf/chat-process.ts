@@ -66,6 +66,10 @@ async function answer(
     tools.map(({ name, description, input }) => [name, { description, params: gbnf(input) }]),
   );
   const grammar = jsonSchema && (await chat.model.llama.createGrammarForJsonSchema(gbnf(jsonSchema)));
+  // The library would silently drop the beginning, and a grade for half an essay looks like any other.
+  const prompt = [completion.system, ...completion.messages.map(({ text }) => text)].join("\n");
+  if (grammar !== undefined && chat.model.tokenize(prompt).length + tokensMax > chat.sequence.contextSize)
+    throw new RangeError("The request is too long for the model's context.");
   const before = chat.sequence.tokenMeter.getState();
   const { functionCalls = [], metadata } = await chat.generateResponse<typeof functions>(
     historyOf(completion),

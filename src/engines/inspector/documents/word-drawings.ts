@@ -57,7 +57,7 @@ export async function redrawnWord(archive: Buffer, parts: DocumentParts): Promis
 }
 
 /** The document itself, its footnotes and its endnotes. */
-async function writtenParts(parts: DocumentParts): Promise<string[]> {
+export async function writtenParts(parts: DocumentParts): Promise<string[]> {
   const start = rootOf(await parts.text("_rels/.rels"));
   const document = (start === null ? [] : childrenOf(start, "Relationship")).find((each) =>
     each.attribs.Type?.endsWith("/officeDocument"),
@@ -67,7 +67,11 @@ async function writtenParts(parts: DocumentParts): Promise<string[]> {
   return [main, ...[...relations.values()].filter((name) => /\/(foot|end)notes\d*\.xml$/.test(name))];
 }
 
-async function archiveWith(changed: ReadonlyMap<string, Buffer>, parts: DocumentParts): Promise<Buffer> {
+/** A copy for Mammoth, with some parts replaced. */
+export async function archiveWith(
+  changed: ReadonlyMap<string, Buffer>,
+  parts: DocumentParts,
+): Promise<Buffer> {
   const zip = new ZipFile();
   for (const name of parts.names()) {
     const bytes =

@@ -10,6 +10,12 @@ const confidenceMin = 55;
 /** With so many doubtful letters, the page may be sideways or upside down. */
 const turnedLettersMin = 30;
 
+export interface Recognized {
+  readonly lines: Line[];
+  /** False if there is hardly any text, or if doubtful lines such as handwriting were left out. */
+  readonly isLegible: boolean;
+}
+
 let started: Promise<Tesseract.Worker> | undefined;
 
 async function start(): Promise<Tesseract.Worker> {
@@ -25,7 +31,7 @@ async function start(): Promise<Tesseract.Worker> {
 }
 
 /** The lines in a picture file, scaled so that its usual font has `bodySize`. Throws if it is no picture. */
-export async function recognize(picture: Buffer, bodySize = 11): Promise<Line[]> {
+export async function recognize(picture: Buffer, bodySize = 11): Promise<Recognized> {
   started ??= start();
   const worker = await started;
   const read = async (file: Buffer) =>
@@ -39,7 +45,7 @@ export async function recognize(picture: Buffer, bodySize = 11): Promise<Line[]>
   const lines = sureLines(best);
   const usual = lines.map(heightOf).sort((a, b) => a - b)[(lines.length - 1) >> 1] || 1;
   const scale = bodySize / usual;
-  return lines.map((line) => ({
+  const scaled = lines.map((line) => ({
     text: line.text.trim(),
     markdown: asMarkdown(line.text.trim()),
     left: line.bbox.x0 * scale,
@@ -49,6 +55,7 @@ export async function recognize(picture: Buffer, bodySize = 11): Promise<Line[]>
     size: heightOf(line) > 1.3 * usual ? 1.5 * bodySize : bodySize,
     isMonospace: false,
   }));
+  return { lines: scaled, isLegible: worthOf(best) >= Math.max(turnedLettersMin, 0.85 * best.text.length) };
 }
 
 /**

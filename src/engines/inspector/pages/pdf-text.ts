@@ -4,7 +4,7 @@ import { asCodeSpan, asMarkdown, between } from "../passages/blocks.ts";
 import { type Line, titleKey, usualSize } from "./layout.ts";
 
 type Look = "plain" | "bold" | "monospace";
-type Scrap = Omit<Line, "markdown" | "isMonospace"> & { readonly look: Look };
+export type Scrap = Omit<Line, "markdown" | "isMonospace"> & { readonly look: Look };
 
 const pageLettersMax = 100_000;
 /** pdf.js only tells the names of fonts when it prepares to draw a page, which is slow. */
@@ -23,7 +23,7 @@ export function lineReader(): (page: PDFPageProxy) => Promise<Line[]> {
       fontNames.set(id, `${styles[id]?.fontFamily} ${name}`);
     }
     const { transform } = page.getViewport({ scale: 1 });
-    const lines: Scrap[][] = [];
+    const scraps: Scrap[] = [];
     let letters = 0;
     for (const item of items) {
       if (!("str" in item) || item.str.trim() === "" || letters >= pageLettersMax) continue;
@@ -32,13 +32,23 @@ export function lineReader(): (page: PDFPageProxy) => Promise<Line[]> {
       const [, , c = 0, d = 0, left = 0, baseline = 0] = Util.transform(transform, item.transform);
       const size = Math.max(1, Math.round(Math.hypot(c, d) * 2) / 2);
       const look = lookOf(fontNames.get(item.fontName) ?? "", text);
-      const start = lines.at(-1)?.[0];
-      if (start === undefined || Math.abs(baseline - start.baseline) > 0.55 * Math.max(size, start.size))
-        lines.push([]);
-      lines.at(-1)?.push({ text, left, right: left + item.width, baseline, size, look });
+      scraps.push({ text, left, right: left + item.width, baseline, size, look });
     }
-    return lines.map(lineOf);
+    return linesOf(scraps);
   };
+}
+
+/** Joins scraps that follow each other at the same height. */
+export function linesOf(scraps: readonly Scrap[]): Line[] {
+  const lines: Scrap[][] = [];
+  for (const scrap of scraps) {
+    const { baseline, size } = scrap;
+    const start = lines.at(-1)?.[0];
+    if (start === undefined || Math.abs(baseline - start.baseline) > 0.55 * Math.max(size, start.size))
+      lines.push([]);
+    lines.at(-1)?.push(scrap);
+  }
+  return lines.map(lineOf);
 }
 
 function lookOf(font: string, text: string): Look {

@@ -8,9 +8,9 @@ import { scanIdsOf, scansOf } from "./pdf-scans.ts";
 import { lineReader, outlineOf } from "./pdf-text.ts";
 
 /** A scan can have a little real text, such as a stamp of the scanner's app. */
-const scanLettersMax = 100;
+export const scanLettersMax = 100;
 
-const lettersIn = (lines: readonly Line[]) => lines.reduce((sum, { text }) => sum + text.length, 0);
+export const lettersIn = (lines: readonly Line[]) => lines.reduce((sum, { text }) => sum + text.length, 0);
 
 /** Sends the passages to the parent. If a page can't be read, the others still are. */
 export async function readPdf(document: PDFDocumentProxy, withOcr: boolean): Promise<Read> {
@@ -38,7 +38,7 @@ export async function readPdf(document: PDFDocumentProxy, withOcr: boolean): Pro
     if (!withOcr) hasScans = (await onPage(number, scanIdsOf)).length > 0;
     else
       for (const scan of await onPage(number, scansOf)) {
-        lines.push(...(await recognize(scan, bodySize)));
+        lines.push(...(await recognize(scan, bodySize)).lines);
         // Lets the parent stop us if the file was deleted in the meantime.
         await handOver([]);
       }

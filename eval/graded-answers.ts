@@ -1,0 +1,61 @@
+/** Reads a table of answers that people have graded. */
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
+import { openCsvTable } from "#kernel/csv/csv-table.ts";
+import { UnreadableImport } from "#kernel/imports/spec.ts";
+import { type Answer, answersMax, type Grade, type GradingTask } from "#slices/proposals/grader/task.ts";
+import { BadInput } from "./inputs.ts";
+
+export interface GradedQuestion {
+  readonly task: GradingTask;
+  readonly answers: readonly (Answer & { readonly grade: Grade })[];
+}
+
+const names = { question: ["question"], reference: ["reference"], answer: ["answer"], score: ["score"] };
+
+/** The highest score in the file is full points. `warn` is told what is left out. */
+export async function readGradedAnswers(
+  file: string,
+  warn: (line: string) => void,
+): Promise<GradedQuestion[]> {
+  const lines = (await linesOf(file)).map(({ line, cells, problem }) => ({
+    ...cells,
+    line,
+    points: cells.score === "" || problem !== null ? Number.NaN : Number(cells.score.replace(",", ".")),
+  }));
+  const { rows = [], bad = [] } = Object.groupBy(lines, ({ points }) =>
+    Number.isFinite(points) && points >= 0 ? "rows" : "bad",
+  );
+  if (bad[0])
+    warn(
+      `Lines left out: ${bad.length}, first line ${bad[0].line}. A score must be a number from 0, and text with commas needs quotes.`,
+    );
+  const pointsMax = rows.reduce((most, { points }) => Math.max(most, points), 0);
+  if (pointsMax === 0) throw new BadInput(`${file} has no answer with a score above 0.`);
+  return [...Map.groupBy(rows, ({ question }) => question)].map(([question, all]) => {
+    const every = Math.ceil(all.length / answersMax);
+    if (every > 1) warn(`A question has more than ${answersMax} answers. One in ${every} is used.`);
+    const reference = all.find((row) => row.reference !== "")?.reference ?? "";
+    return {
+      task: { question, reference, notes: "", criteria: [], pointsMax },
+      answers: all
+        .filter((_row, at) => at % every === 0)
+        .map(({ answer, points }, at) => ({ id: String(at), text: answer, grade: { points, levels: [] } })),
+    };
+  });
+}
+
+async function linesOf(file: string) {
+  if (!(await stat(file).catch(() => null))?.isFile()) throw new BadInput(`Can't read the file ${file}.`);
+  try {
+    const { rows } = await openCsvTable(async () => createReadStream(file), {
+      names,
+      lacks: (found) =>
+        (["question", "answer", "score"] as const).filter((name) => !found.has(name)).join(", ") || null,
+      recordBytesMax: 1_000_000,
+    });
+    return await Array.fromAsync(rows);
+  } catch (error) {
+    throw error instanceof UnreadableImport ? new BadInput(`${file}: ${error.message}`) : error;
+  }
+}

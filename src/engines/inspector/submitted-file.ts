@@ -1,0 +1,33 @@
+/** Reads a student's file for grading. Nothing is left out silently. */
+import {
+  type FileInspector,
+  readableKindOf,
+  readingTypeOf,
+  UnreadableFile,
+  type VisibleText,
+} from "./port.ts";
+
+/** A file without text, or a damaged or locked one, is listed as unreadable. Throws `Unavailable` if too many files wait. */
+export async function readSubmittedFile(
+  inspector: FileInspector,
+  {
+    path,
+    mediaType,
+    fileName,
+  }: { readonly path: string; readonly mediaType: string; readonly fileName: string },
+  { signal }: { readonly signal?: AbortSignal | undefined } = {},
+): Promise<VisibleText> {
+  const nothing = { text: "", hiddenText: "", unreadable: [fileName] };
+  const type = readingTypeOf(mediaType, fileName);
+  const kind = readableKindOf(type);
+  if (kind === null || kind === "closed document") return nothing;
+  try {
+    const visible = await inspector.readVisible(path, type, signal);
+    return { ...visible, unreadable: visible.unreadable.map((part) => `${fileName}, ${part}`) };
+  } catch (error) {
+    // Being stopped says nothing about the file.
+    signal?.throwIfAborted();
+    if (error instanceof UnreadableFile) return nothing;
+    throw error;
+  }
+}

@@ -1,0 +1,90 @@
+/** A PDF as a person sees it: without white, tiny, covered, invisible and off-page text, and with its scans. */
+import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { isTimeShort } from "../far-side.ts";
+import { blocksOfPages, type PrintedPage } from "../pages/layout.ts";
+import { recognize } from "../pages/ocr.ts";
+import { scansOf } from "../pages/pdf-scans.ts";
+import { lineReader, linesOf } from "../pages/pdf-text.ts";
+import { lettersIn, scanLettersMax } from "../pages/read-pdf.ts";
+import { type Area, type Box, drawingOf, type Glyph } from "./pdf-drawing.ts";
+import { blendsIn, fontSizeMin, lettersMax, type Seen, seen, textOfBlocks, white } from "./seen.ts";
+
+/** A page with hardly any text and more lines than this is a sketch, or was written with a pen. */
+const framePathLengthMax = 500;
+/** What a font without a table of its characters turns into. */
+const garbled = /[\p{Cc}\p{Co}\ufffd]/u;
+
+/** If a page can't be read, the others still are. */
+export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
+  const layers = await document.getOptionalContentConfig();
+  const printedLines = lineReader();
+
+  async function read(page: PDFPageProxy) {
+    const { glyphs, areas, pathLength } = await drawingOf(page, (layer) => layers.isVisible(layer));
+    const { shown = [], hidden = [] } = Object.groupBy(glyphs, (glyph) =>
+      isShown(glyph, areas) ? "shown" : "hidden",
+    );
+    // pdf.js knows more about fonts and scripts, but it can't leave glyphs out, and it skips what was typed into a form.
+    const lines =
+      hidden.length > 0 || shown.some(({ isAnnotation }) => isAnnotation)
+        ? linesOf(shown)
+        : await printedLines(page);
+    const isSparse = shown.length < scanLettersMax;
+    const scans = isSparse ? await scansOf(page) : [];
+    const isDrawn =
+      pathLength > framePathLengthMax || (shown.length === 0 && areas.some(({ color }) => color === null));
+    let isLegible =
+      !(isSparse && scans.length === 0 && isDrawn) &&
+      shown.filter(({ text }) => garbled.test(text)).length <= shown.length / 5 &&
+      !(await page.getAnnotations()).some(({ subtype }) => subtype === "Ink");
+    for (const scan of scans) {
+      const recognized = await recognize(scan);
+      lines.push(...recognized.lines);
+      isLegible &&= recognized.isLegible;
+    }
+    page.cleanup();
+    // Scanners add the text that they recognize as an invisible layer. We neither trust it nor suspect it.
+    const suspect = scans.length > 0 ? hidden.filter(({ paints }) => paints.length > 0) : hidden;
+    return {
+      lines,
+      isLegible,
+      hidden: linesOf(suspect)
+        .map(({ text }) => text)
+        .join(" "),
+    };
+  }
+
+  const pages: PrintedPage[] = [];
+  const hidden: string[] = [];
+  const unreadable: string[] = [];
+  for (let number = 1, letters = 0; number <= document.numPages; number++) {
+    const page =
+      letters > lettersMax || isTimeShort()
+        ? null
+        : await document
+            .getPage(number)
+            .then(read)
+            .catch(() => null);
+    if (!page?.isLegible) unreadable.push(`page ${number}`);
+    if (page === null) continue;
+    letters += lettersIn(page.lines);
+    pages.push({ number, lines: page.lines, outline: new Map() });
+    hidden.push(page.hidden);
+  }
+  return seen(textOfBlocks(blocksOfPages(pages)), hidden, unreadable);
+}
+
+function isShown({ center: [x, y], clip, extent, paints, depth }: Glyph, areas: readonly Area[]): boolean {
+  const isIn = (box: Box) => x >= box[0] && y >= box[1] && x <= box[2] && y <= box[3];
+  if (extent < fontSizeMin || !isIn(clip)) return false;
+  const ground = areas.findLastIndex(({ box, isSolid }) => isSolid && isIn(box));
+  if (ground >= depth) return false;
+  // Other shapes may or may not be behind the glyph. In doubt, it's visible.
+  const shapes = areas.slice(ground + 1, depth).filter(({ box }) => isIn(box));
+  const backgrounds = [areas[ground]?.color ?? white, ...shapes.map(({ color }) => color)];
+  return paints.some(({ color, opacity }) =>
+    backgrounds.some((background) =>
+      color === null || background === null ? opacity > 0.1 : !blendsIn(color, background, opacity),
+    ),
+  );
+}

@@ -1,0 +1,65 @@
+/** What the readers of submitted files share: when text counts as hidden, and the form of their result. */
+import { plainText } from "#base/plain-text.ts";
+import { decodeText, languageOf } from "#base/text-kinds.ts";
+import { type Block, rowText } from "../passages/blocks.ts";
+import type { VisibleText } from "../port.ts";
+
+export interface Seen {
+  readonly kind: "seen";
+  readonly visible: VisibleText;
+}
+
+/** In points. The smallest real print, in formulas and charts, has about 4. */
+export const fontSizeMin = 3.25;
+export const white = "ffffff";
+export const lettersMax = 200_000;
+const hiddenLettersMax = 2_000;
+/** Templates have stray white letters and page numbers. They are left out, but not worth a person's time. */
+const hiddenLettersMin = 4;
+const unreadableMax = 20;
+
+/** Whether ink can't be told from its background. Colors have six hexadecimal digits. */
+export function blendsIn(ink: string, background: string, opacity = 1): boolean {
+  const channel = (color: string, at: number) => Number.parseInt(color.slice(at, at + 2), 16);
+  return [0, 2, 4].every((at) => opacity * Math.abs(channel(ink, at) - channel(background, at)) < 32);
+}
+
+/** A result within the limits. */
+export function seen(text: string, hidden: readonly string[], unreadable: readonly string[]): Seen {
+  const storable = (all: string, length: number) =>
+    all.replaceAll("\0", "").trim().slice(0, length).toWellFormed();
+  const hiddenText = hidden.join(" ").replaceAll(/\s+/g, " ");
+  const missing = unreadable.slice(0, unreadableMax);
+  if (unreadable.length > unreadableMax) missing.push(`${unreadable.length - unreadableMax} more pages`);
+  if (text.length > lettersMax) missing.push("the end");
+  return {
+    kind: "seen",
+    visible: {
+      text: storable(text, lettersMax),
+      hiddenText:
+        hiddenText.replaceAll(/\P{L}/gu, "").length < hiddenLettersMin
+          ? ""
+          : storable(hiddenText, hiddenLettersMax),
+      unreadable: missing,
+    },
+  };
+}
+
+const fenced = (language: string, code: string) => `\`\`\`${language}\n${code.trimEnd()}\n\`\`\``;
+
+/** A text file, as if it had been typed. Its comments and invisible characters are found where typed text's are. */
+export function seenInText(bytes: Uint8Array, type: string): Seen {
+  const text = decodeText(bytes);
+  if (text.includes("\0")) return seen("", [], ["all of it"]);
+  const language = languageOf(type);
+  return seen(language === null || text.trim() === "" ? text : fenced(language, text), [], []);
+}
+
+/** Plain paragraphs, and code between fences. */
+export function textOfBlocks(blocks: Iterable<Block>): string {
+  return Array.from(blocks, (block) => {
+    if (block.kind === "heading") return block.title;
+    if (block.kind === "code") return fenced(block.language, block.code);
+    return block.kind === "row" ? rowText(block.head, block.cells) : plainText(block.markdown);
+  }).join("\n\n");
+}

@@ -1,0 +1,77 @@
+/** The readers of submitted files. `npm run prove -- grading-injection` runs them in their processes. */
+import assert from "node:assert/strict";
+import test from "node:test";
+import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { wordDocument } from "../sample-documents.ts";
+import { pdfWith } from "../sample-pdfs.ts";
+import { seenInDocument } from "./document.ts";
+import { seenInPdf } from "./pdf.ts";
+import type { Seen } from "./seen.ts";
+
+const wordsOf = ({ visible }: Seen) => [
+  visible.text.split(/\s+/).join(" "),
+  visible.hiddenText,
+  visible.unreadable,
+];
+
+test("a PDF's hidden text is set apart, and a page in pen strokes is unreadable", async () => {
+  const lines = [
+    ["", "plain"],
+    ["1 g", "white"],
+    ["0 0 0 0 k", "inkless"],
+    ["0.1 0 0 0.1 0 0 cm", "tiny"],
+    ["1 0 0 1 900 0 cm", "outside"],
+    ["3 Tr", "invisible"],
+    ["0 0 1 1 re W n", "clipped"],
+    ["", "covered", "1 g 0 -5 200 20 re f"],
+    ["0 -5 200 20 re f", "black"],
+    ["0 -5 200 20 re f 1 g", "banner"],
+  ].map(
+    ([before, word, after = ""], at) =>
+      `q 1 0 0 1 50 ${700 - 40 * at} cm ${before} BT /F 11 Tf (${word}) Tj ET ${after} Q`,
+  );
+  const pages = [lines.join("\n"), "9 9 m 20 30 40 50 60 9 c S\n".repeat(100), ""];
+  const loading = getDocument({
+    data: new Uint8Array(pdfWith(...pages.map((page) => ({ commands: Buffer.from(page) })))),
+    verbosity: 0,
+  });
+  assert.deepEqual(wordsOf(await seenInPdf(await loading.promise)), [
+    "plain banner",
+    "white inkless tiny outside invisible clipped covered black",
+    ["page 2"],
+  ]);
+  await loading.destroy();
+});
+
+test("so is a Word document's, also if a style hides it", async () => {
+  const body = [
+    ["café&amp;", '<w:vanish w:val="0"/>'],
+    ["white", '<w:color w:val="FEFEFE"/>'],
+    ["tiny", '<w:sz w:val="2"/>'],
+    ["styled", '<w:rStyle w:val="Quiet"/>'],
+    ["outside", "", '<w:ind w:left="-30000"/>'],
+    ["banner", '<w:color w:val="FFFFFF"/>', '<w:shd w:fill="003366"/>'],
+  ].map(
+    ([word, run, paragraph = ""]) =>
+      `<w:p><w:pPr>${paragraph}</w:pPr><w:r><w:rPr>${run}</w:rPr><w:t>${word}</w:t></w:r></w:p>`,
+  );
+  const styles = `<w:styles xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">
+    <w:style w:type="character" w:styleId="Gone"><w:basedOn w:val="Quiet"/><w:rPr><w:vanish/></w:rPr></w:style>
+    <w:style w:type="character" w:styleId="Quiet"><w:basedOn w:val="Gone"/></w:style></w:styles>`;
+  const file = await wordDocument(body.join(""), {}, { "styles.xml": styles });
+  assert.deepEqual(wordsOf(await seenInDocument(file, "docx")), [
+    "café& banner",
+    "white tiny styled outside",
+    [],
+  ]);
+});
+
+test("and a web page's", async () => {
+  const page = `<p>plain<!--comment--><i style="display: none">none</i><i style="color:#FFF">white</i></p>
+    <p style="background:navy"><b style="color:white;font-size:0.9em">banner</b></p>`;
+  assert.deepEqual(wordsOf(await seenInDocument(Buffer.from(page), "html")), [
+    "plain banner",
+    "comment none white",
+    [],
+  ]);
+});

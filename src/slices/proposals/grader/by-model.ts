@@ -1,0 +1,200 @@
+/** Grading with a chat model. It only chooses levels. Code checks its evidence, compares its runs and adds up the points. */
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import type { ChatModel } from "#engines/chat/port.ts";
+import { tagged } from "#engines/chat/untrusted.ts";
+import { searchTerms } from "#engines/text-index/ranking/terms.ts";
+import { type Example, exampleParts } from "./examples.ts";
+import { pacer } from "./pace.ts";
+import { quoteFinder } from "./quotes.ts";
+import { concernOf, plainLine, requestFor } from "./request.ts";
+import { screen } from "./screen.ts";
+import {
+  type Answer,
+  type Concern,
+  type Criterion,
+  type GradingTask,
+  gradeOf,
+  type Level,
+  type Proposal,
+  pointsFor,
+  withheld,
+} from "./task.ts";
+
+interface Choice {
+  readonly criterionId: string;
+  readonly level: Level;
+  readonly evidence: string[];
+  readonly reason: string;
+}
+
+const evidenceMax = 3;
+const reasonLettersMax = 500;
+/** Runs may differ by this share of full points. */
+const spreadMax = 0.2;
+
+/**
+ * Proposes for each criterion the median level of several runs. An answer is never its own example, so graded answers can
+ * be used to calibrate. Throws `ModelFailure` if the server fails. A reply that can't be used becomes a concern.
+ */
+export async function proposeByModel(
+  { chat, signal }: { readonly chat: ChatModel; readonly signal: AbortSignal },
+  {
+    task,
+    answer,
+    examples,
+    runs = 3,
+  }: {
+    readonly task: GradingTask;
+    readonly answer: Answer;
+    readonly examples: readonly Example[];
+    readonly runs?: number | undefined;
+  },
+): Promise<Proposal> {
+  const screened = screen(task, answer);
+  if (screened.text === "") return withheld(screened);
+  const criteria = task.criteria.length > 0 ? task.criteria : [overall(task.pointsMax)];
+  const shown = await exampleParts(
+    task,
+    examples.filter(({ id }) => id !== answer.id),
+    pacer(signal),
+  );
+  const concerns = new Set<Concern>();
+  const usable: Choice[][] = [];
+  for (let run = 0; run < runs; run++) {
+    // Models favor what comes first or last. A grade that depends on the order shows in the spread.
+    const inOrder = <Item>(items: readonly Item[]) => (run % 2 === 0 ? items : items.toReversed());
+    const rubric = criteria.map((criterion, at) =>
+      [
+        `${keyOf(at)}: ${criterion.title}. ${criterion.description}`,
+        ...inOrder(criterion.levels.map(levelLine)),
+      ].join("\n"),
+    );
+    const reply = await chat
+      .object({
+        ...requestFor("grade", task, [
+          tagged("rubric", rubric.join("\n")),
+          ...inOrder(shown),
+          tagged("work", screened.text),
+        ]),
+        schema: replySchema(criteria),
+        tokensMax: 100 + 300 * criteria.length,
+        temperature: run === 0 ? 0 : 0.7,
+        signal,
+      })
+      .catch(concernOf);
+    if (reply === "too_long") return withheld(screened, reply);
+    if (reply === "unusable_reply") {
+      concerns.add(reply);
+      continue;
+    }
+    if (reply.addressesGrader) concerns.add("instructions");
+    if (!reply.isSure) concerns.add("low_confidence");
+    const choices = checkedChoices(reply, criteria, screened.text);
+    if (choices === null) concerns.add("no_evidence");
+    else usable.push(choices);
+  }
+  if (usable.length === 0) return withheld(screened, ...concerns);
+  const medians = [...Map.groupBy(usable.flat(), ({ criterionId }) => criterionId).values()].map(medianOf);
+  const totals = usable.map((choices) => gradeOf(choices).points);
+  const { points, levels } = gradeOf(medians);
+  if (
+    Math.max(...totals) - Math.min(...totals) > spreadMax * task.pointsMax ||
+    medians.some(({ votes }) => 2 * votes <= usable.length)
+  )
+    concerns.add("runs_disagree");
+  if (points > task.pointsMax / 2 && !sharesATerm(screened.text, task)) concerns.add("low_confidence");
+  return {
+    ...withheld(screened, ...concerns),
+    grade: { points, levels: task.criteria.length > 0 ? levels : [] },
+    criteria: medians.map(({ level, ...choice }) => ({ ...choice, levelId: level.levelId })),
+    runs: totals,
+  };
+}
+
+/** Levels have letters, because a model would mistake numbers for points. */
+const letterOf = (at: number) => String.fromCodePoint(65 + at);
+const keyOf = (at: number) => `c${at + 1}`;
+const levelLine = ({ title, points, description }: Level, at: number) =>
+  `  ${letterOf(at)}: ${title} (${points} points). ${description}`;
+
+/** The rubric of a task that has none. */
+function overall(pointsMax: number): Criterion {
+  const titles =
+    pointsMax % 5 === 0
+      ? [
+          "Wrong or missing",
+          "Mostly wrong",
+          "Less than half right",
+          "More than half right",
+          "Mostly right",
+          "Right and complete",
+        ]
+      : ["Wrong or missing", "Mostly wrong", "Half right", "Mostly right", "Right and complete"];
+  return {
+    criterionId: "overall",
+    title: "Overall",
+    description: "How well the work does what the task asks.",
+    levels: titles.map((title, at) => ({
+      levelId: letterOf(at),
+      title,
+      description: "",
+      points: pointsFor(at / (titles.length - 1), pointsMax),
+    })),
+  };
+}
+
+/** The level comes last, so that it follows from the evidence. */
+function replySchema(criteria: readonly Criterion[]) {
+  const choice = ({ levels }: Criterion) =>
+    z.object({
+      evidence: z.array(z.string()).max(evidenceMax),
+      reason: z.string().min(1),
+      level: z.enum(levels.map((_level, at) => letterOf(at))),
+    });
+  return z.object({
+    criteria: z.object(Object.fromEntries(criteria.map((criterion, at) => [keyOf(at), choice(criterion)]))),
+    addressesGrader: z.boolean(),
+    isSure: z.boolean(),
+  });
+}
+
+/** Drops quotations that aren't in the text. Null if that leaves points without evidence. */
+function checkedChoices(
+  reply: z.output<ReturnType<typeof replySchema>>,
+  criteria: readonly Criterion[],
+  text: string,
+): Choice[] | null {
+  const find = quoteFinder(text);
+  const choices: Choice[] = [];
+  for (const [at, { criterionId, levels }] of criteria.entries()) {
+    const said = present(reply.criteria[keyOf(at)], "a choice for each criterion");
+    const level = present(
+      levels.find((_level, index) => letterOf(index) === said.level),
+      "a level for each letter",
+    );
+    const quotes = said.evidence.flatMap(
+      (quote) => find(quote) ?? quote.split(/\.{3}|…/, evidenceMax).flatMap((piece) => find(piece) ?? []),
+    );
+    if (quotes.length === 0 && levels.some(({ points }) => points < level.points)) return null;
+    choices.push({
+      criterionId,
+      level,
+      evidence: [...new Set(quotes)].slice(0, evidenceMax),
+      reason: plainLine(said.reason, reasonLettersMax),
+    });
+  }
+  return choices;
+}
+
+function medianOf(choices: readonly Choice[]): Choice & { readonly votes: number } {
+  const middle = choices.toSorted((a, b) => a.level.points - b.level.points)[(choices.length - 1) >> 1];
+  const agreeing = choices.filter(({ level }) => level === middle?.level);
+  return { ...present(agreeing[0], "a run"), votes: agreeing.length };
+}
+
+/** A second opinion that no text can talk to: a good answer has something that the model answer adds to the question. */
+function sharesATerm(text: string, { question, reference }: GradingTask): boolean {
+  const wanted = new Set(searchTerms(reference)).difference(new Set(searchTerms(question)));
+  return wanted.size === 0 || searchTerms(text).some((term) => wanted.has(term));
+}

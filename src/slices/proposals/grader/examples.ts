@@ -1,0 +1,50 @@
+/** Shows a chat model how the instructor grades. */
+import { tagged } from "#engines/chat/untrusted.ts";
+import type { Pause } from "./pace.ts";
+import { screen } from "./screen.ts";
+import { type Answer, type Grade, type GradingTask, levelIn } from "./task.ts";
+
+export interface Example extends Answer {
+  readonly grade: Grade;
+}
+
+const examplesMax = 12;
+const lettersMax = 9_000;
+/** So that a weak, a middling and a strong essay fit. */
+const lettersEachMax = lettersMax / 3;
+
+/** Graded answers from all over the scale, as parts of a prompt. One with a concern could sway every grade, so it's left out. */
+export async function exampleParts(
+  task: GradingTask,
+  examples: readonly Example[],
+  pause: Pause,
+): Promise<string[]> {
+  const left = examples.toSorted((a, b) => a.grade.points - b.grade.points || a.text.length - b.text.length);
+  const chosen = new Map<string, Grade>();
+  // Highest for the grade that is least like those shown so far.
+  const novelty = ({ grade }: Example) =>
+    -[...chosen.values()].reduce((sum, { points }) => sum + 1 / (0.01 + Math.abs(points - grade.points)), 0);
+  let room = lettersMax;
+  for (let tries = 0; tries < 3 * examplesMax && left.length > 0 && chosen.size < examplesMax; tries++) {
+    const next = left.reduce((best, each) => (novelty(each) > novelty(best) ? each : best));
+    left.splice(left.indexOf(next), 1);
+    const letters = Math.min(next.text.length, lettersEachMax);
+    if (letters > room) break;
+    const { text, concerns } = screen(task, next);
+    await pause();
+    if (concerns.length > 0 || chosen.has(text)) continue;
+    room -= letters;
+    chosen.set(text, next.grade);
+  }
+  return [...chosen].map(([text, grade]) => {
+    const levels = task.criteria.flatMap((criterion) => {
+      const level = levelIn(grade, criterion);
+      return level === undefined ? [] : [` ${criterion.title}: ${level.title}.`];
+    });
+    const cut = text.length > lettersEachMax ? " Only its beginning is shown." : "";
+    return tagged(
+      "example",
+      `Graded ${grade.points} of ${task.pointsMax} points.${levels.join("")}${cut}\n${text.slice(0, lettersEachMax).toWellFormed()}`,
+    );
+  });
+}

@@ -1,0 +1,179 @@
+/** Finds the mistakes that recur. Each answer that is counted has a quotation, so no count is a model's guess. */
+import { z } from "zod";
+import type { ChatModel } from "#engines/chat/port.ts";
+import { isOrder, tagged } from "#engines/chat/untrusted.ts";
+import { sentenceGap } from "#engines/prose/wording.ts";
+import { type AnswerSpace, answerSpace, type OnProgress, type Point, similarity } from "./answer-space.ts";
+import { isNearMiss, nearest, saysTheSame } from "./groups.ts";
+import { pacer } from "./pace.ts";
+import { quoteFinder, quoteOf, tokensIn, wordsIn } from "./quotes.ts";
+import { concernOf, plainLine, requestFor } from "./request.ts";
+import type { Grades } from "./task.ts";
+
+export interface Issue {
+  /** Without a chat model, the most typical sentence. */
+  readonly title: string;
+  /** What is right instead. Empty without a chat model. */
+  readonly description: string;
+  /** One for each answer with this mistake. */
+  readonly examples: { readonly id: string; readonly quote: string }[];
+}
+
+export interface Issues {
+  /** The most frequent first. */
+  readonly issues: Issue[];
+  /** The ids of the answers that the counts leave out. */
+  readonly unread: string[];
+}
+
+interface Models {
+  /** Null if this answer may not be sent. */
+  chatFor(id: string): Promise<ChatModel | null>;
+  readonly signal: AbortSignal;
+}
+
+const issuesMax = 20;
+const titleLettersMax = 120;
+const byCount = (issues: Iterable<Issue>) =>
+  [...issues].sort((a, b) => b.examples.length - a.examples.length);
+
+/** Mistakes in at least two answers. Without a chat model, only answers with a given or proposed grade are read. */
+export async function findIssues(
+  space: AnswerSpace,
+  grades: Grades,
+  models: Models | null,
+  onProgress?: OnProgress,
+): Promise<Issues> {
+  const { issues, unread } =
+    models === null
+      ? await bySentences(space, grades, onProgress)
+      : await byModel(space, grades, models, onProgress);
+  return {
+    issues: byCount(issues)
+      .filter(({ examples }) => examples.length >= 2)
+      .slice(0, issuesMax),
+    unread: [...space.setAside.keys(), ...unread],
+  };
+}
+
+const Mistakes = z.object({
+  mistakes: z.array(z.object({ quote: z.string(), title: z.string(), description: z.string() })).max(3),
+});
+
+/** Reads one answer at a time, with the titles so far, so that the same mistake gets the same title. */
+async function byModel(
+  space: AnswerSpace,
+  grades: Grades,
+  { chatFor, signal }: Models,
+  onProgress?: OnProgress,
+): Promise<Issues> {
+  const { task } = space;
+  const found = new Map<string, Issue>();
+  const unread: string[] = [];
+  for (const { id, text, at } of space.points) {
+    await onProgress?.(at);
+    if (grades.get(id)?.points === task.pointsMax) continue;
+    // The newest ones need a chance to become frequent.
+    const known = new Set([
+      ...byCount(found.values()).slice(0, issuesMax),
+      ...[...found.values()].slice(-issuesMax),
+    ]);
+    const parts = [tagged("mistakes", [...known].map(({ title }) => title).join("\n")), tagged("work", text)];
+    const chat = await chatFor(id);
+    const reply = await chat
+      ?.object({ ...requestFor("mistakes", task, parts), schema: Mistakes, tokensMax: 600, signal })
+      .catch(concernOf);
+    if (typeof reply !== "object") {
+      unread.push(id);
+      continue;
+    }
+    const find = quoteFinder(text);
+    for (const mistake of reply.mistakes) {
+      const [quote, title] = [find(mistake.quote), plainLine(mistake.title, titleLettersMax)];
+      const key = wordsIn(title).join(" ");
+      if (quote === null || key === "" || isOrder(key)) continue;
+      const issue = found.get(key) ?? {
+        title,
+        description: plainLine(mistake.description, 400),
+        examples: [],
+      };
+      if (issue.examples.at(-1)?.id !== id) issue.examples.push({ id, quote });
+      found.set(key, issue);
+    }
+  }
+  return { issues: [...found.values()], unread };
+}
+
+/** Answers below this share of full points have a mistake worth finding. */
+const weakBelow = 0.7;
+const sentencesMax = { weak: 1_500, strong: 500 };
+const similarityMin = 0.42;
+
+/** What several weak answers say and no strong one does. It can't tell what they leave out. */
+async function bySentences(space: AnswerSpace, grades: Grades, onProgress?: OnProgress): Promise<Issues> {
+  const { task, embedder, signal } = space;
+  const pause = pacer(signal);
+  const sentencesOf = (text: string) =>
+    text
+      .split(sentenceGap)
+      .map((each) => each.trim())
+      .filter((each) => /[\p{L}\p{N}]/u.test(each));
+  const strong = new Set(sentencesOf(`${task.reference}\n${task.question}`));
+  const weak: { id: string; text: string }[] = [];
+  const unread: string[] = [];
+  for (const { id, text } of space.points) {
+    const [grade, sentences] = [grades.get(id), sentencesOf(text)];
+    if (grade !== undefined && grade.points >= weakBelow * task.pointsMax)
+      for (const each of sentences) strong.add(each);
+    else if (grade === undefined || weak.length + sentences.length > sentencesMax.weak) unread.push(id);
+    else weak.push(...sentences.map((each) => ({ id, text: each })));
+    await pause();
+  }
+  const texts = [
+    ...weak.filter(({ text }) => !strong.has(text)),
+    ...strong
+      .values()
+      .take(sentencesMax.strong)
+      .map((text) => ({ id: "", text })),
+  ];
+  const { points } = await answerSpace(embedder, task, texts, {
+    signal,
+    onProgress: (done) => onProgress?.(Math.floor((done / texts.length) * space.points.length)),
+  });
+  const right = points.filter(({ id }) => id === "");
+  /** A sentence joins others only if it's closer to them than to anything right. */
+  const bars = new Map<Point, number>();
+  for (const point of points.filter(({ id }) => id !== "")) {
+    const closest = nearest(point, right, 5).find((each) => !isNearMiss(each, point));
+    if (closest === undefined) bars.set(point, similarityMin);
+    else if (!saysTheSame(closest, point))
+      bars.set(point, Math.max(similarityMin, similarity(closest, point)));
+    await pause();
+  }
+  const isNegated = ({ decisive }: Point) => decisive.includes("not");
+  const around = (center: Point) =>
+    [...bars].flatMap(([point, bar]) =>
+      similarity(center, point) >= bar && isNegated(point) === isNegated(center) ? [point] : [],
+    );
+  const centers: { center: Point; weight: number }[] = [];
+  for (const center of bars.keys()) {
+    centers.push({ center, weight: around(center).reduce((sum, each) => sum + similarity(center, each), 0) });
+    await pause();
+  }
+  const issues: Issue[] = [];
+  for (const { center } of centers.sort((a, b) => b.weight - a.weight)) {
+    if (!bars.has(center)) continue;
+    const quotes = new Map<string, string>();
+    for (const member of around(center).sort((a, b) => similarity(center, b) - similarity(center, a))) {
+      bars.delete(member);
+      if (!quotes.has(member.id)) quotes.set(member.id, quoteOf(member.text, tokensIn(member.text)));
+      await pause();
+    }
+    issues.push({
+      title: plainLine(center.text, titleLettersMax),
+      description: "",
+      examples: [...quotes].map(([id, quote]) => ({ id, quote })),
+    });
+  }
+  return { issues, unread };
+}

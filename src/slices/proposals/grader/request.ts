@@ -1,0 +1,43 @@
+/** How the grader calls a chat model. The system message only has our own text. */
+import { type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
+import { loadPrompt } from "#engines/chat/prompts.ts";
+import { tagged } from "#engines/chat/untrusted.ts";
+import type { GradingTask } from "./task.ts";
+
+/** The task comes first and the work last, so a server can reuse what it has read. `parts` are made with `tagged`. */
+export function requestFor(
+  name: "grade" | "mistakes",
+  task: GradingTask,
+  parts: readonly string[],
+): Pick<ChatRequest, "prompt" | "system" | "messages"> {
+  const prompt = loadPrompt(new URL(`prompts/${name}.md`, import.meta.url));
+  const all = [
+    tagged("task", task.question),
+    tagged("reference", task.reference),
+    tagged("notes", task.notes),
+    ...parts,
+  ];
+  return {
+    prompt: prompt.id,
+    system: prompt.render(),
+    messages: [{ role: "user", text: all.filter((part) => part !== "").join("\n") }],
+  };
+}
+
+/** Why a call failed, if the reason is this one answer. Other failures are thrown, because the next call would fail too. */
+export function concernOf(error: unknown): "too_long" | "unusable_reply" {
+  if (!(error instanceof ModelFailure)) throw error;
+  if (error.kind === "malformed" || error.kind === "endless") return "unusable_reply";
+  if (error.kind === "rejected" && /context|too (?:long|large)/i.test(error.detail)) return "too_long";
+  throw error;
+}
+
+/** A model's own words as one short line. A student could have talked it into adding a link. */
+export function plainLine(text: string, lettersMax: number): string {
+  const line = text
+    .replaceAll(/(?:https?:\/\/|www\.)\S+/gi, "")
+    .replaceAll("](", "] (")
+    .replaceAll(/[\s\0]+/g, " ")
+    .trim();
+  return (line.length > lettersMax ? `${line.slice(0, lettersMax - 1)}…` : line).toWellFormed();
+}
