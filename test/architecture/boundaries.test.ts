@@ -40,6 +40,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   items: ["identity", "courses", "assignments"],
   decks: ["identity", "courses", "materials", "search", "models"],
   quizzes: ["identity", "courses", "assignments", "items"],
+  proposals: [],
   access: ["identity", "courses"],
 };
 
