@@ -22,5 +22,6 @@ export async function bankInputs(
     restoreItemVersion: { itemId, version: 1, fromVersion: 1 },
     addItemImage: { courseId, uploadId: "any" },
     tryItem: { courseId, content },
+    getItemImages: { courseId },
   };
 }

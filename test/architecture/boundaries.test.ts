@@ -226,6 +226,8 @@ test("each event is declared once, and emitted by the slice that declares it", (
  * Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them.
  */
 const sharedWithWeb = [
+  "src/slices/items/item/regions.ts",
+  "src/slices/items/item/image-ids.ts",
   "src/slices/tutor/pipeline/whole-answer.ts",
   "src/base/markdown-blocks.ts",
   "src/base/place-address.ts",

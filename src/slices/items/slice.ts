@@ -6,6 +6,7 @@ import { copyItems } from "./bank/copy-items.ts";
 import { createItem } from "./bank/create-item.ts";
 import { getBank } from "./bank/get-bank.ts";
 import { getItem } from "./bank/get-item.ts";
+import { getItemImages } from "./bank/get-item-images.ts";
 import { dropUnusedImages } from "./bank/images.ts";
 import { listItemVersions } from "./bank/list-item-versions.ts";
 import { listItems } from "./bank/list-items.ts";
@@ -33,6 +34,7 @@ export const itemsSlice = {
     listItemVersions,
     restoreItemVersion,
     addItemImage,
+    getItemImages,
     tryItem,
   ],
   migrations: [bank],

@@ -7,6 +7,7 @@ import { clusterRoutes } from "../cluster/routes.ts";
 import { coursesRoutes } from "../courses/routes.ts";
 import { gradesRoutes } from "../grades/routes.ts";
 import { identityRoutes } from "../identity/routes.ts";
+import { bankRoutes } from "../items/bank/routes.ts";
 import { materialsRoutes } from "../materials/routes.ts";
 import { modelsRoutes } from "../models/routes.ts";
 import { noticesRoutes } from "../notices/routes.ts";
@@ -37,6 +38,7 @@ const routes = [
   ...coursesRoutes,
   ...gradesRoutes,
   ...identityRoutes,
+  ...bankRoutes,
   ...materialsRoutes,
   ...modelsRoutes,
   ...noticesRoutes,

@@ -15,3 +15,18 @@ export type ShownItem = Trial["shown"];
 export type ItemScore = Trial["score"];
 export type ItemSolution = Trial["solution"];
 export type ItemResponse = ItemSolution["response"];
+
+export const itemTypes: readonly ItemType[] = [
+  "single_choice",
+  "multiple_choice",
+  "true_false",
+  "short_text",
+  "numeric",
+  "matching",
+  "ordering",
+  "gap_text",
+  "hotspot",
+  "essay",
+  "file_upload",
+];
+export const difficulties: readonly NewItem["difficulty"][] = ["easy", "medium", "hard"];

@@ -48,8 +48,16 @@ export async function addImage(
 }
 
 /** The images that `shown` names. Pass only what the reader may see, and nothing that a student wrote. */
-export async function imagesFor(database: Database, courseId: string, shown: unknown): Promise<ItemImage[]> {
-  const ids = imageIdsIn(shown);
+export function imagesFor(database: Database, courseId: string, shown: unknown): Promise<ItemImage[]> {
+  return imagesByIds(database, courseId, imageIdsIn(shown));
+}
+
+/** Those of these images that the course has. */
+export async function imagesByIds(
+  database: Database,
+  courseId: string,
+  ids: readonly string[],
+): Promise<ItemImage[]> {
   if (ids.length === 0) return [];
   const rows = await itemImages.list(tablesOf<ItemsTables>(database), { course_id: courseId, image_id: ids });
   return rows.map((row) => ({ imageId: row.image_id, file: fileOf(row) }));

@@ -9,24 +9,25 @@ import { show } from "../item/show.ts";
 import { solutionOf } from "../item/solution.ts";
 import { variantOf } from "../item/variant.ts";
 import { editsBank } from "../policy.ts";
-import { ItemImage } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { imagesFor } from "./images.ts";
 
-/** The editor's preview. It uses the same functions as a quiz, and stores nothing. */
+/**
+ * The editor's preview. It uses the same functions as a quiz, and stores nothing. It's a stream because the input of a
+ * read has to fit into an address.
+ */
 export const tryItem = operation({
   name: "items.tryItem",
   summary: "Checks a question, shows it as students see it, and scores an answer.",
-  kind: "read",
-  returns: "blobs",
+  kind: "stream",
+  deadlineMs: 30_000,
   input: z.strictObject({
     courseId: courseIdField,
     content: ItemContent,
     seed: z.int().min(0).default(1).describe("Chooses the variant."),
     response: ItemResponse.optional(),
   }),
-  output: z.object({
-    problems: z.array(z.object({ field: z.string(), message: z.string() })),
+  pieces: {
+    problem: z.object({ field: z.string(), message: z.string() }),
     trial: z
       .object({
         shown: ShownItem,
@@ -35,24 +36,23 @@ export const tryItem = operation({
         hints: z.array(z.string()),
         samples: z.array(SampleVariant),
       })
-      .nullable()
-      .describe("Null if there are problems."),
-    images: z.array(ItemImage),
-  }),
+      .describe("Only if there are no problems."),
+  },
   policy: editsBank,
-  async handle({ input, db }) {
+  async *handle({ input }) {
     const content = tidied(input.content);
     const problems = problemsOf(content);
-    const images = await imagesFor(db, input.courseId, content);
-    if (problems.length > 0) return { problems, trial: null, images };
+    for (const problem of problems) yield { problem };
+    if (problems.length > 0) return;
     const variant = variantOf(content, input.seed);
-    const trial = {
-      shown: show(variant, { shuffle: true }),
-      score: score(variant, input.response ?? null),
-      solution: solutionOf(variant),
-      hints: variant.hints,
-      samples: samplesOf(content),
+    yield {
+      trial: {
+        shown: show(variant, { shuffle: true }),
+        score: score(variant, input.response ?? null),
+        solution: solutionOf(variant),
+        hints: variant.hints,
+        samples: samplesOf(content),
+      },
     };
-    return { problems, trial, images };
   },
 });

@@ -1,11 +1,10 @@
 /** A rubric while someone edits it: all fields are text, as typed. */
 import { readNumber } from "../../../../src/base/typed-number.ts";
-import type { CommandInput, Rubric } from "../../contract.ts";
 import { textRows } from "../../ui/forms/draft.tsx";
 
 export interface LevelDraft {
   readonly key: string;
-  readonly levelId?: string;
+  readonly levelId?: string | undefined;
   readonly title: string;
   readonly description: string;
   readonly points: string;
@@ -13,7 +12,7 @@ export interface LevelDraft {
 
 export interface CriterionDraft {
   readonly key: string;
-  readonly criterionId?: string;
+  readonly criterionId?: string | undefined;
   readonly title: string;
   readonly description: string;
   readonly levels: readonly LevelDraft[];
@@ -27,11 +26,20 @@ export function newCriterion(): CriterionDraft {
   return { key: crypto.randomUUID(), title: "", description: "", levels: [newLevel("0"), newLevel()] };
 }
 
-export function draftsOf({ criteria }: Rubric): CriterionDraft[] {
+/** A criterion as the server has it. New ones have no ids yet. */
+type Criterion = Omit<CriterionDraft, "key" | "levels"> & {
+  levels: (Omit<LevelDraft, "key" | "points"> & { points: number })[];
+};
+
+export function draftsOf({ criteria }: { readonly criteria: readonly Criterion[] }): CriterionDraft[] {
   return criteria.map(({ levels, ...criterion }) => ({
     ...criterion,
-    key: criterion.criterionId,
-    levels: levels.map(({ points, ...level }) => ({ ...level, key: level.levelId, points: String(points) })),
+    key: criterion.criterionId ?? crypto.randomUUID(),
+    levels: levels.map(({ points, ...level }) => ({
+      ...level,
+      key: level.levelId ?? crypto.randomUUID(),
+      points: String(points),
+    })),
   }));
 }
 
@@ -57,9 +65,7 @@ export function bestOf(criteria: readonly CriterionDraft[]): number {
   return hundredths / 100;
 }
 
-export function inputOf(
-  criteria: readonly CriterionDraft[],
-): CommandInput<"assignments.setRubric">["criteria"] {
+export function inputOf(criteria: readonly CriterionDraft[]): Criterion[] {
   return criteria.map(({ key: _key, levels, ...criterion }) => ({
     ...criterion,
     levels: levels.map(({ key: _level, points, ...level }) => ({ ...level, points: numberOf(points) })),
