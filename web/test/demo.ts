@@ -242,6 +242,8 @@ export async function pagesOf(
     { name: "groups-instructor", who: "ines", path: `${at}/groups` },
     { name: "groups-student", who: "mira", path: `${at}/groups` },
     { name: "enrol", who: null, path: "/enrol#spent" },
+    { name: "bank", who: "ines", path: `/courses/${courseId}/items` },
+    { name: "bank-new", who: "ines", path: `/courses/${courseId}/items/new` },
     { name: "observer-home", who: "kofi", path: "/" },
     { name: "observed-student", who: "kofi", path: `/students/${personId}` },
     { name: "observed-course", who: "kofi", path: `/students/${personId}/courses/${courseId}` },

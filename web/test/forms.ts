@@ -33,6 +33,7 @@ const spared = [
     "[readonly]",
     "[disabled]",
     "[data-unkept]",
+    "[data-unkept] *",
     "[autocomplete*=password]",
     "[autocomplete=one-time-code]",
   ],
@@ -141,7 +142,8 @@ function visitFields({ spared, secret }: { spared: string; secret: string | null
     if (field.matches(spared)) continue;
     let name = (field.labels?.[0]?.textContent ?? field.getAttribute("aria-label") ?? field.name).trim();
     while (name in values) name += "'";
-    const kind = /^(numeric|decimal)$/.test(field.inputMode) ? "number" : field.type;
+    const kind =
+      /^(numeric|decimal)$/.test(field.inputMode) || "number" in field.dataset ? "number" : field.type;
     if (secret !== null) type(field, samples[kind] ?? `typed ${Object.keys(values).length}`);
     values[name] = field.value;
   }

@@ -49,6 +49,7 @@ export function ImageDialog({ pasted, onAdd, onClose }: ImageDialogProps) {
         value={alt}
         onChange={setAlt}
         maxLength={500}
+        isKept={false}
         isRequired
       />
       <div className="dialog-actions">

@@ -151,7 +151,7 @@ export function ItemEditor(props: ItemEditorProps) {
             </DraftContext>
           )}
         </Form>
-        <section className="card stack" aria-label={text("bank.try")}>
+        <section className="card stack" data-unkept="" aria-label={text("bank.try")}>
           <h2>{text("bank.try")}</h2>
           <Loaded of={tried}>
             {(found) => <TryIt content={content} tried={found} seed={seed} onSeed={setSeed} />}
