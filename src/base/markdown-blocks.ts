@@ -75,3 +75,9 @@ function* linesOf(text: string): Generator<string> {
     from = end === newline ? end + 1 : end;
   }
 }
+
+/** The cells of a row of a table, with the spaces around them. */
+export function cellsOf(row: string): string[] {
+  const inner = row.trim().replace(/^\||(?<!\\)\|$/g, "");
+  return inner.split(/(?<!\\)\|/).map((cell) => cell.replaceAll("\\|", "|"));
+}

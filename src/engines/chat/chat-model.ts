@@ -15,7 +15,7 @@ export function chatModel(adapter: Complete, about: Pick<ChatModel, "name" | "se
     seesImages: about.seesImages,
     stream: ({ signal, ...completion }) => complete(completion, signal),
     text: ({ signal, ...completion }) => textOf(complete(completion, signal)),
-    async object({ signal, schema, ...completion }) {
+    async object({ signal, schema, onRepair, ...completion }) {
       const jsonSchema = jsonSchemaOf(schema);
       // Servers enforce a schema without showing it to the model, and some ignore it.
       const system = `${completion.system}\n\nReply with JSON only, following this schema:\n${JSON.stringify(jsonSchema)}`;
@@ -24,6 +24,7 @@ export function chatModel(adapter: Complete, about: Pick<ChatModel, "name" | "se
       const text = await ask(completion.messages);
       const first = schema.safeParse(jsonIn(text));
       if (first.success) return first.data;
+      onRepair?.(first.error);
       const repaired = await ask([
         ...completion.messages,
         { role: "assistant", text },

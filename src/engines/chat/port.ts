@@ -11,7 +11,12 @@ export interface ChatModel {
   /** The whole text of the answer. Throws like `stream`. */
   text(request: ChatRequest): Promise<string>;
   /** An answer that fits `schema`. If it doesn't, the model gets one chance to repair it. Throws like `stream`. */
-  object<Value>(request: ChatRequest & { readonly schema: z.ZodType<Value> }): Promise<Value>;
+  object<Value>(
+    request: ChatRequest & {
+      readonly schema: z.ZodType<Value>;
+      readonly onRepair?: (error: z.ZodError) => void;
+    },
+  ): Promise<Value>;
 }
 
 export interface ChatRequest extends Omit<Completion, "jsonSchema"> {

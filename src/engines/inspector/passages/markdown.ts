@@ -1,5 +1,5 @@
 /** Markdown files and typed pages. Each passage opens at its heading. */
-import { markdownBlocks } from "#base/markdown-blocks.ts";
+import { cellsOf, markdownBlocks } from "#base/markdown-blocks.ts";
 import { plainText } from "#base/plain-text.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { type Block, rowBlocks } from "./blocks.ts";
@@ -27,9 +27,4 @@ export function* blocksOfMarkdown(markdown: string): Generator<Block> {
           .map((row) => ({ place, cells: cellsOf(row) })),
       );
   }
-}
-
-function cellsOf(row: string): string[] {
-  const inner = row.trim().replace(/^\||(?<!\\)\|$/g, "");
-  return inner.split(/(?<!\\)\|/).map((cell) => cell.replaceAll("\\|", "|"));
 }

@@ -1,0 +1,47 @@
+/** Finds where a text says something. Code makes every reference to a source, so a model can't invent one. */
+import { type Prose, teachingPartsOf } from "./statements.ts";
+import { shareIn, termsOf } from "./wording.ts";
+
+/** The share of a claim's terms that its source must have. */
+const shareMin = { quoted: 0.85, reworded: 0.6 };
+const spanMax = 3;
+
+/** The fewest sentences in a row that have the words of a claim, and all its numbers. Null if there are none. */
+export function supportFor<One extends Prose>(
+  claim: string,
+  passages: readonly One[],
+  manner: keyof typeof shareMin,
+): { readonly passage: One; readonly quote: string } | null {
+  const wanted = new Set([...termsOf(claim)].filter((term) => !/^\d+$/.test(term)));
+  if (manner === "quoted" && wanted.size < 2) return null;
+  const numbers = numbersIn(claim);
+  let best: { passage: One; quote: string } | null = null;
+  let bestScore = 0;
+  for (const passage of passages) {
+    const parts = teachingPartsOf(passage);
+    for (const at of parts.keys())
+      for (let length = 1; length <= spanMax; length++) {
+        const span = parts.slice(at, at + length);
+        const terms = new Set(span.flatMap((part) => part.terms));
+        const share = wanted.size === 0 ? Math.sign(numbers.length) : shareIn(wanted, terms);
+        const score = share - 0.15 * length;
+        if (share < shareMin[manner] || score <= bestScore) continue;
+        const quote = span.map(({ text }) => text).join(" ");
+        if (numbers.every((each) => numbersIn(quote).includes(each)))
+          [best, bestScore] = [{ passage, quote }, score];
+      }
+  }
+  return best;
+}
+
+function numbersIn(text: string): number[] {
+  return (text.match(/\d+(?:,\d{3})*(?:\.\d+)?/g) ?? []).map((typed) => Number(typed.replaceAll(",", "")));
+}
+
+/** What a model gets to read of a passage. */
+export function sourceTextOf(passage: Prose): string {
+  const lines = teachingPartsOf(passage).flatMap(({ head, markdown, block }, at, parts) =>
+    head !== "" && parts[at - 1]?.block !== block ? [head, markdown] : [markdown],
+  );
+  return [passage.heading, ...lines].join("\n");
+}

@@ -1,0 +1,49 @@
+/** Divides passages along their headings, about as finely as a deck of some length needs. */
+import { setImmediate } from "node:timers/promises";
+import { spread } from "#engines/prose/focus.ts";
+import { teachingPartsOf } from "#engines/prose/statements.ts";
+import type { MaterialPassage } from "#slices/search/api.ts";
+import { passagesPerSlideMax } from "./writer.ts";
+
+export interface Section {
+  readonly title: string;
+  readonly passages: readonly MaterialPassage[];
+}
+
+const depthMax = 4;
+const announcement = /\bwhat this \w+ is about$/i;
+
+/** At most three times `count` sections, in reading order. */
+export async function sectionsOf(passages: readonly MaterialPassage[], count: number): Promise<Section[]> {
+  const teaching: MaterialPassage[] = [];
+  for (const passage of passages) {
+    await setImmediate();
+    if (teachingPartsOf(passage).length > 0 && !announcement.test(passage.heading)) teaching.push(passage);
+  }
+  const atDepth = (depth: number) => {
+    const pathOf = ({ title, heading }: MaterialPassage) => (heading || title).split(" › ").slice(0, depth);
+    const groups = Map.groupBy(teaching, (each) => [each.materialId, ...pathOf(each)].join("\n"));
+    return [...groups].map(([path, own]) => ({
+      title: path.slice(path.lastIndexOf("\n") + 1),
+      passages: own,
+    }));
+  };
+  let sections = atDepth(1);
+  for (let depth = 2; depth <= depthMax && sections.length < count / 2; depth++) sections = atDepth(depth);
+  // Without enough headings, long sections are divided.
+  const size = Math.max(2, Math.ceil(teaching.length / count));
+  if (sections.length < count / 2)
+    sections = sections.flatMap(({ title, passages: own }) =>
+      [...Map.groupBy(own, (_, at) => Math.floor(at / size))].map(([at, part]) => ({
+        title: at === 0 ? title : `${title} (${at + 1})`,
+        passages: part,
+      })),
+    );
+  // "Loops: While loop" in a deck that is all about loops.
+  const [chapter = ""] = /^[^:]+: /.exec(sections[0]?.title ?? "") ?? [];
+  const prefix = teaching.every(({ heading }) => heading.startsWith(chapter)) ? chapter : "";
+  return spread(sections, 3 * count).map(({ title, passages: own }) => ({
+    title: title.replace(prefix, ""),
+    passages: spread(own, passagesPerSlideMax),
+  }));
+}

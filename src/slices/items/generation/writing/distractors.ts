@@ -1,0 +1,90 @@
+/** Wrong options from the text itself: of the same kind as the answer, near in meaning, and never a synonym. */
+import { plainText } from "#base/plain-text.ts";
+import { cosine, type Embedder } from "#engines/embedder/port.ts";
+import { phrasesIn, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { type Fact, worths } from "./facts.ts";
+import type { Vocabulary } from "./vocabulary.ts";
+
+/** From this cosine, two terms without a common word are taken for synonyms. */
+const synonymCosine = 0.75;
+/** Only the nearest in the text are compared by meaning. */
+const comparedMax = 30;
+
+/** Returns a function that finds the rivals of a fact, the most plausible first. */
+export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embedder: Embedder) {
+  const byAnswer = Map.groupBy(
+    facts.toSorted((a, b) => b.worth - a.worth),
+    ({ answer }) => plainText(answer).toLowerCase(),
+  );
+  const byKind = Map.groupBy(
+    [...byAnswer.values()].flatMap((same) => same.slice(0, 1)),
+    ({ kind }) => kind,
+  );
+  const vectors = new Map<string, Float32Array | undefined>();
+
+  function nearness(one: Fact, other: Fact): number {
+    const [a, b] = [vectors.get(one.answer), vectors.get(other.answer)];
+    return a && b ? cosine(a, b) : 0;
+  }
+
+  function couldBeSame(one: Fact, other: Fact): boolean {
+    if (one.meaning !== null && one.meaning === other.meaning) return true;
+    if (one.kind === "symbol") return one.answer === other.answer;
+    if (one.kind === "call") return calledIn(one) === calledIn(other);
+    const [a, b] = [stemsOf(one), stemsOf(other)];
+    const shared = sharedCount(a, b);
+    return (
+      // A while loop is also a loop.
+      shared === Math.min(a.size, b.size) ||
+      (one.kind === "person" && lastWordOf(one) === lastWordOf(other)) ||
+      (shared === 0 && nearness(one, other) >= synonymCosine) ||
+      initialsOf(one) === other.answer ||
+      initialsOf(other) === one.answer ||
+      vocabulary.areAliases(one.answer, other.answer)
+    );
+  }
+
+  return async (fact: Fact): Promise<Fact[]> => {
+    const isInSentence = phrasesIn(fact.statement.text);
+    const distance = (other: Fact) => Math.abs(other.position - fact.position);
+    const near = (byKind.get(fact.kind) ?? [])
+      .toSorted((a, b) => distance(a) - distance(b))
+      .slice(0, comparedMax)
+      .filter(({ answer }) => !isInSentence(answer) && !isInSentence(`${answer}s`));
+    const missing = [fact, ...near].map(({ answer }) => answer).filter((answer) => !vectors.has(answer));
+    const embedded = missing.length === 0 ? [] : await embedder.embed(missing.map(plainText), "index");
+    for (const [at, answer] of missing.entries()) vectors.set(answer, embedded?.[at]);
+    const clues = termsOf(fact.statement.text.toLowerCase().replace(fact.answer.toLowerCase(), ""));
+    const isEchoed = (each: Fact) => sharedCount(stemsOf(each), clues) > 0;
+    const fit = (other: Fact) =>
+      2 * nearness(fact, other) -
+      0.6 * distance(other) +
+      0.4 * Number(lastWordOf(other) === lastWordOf(fact)) +
+      0.3 * Number(Math.abs(other.answer.length - fact.answer.length) < 6) +
+      // If the sentence has a word of the answer, it should have one of a wrong option too.
+      Number(isEchoed(fact) && isEchoed(other)) +
+      0.3 * Number(other.worth >= worths.unmarked);
+    const rivals: Fact[] = [];
+    for (const other of near.sort((a, b) => fit(b) - fit(a)))
+      if (rivals.length < 8 && ![fact, ...rivals].some((each) => couldBeSame(each, other)))
+        rivals.push(other);
+    return rivals;
+  };
+}
+
+/** Numbers around the answer. `below` of the three are smaller, so that the answer isn't always in the middle. */
+export function numbersAround({ answer, kind }: Fact, below: number): string[] {
+  const steps = [0, 1, 2, 3].map((at) => at - below).filter((step) => step !== 0);
+  const value = Number(answer.replaceAll(",", ""));
+  if (kind === "year") return steps.map((step) => String(value + step * (value < 1990 ? 7 : 2)));
+  const digits = Math.min(6, Math.max(1, answer.replaceAll(/\D/g, "").replaceAll(/^0+|0+$/g, "").length));
+  return steps.map((step) => (value * 2 ** step).toLocaleString("en", { maximumSignificantDigits: digits }));
+}
+
+const stemsOf = ({ answer }: Fact) => termsOf(answer);
+const calledIn = ({ answer }: Fact) => /(\w+)\(/.exec(answer)?.[1];
+const lastWordOf = ({ answer }: Fact) => wordsOf(answer).at(-1)?.replace(/s$/, "");
+const initialsOf = ({ answer }: Fact) =>
+  wordsOf(answer)
+    .map((word) => word.charAt(0).toUpperCase())
+    .join("");

@@ -1,0 +1,44 @@
+/** A question while it's being written. Its options have no order yet, so no writer can favor a position. */
+import type { Random } from "#base/random.ts";
+import type { Embedder } from "#engines/embedder/port.ts";
+import type { MaterialPassage } from "#slices/search/api.ts";
+
+export const gapMark = "[[1]]";
+export const distractorCount = 3;
+
+/** What is needed to recognize a question again. */
+export interface Asked {
+  /** Markdown. A gap text has `gapMark`. */
+  readonly text: string;
+  readonly key: string;
+  /** The words of the passage that support the key. */
+  readonly quote: string;
+}
+
+export interface Question extends Asked {
+  readonly isGap: boolean;
+  /** None if the answer is typed. */
+  readonly distractors: readonly string[];
+  readonly explanation: string;
+  readonly passage: MaterialPassage;
+}
+
+export interface Writing {
+  readonly passages: readonly MaterialPassage[];
+  /** Questions that must not come again, the newest last. */
+  readonly asked: readonly Asked[];
+  readonly embedder: Embedder;
+  readonly random: Random;
+  readonly signal: AbortSignal;
+}
+
+/** The options in a random order. */
+export function optionsOf(
+  { key, distractors }: Pick<Question, "key" | "distractors">,
+  random: Random,
+): string[] {
+  return [key, ...distractors]
+    .map((text) => ({ text, lot: random.bytes(6) }))
+    .sort((a, b) => Buffer.compare(a.lot, b.lot))
+    .map(({ text }) => text);
+}

@@ -1,0 +1,104 @@
+/** Writes questions with the chat model as long as that works, and makes the rest from the text. */
+import { setImmediate } from "node:timers/promises";
+import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+import { cosine } from "#engines/embedder/port.ts";
+import { spread } from "#engines/prose/focus.ts";
+import { statementsOf } from "#engines/prose/statements.ts";
+import { askAbout, hasOneKey } from "./by-model.ts";
+import { type Flaw, repeatsAmong } from "./checks.ts";
+import { questionsFromText } from "./from-text.ts";
+import type { Asked, Question, Writing } from "./question.ts";
+
+export type Outcome =
+  | { readonly kind: "question"; readonly question: Question; readonly model: string | null }
+  | { readonly kind: "dropped"; readonly flaw: Flaw }
+  | { readonly kind: "modelLost"; readonly reason: "down" | "limit_reached" };
+
+/** Together they limit what a bad model can cost. */
+const triesPerQuestion = 3;
+const dropsInRowMax = 6;
+const teachingLettersMin = 120;
+/** From this cosine, two questions with their keys ask the same in other words. */
+const repeatCosine = 0.95;
+const comparedMax = 50;
+
+/** Ends after `count` questions, or when the passages have no more. */
+export async function* writeQuestions(
+  writing: Writing,
+  { chat, count }: { readonly chat: ChatModel | null; readonly count: number },
+): AsyncGenerator<Outcome, void> {
+  if (count <= 0) return;
+  const asked = [...writing.asked];
+  const isEnoughWith = (question: Question) => asked.push(question) >= writing.asked.length + count;
+  if (chat !== null)
+    for await (const outcome of byModel(chat, { ...writing, asked }, count)) {
+      yield outcome;
+      if (outcome.kind === "question" && isEnoughWith(outcome.question)) return;
+    }
+  for await (const question of questionsFromText({ ...writing, asked })) {
+    yield { kind: "question", question, model: null };
+    if (isEnoughWith(question)) return;
+  }
+}
+
+async function* byModel(chat: ChatModel, writing: Writing, count: number): AsyncGenerator<Outcome, void> {
+  const turns = await passagesInTurn(writing, count);
+  const repeats = await repeatsAmong(writing.asked);
+  const isParaphrase = paraphrasesIn(writing);
+
+  async function attempt({ passage, quotes }: (typeof turns)[number]): Promise<Outcome> {
+    const asked = writing.asked.filter(({ quote }) => quotes.has(quote));
+    const question = await askAbout(chat, passage, { asked, signal: writing.signal });
+    if (typeof question === "string") return { kind: "dropped", flaw: question };
+    if (repeats.has(question) || (await isParaphrase(question))) return { kind: "dropped", flaw: "repeated" };
+    if (!(await hasOneKey(chat, question, writing))) return { kind: "dropped", flaw: "disputed" };
+    repeats.add(question);
+    return { kind: "question", question, model: chat.name };
+  }
+
+  for (let tries = 0, drops = 0; tries < count * triesPerQuestion && drops < dropsInRowMax; tries++) {
+    const turn = turns[tries % turns.length];
+    if (turn === undefined) return;
+    const outcome = await attempt(turn).catch(outcomeOfFailure);
+    yield outcome;
+    if (outcome.kind === "modelLost") return;
+    drops = outcome.kind === "dropped" ? drops + 1 : 0;
+  }
+}
+
+function outcomeOfFailure(error: unknown): Outcome {
+  if (!(error instanceof ModelFailure)) throw error;
+  if (["malformed", "endless", "cut_off"].includes(error.kind))
+    return { kind: "dropped", flaw: "unreadable" };
+  return { kind: "modelLost", reason: error.kind === "not_allowed" ? "limit_reached" : "down" };
+}
+
+/** Passages that teach something. Those without a question come first, from all over the text. */
+async function passagesInTurn({ passages, asked }: Writing, count: number) {
+  const teaching = [];
+  for (const passage of spread(passages, 500)) {
+    await setImmediate();
+    const quotes = statementsOf(passage).map(({ quote }) => quote);
+    if (quotes.join("").length >= teachingLettersMin) teaching.push({ passage, quotes: new Set(quotes) });
+  }
+  const used = new Set(asked.map(({ quote }) => quote));
+  const fresh = teaching.filter(({ quotes }) => ![...quotes].some((quote) => used.has(quote)));
+  return [...new Set([...spread(fresh, count), ...spread(fresh, 2 * count), ...fresh, ...teaching])];
+}
+
+function paraphrasesIn({ asked, embedder }: Writing) {
+  const vectors = new Map<Asked, Float32Array | undefined>();
+  return async (question: Question): Promise<boolean> => {
+    const others = asked.slice(-comparedMax);
+    const missing = [question, ...others].filter((each) => !vectors.has(each));
+    const embedded = await embedder.embed(
+      missing.map(({ text, key }) => `${text} ${key}`),
+      "index",
+    );
+    for (const [at, each] of missing.entries()) vectors.set(each, embedded?.[at]);
+    const own = vectors.get(question);
+    return others
+      .map((other) => vectors.get(other))
+      .some((other) => own && other && cosine(own, other) >= repeatCosine);
+  };
+}
