@@ -11,3 +11,9 @@ export const Correction = z.enum(["full_credit", "dropped"]).meta({
     "`full_credit`: everyone gets the question's points. `dropped`: it doesn't count, and the others count for more.",
 });
 export type Correction = z.output<typeof Correction>;
+
+export const publishedField = z.boolean().meta({ description: "Whether students can see the quiz." });
+
+/** What commands that change a quiz return. */
+export const SavedQuiz = z.object({ quizId: z.string(), version: z.int() }).meta({ id: "SavedQuiz" });
+export type SavedQuiz = z.output<typeof SavedQuiz>;

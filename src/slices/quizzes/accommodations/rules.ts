@@ -62,7 +62,8 @@ export function rulesFor(quiz: RuledQuiz, accommodations: readonly QuizAccommoda
   };
 }
 
-const accommodationsOf = prepared<QuizzesTables>()((db, p: Parameter<{ studentId: string }>) =>
+/** A student's accommodations in all courses. */
+export const accommodationsOf = prepared<QuizzesTables>()((db, p: Parameter<{ studentId: string }>) =>
   db.selectFrom("quiz_accommodations").selectAll().where("student_id", "=", p("studentId")),
 );
 

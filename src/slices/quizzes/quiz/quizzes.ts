@@ -1,6 +1,7 @@
-/** Converts between the row of a quiz and its settings, sections and corrections. */
+/** Loads the rows of quizzes, and converts their settings, sections and corrections. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Correction } from "../schema.ts";
-import type { QuizzesTable } from "../tables.ts";
+import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import type { QuizSection } from "./section-schema.ts";
 import type { QuizSettings } from "./settings-schema.ts";
 
@@ -58,4 +59,20 @@ export function sectionsOf(row: Pick<QuizzesTable, "sections">): QuizSection[] {
 /** What instructors decided about flawed items, by the item's id. */
 export function correctionsOf(row: Pick<QuizzesTable, "corrections">): Map<string, Correction> {
   return new Map(Object.entries(JSON.parse(row.corrections) as Record<string, Correction>));
+}
+
+/** All quizzes of one or more courses, including drafts, by closing date. */
+export async function quizzesIn(database: Database, courseIds: readonly string[]): Promise<QuizzesTable[]> {
+  const rows = await selectQuizzes(database).where("course_id", "in", courseIds).execute();
+  const closing = (row: QuizzesTable) => row.closes_at ?? Number.MAX_SAFE_INTEGER;
+  return rows.sort((one, other) => closing(one) - closing(other));
+}
+
+/** The quizzes among `ids`. */
+export async function quizzesByIds(database: Database, ids: readonly string[]): Promise<QuizzesTable[]> {
+  return ids.length === 0 ? [] : selectQuizzes(database).where("id", "in", ids).execute();
+}
+
+function selectQuizzes(database: Database) {
+  return tablesOf<QuizzesTables>(database).selectFrom("quizzes").selectAll().orderBy("id");
 }

@@ -18,7 +18,7 @@ type ReviewedQuiz = RuledQuiz &
 
 /** What students may see at this time. */
 export function reviewAt(quiz: ReviewedQuiz, rules: ClassRules, now: number): Review {
-  const grade = shownFrom(quiz.review_grade, quiz, rules) <= now;
+  const grade = gradeShownFrom(quiz, rules) <= now;
   const answers = grade && shownFrom(quiz.review_answers, quiz, rules) <= now;
   return { grade, answers, solutions: answers && shownFrom(quiz.review_solutions, quiz, rules) <= now };
 }
@@ -32,12 +32,25 @@ export async function loadReview(
   return reviewAt(quiz, await loadClassRules(db, [quiz.course_id]), now);
 }
 
-/** From when something is shown. Infinity if no such time is known. */
-export function shownFrom(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): number {
+/** From when students see their grades. Infinity if no such time is known. */
+export function gradeShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
+  return shownFrom(quiz.review_grade, quiz, rules);
+}
+
+/** Whether grades stay hidden until an instructor releases them. */
+export function gradeAwaitsRelease(quiz: ReviewedQuiz): boolean {
+  return quiz.released_at === null && needsRelease(quiz.review_grade, quiz);
+}
+
+function needsRelease(time: ReviewTime, quiz: ReviewedQuiz): boolean {
+  return time === "on_release" || (time === "after_close" && quiz.closes_at === null);
+}
+
+function shownFrom(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): number {
   if (time === "after_submit") return 0;
   if (time === "never") return Infinity;
   const released = quiz.released_at ?? Infinity;
-  if (time === "on_release" || quiz.closes_at === null) return released;
+  if (needsRelease(time, quiz)) return released;
   // Otherwise classmates could pass the answers to someone who has more time.
   return Math.min(released, Math.max(...rules.closingDates(quiz)));
 }

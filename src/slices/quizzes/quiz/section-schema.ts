@@ -2,14 +2,15 @@
 import { z } from "zod";
 import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
+import { ItemPool } from "#slices/items/api.ts";
 
-export const sectionsMax = 30;
+const sectionsMax = 30;
 /** Items per attempt. Starting one writes a row for each, in one command. */
 export const itemsMax = 200;
 
 const Draw = z
   .strictObject({
-    pool: z.strictObject({ category: z.array(z.string()), tags: z.array(z.string()) }),
+    pool: ItemPool,
     count: z.int().min(1).max(itemsMax).meta({ description: "How many questions each attempt gets." }),
   })
   .meta({ id: "QuizDraw" });
@@ -40,6 +41,8 @@ export const QuizSectionInput = z
   })
   .meta({ id: "QuizSectionInput" });
 export type QuizSectionInput = z.output<typeof QuizSectionInput>;
+
+export const sectionsField = z.array(QuizSectionInput).max(sectionsMax);
 
 export const QuizSlot = z.object({ slotId: z.string(), ...slotFields });
 export type QuizSlot = z.output<typeof QuizSlot>;

@@ -1,4 +1,5 @@
 /** A student's grade for a quiz. It's calculated from their attempts each time, and never stored. */
+import { fromHundredths } from "#slices/assignments/api.ts";
 import type { QuizAttemptsTable, QuizzesTable } from "../tables.ts";
 
 type GradedQuiz = Pick<QuizzesTable, "grade_method" | "points_max_hundredths">;
@@ -31,4 +32,9 @@ export function gradeOf(quiz: GradedQuiz, attempts: readonly ScoredAttempt[]): n
   if (known.length === 0) return null;
   if (quiz.grade_method === "highest") return Math.max(...known);
   return Math.round(known.reduce((sum, grade) => sum + grade, 0) / known.length);
+}
+
+/** Hundredths as points, if there are any. */
+export function pointsOf(hundredths: number | null): number | null {
+  return hundredths === null ? null : fromHundredths(hundredths);
 }

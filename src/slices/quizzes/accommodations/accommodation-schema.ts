@@ -1,0 +1,29 @@
+/** The API's types and limits for accommodations. */
+import { z } from "zod";
+import { instantField } from "#kernel/declare/instant-field.ts";
+import { hasTwoDecimals } from "#slices/assignments/api.ts";
+import { idField } from "#slices/courses/api.ts";
+import { attemptsMax, minutesMax } from "../quiz/settings-schema.ts";
+
+/** Per quiz, so that one command can delete a quiz with all of them. */
+export const accommodationsMax = 400;
+const timeFactorMax = 10;
+/** The most that a factor and the extra minutes of a course and a quiz can add. */
+export const addedMsMax = (timeFactorMax + 1) * minutesMax * 60_000;
+
+export const accommodationFields = {
+  studentId: idField("the student"),
+  quizId: idField("the quiz, or null for all quizzes of the course").nullable().default(null),
+  timeFactor: z
+    .number()
+    .min(1)
+    .max(timeFactorMax)
+    .refine(hasTwoDecimals, "Use at most two decimals.")
+    .nullable()
+    .default(null)
+    .meta({ description: "1.5 is time and a half. A quiz's factor replaces the course's." }),
+  extraMinutes: z.int().min(0).max(minutesMax).default(0),
+  extraAttempts: z.int().min(0).max(attemptsMax).default(0),
+  opensAt: instantField("start", "An earlier opening date, for one quiz.").nullable().default(null),
+  closesAt: instantField("end", "A later closing date, for one quiz.").nullable().default(null),
+};

@@ -1,0 +1,48 @@
+import { z } from "zod";
+import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { fromHundredths } from "#slices/assignments/api.ts";
+import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { operation } from "../tables.ts";
+import { accommodationFields } from "./accommodation-schema.ts";
+
+const Accommodation = z
+  .object({ accommodationId: z.string(), name: z.string(), ...accommodationFields })
+  .meta({ id: "QuizAccommodation" });
+
+/** Newest first. Students only see the effect of their own, in the rules of a quiz. */
+export const listAccommodations = operation({
+  name: "quizzes.listAccommodations",
+  summary: "Lists the accommodations for all quizzes of a course, and optionally those for one quiz.",
+  kind: "read",
+  input: z.strictObject({
+    courseId: courseIdField,
+    quizId: idField("a quiz whose accommodations are included").optional(),
+    ...pageFields,
+  }),
+  output: pageOf(Accommodation),
+  policy: teachesCourse,
+  async handle({ input: { courseId, quizId, ...page }, db }) {
+    const select = db
+      .selectFrom("quiz_accommodations")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .where("scope_id", "in", [courseId, quizId ?? courseId]);
+    const { items, nextCursor } = await pageById(select, page, "newest first");
+    const people = await peopleByIds(db, items.map((row) => row.student_id));
+    return {
+      items: items.map((row) => ({
+        accommodationId: row.id,
+        studentId: row.student_id,
+        name: people.get(row.student_id)?.name ?? "",
+        quizId: row.scope_id === courseId ? null : row.scope_id,
+        timeFactor: row.time_percent === null ? null : fromHundredths(row.time_percent),
+        extraMinutes: row.extra_minutes,
+        extraAttempts: row.extra_attempts,
+        opensAt: row.opens_at,
+        closesAt: row.closes_at,
+      })),
+      nextCursor,
+    };
+  },
+});

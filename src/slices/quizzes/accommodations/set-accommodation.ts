@@ -1,0 +1,61 @@
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { toHundredths } from "#slices/assignments/api.ts";
+import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
+import { accommodationGranted } from "../events.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
+import { operation, type QuizzesTable } from "../tables.ts";
+import { accommodationFields, accommodationsMax } from "./accommodation-schema.ts";
+
+const Input = z.strictObject({ courseId: courseIdField, ...accommodationFields });
+
+/** Replaces the student's accommodation for the quiz or course. It also applies to an open attempt. */
+export const setAccommodation = operation({
+  name: "quizzes.setAccommodation",
+  summary: "Gives a student more time or attempts, for one quiz or all quizzes of a course.",
+  kind: "command",
+  input: Input,
+  output: z.object({ accommodationId: z.string() }),
+  policy: teachesCourse,
+  async handle({ input, actor, tx, now, newId, emit }) {
+    const { courseId, quizId, studentId, timeFactor } = input;
+    if ((await roleOf(tx, courseId, studentId)) !== "student")
+      throw invalidField("studentId", "This course doesn't have this student.");
+    const [quiz] = await quizzesByIds(tx, quizId === null ? [] : [quizId]);
+    if (quizId !== null && quiz?.course_id !== courseId) throw invalidField("quizId", "This course doesn't have this quiz.");
+    requireUseful(input, quiz);
+    const scope = { course_id: courseId, scope_id: quizId ?? courseId };
+    const others = await tx.selectFrom("quiz_accommodations").select("id").where((each) => each.and(scope)).where("student_id", "!=", studentId).execute();
+    if (quizId !== null && others.length >= accommodationsMax)
+      throw invalidField("studentId", `A quiz can have at most ${accommodationsMax} accommodations.`);
+    const columns = {
+      time_percent: timeFactor === null ? null : toHundredths(timeFactor),
+      extra_minutes: input.extraMinutes,
+      extra_attempts: input.extraAttempts,
+      opens_at: input.opensAt,
+      closes_at: input.closesAt,
+      updated_by: changedBy(actor),
+      updated_at: now,
+    };
+    if (quizId !== null) emit(accommodationGranted, { quizId, courseId, studentId });
+    return tx
+      .insertInto("quiz_accommodations")
+      .values({ id: newId(), student_id: studentId, ...scope, ...columns })
+      .onConflict((conflict) => conflict.columns(["student_id", "scope_id"]).doUpdateSet(columns))
+      .returning("id as accommodationId")
+      .executeTakeFirstOrThrow();
+  },
+});
+
+/** Refuses what would silently have no effect. */
+function requireUseful(given: z.output<typeof Input>, quiz: QuizzesTable | undefined): void {
+  const { timeFactor, extraMinutes, extraAttempts, opensAt, closesAt } = given;
+  const hasDates = opensAt !== null || closesAt !== null;
+  if (!hasDates && timeFactor === null && extraMinutes + extraAttempts === 0)
+    throw invalidField("timeFactor", "Enter more time or more attempts.");
+  if (hasDates && quiz === undefined) throw invalidField("quizId", "Choose the quiz that the dates are for.");
+  if (opensAt !== null && opensAt >= (quiz?.opens_at ?? 0))
+    throw invalidField("opensAt", "The quiz has opened for everyone by then. Choose an earlier time, or leave this empty.");
+  if (closesAt !== null && closesAt <= (quiz?.closes_at ?? Infinity))
+    throw invalidField("closesAt", "The quiz hasn't closed by then. Choose a later time, or leave this empty.");
+}

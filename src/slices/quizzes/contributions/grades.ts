@@ -1,0 +1,112 @@
+/** Quizzes in the gradebook and on the home page. Practice quizzes are left out. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { gradeColumns, markKey, type StudentMark } from "#slices/courses/api.ts";
+import { loadClassRules } from "../accommodations/rules.ts";
+import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
+import { gradeAwaitsRelease, gradeShownFrom } from "../quiz/review.ts";
+import { loadStandings } from "../results/standing.ts";
+import { quizSubject } from "../subject.ts";
+import type { QuizzesTable, QuizzesTables } from "../tables.ts";
+
+/** The published quizzes that count toward the grade. */
+export async function gradedQuizzes(database: Database, courseIds: readonly string[]): Promise<QuizzesTable[]> {
+  return (await quizzesIn(database, courseIds)).filter((quiz) => quiz.published === 1 && quiz.graded === 1);
+}
+
+export const quizColumns = gradeColumns({
+  about: quizSubject,
+  gradingPath: (address) => `${quizSubject.path(address)}/results`,
+  columns: async (database, courseId) =>
+    (await gradedQuizzes(database, [courseId])).map((quiz) => ({
+      id: quiz.id,
+      title: quiz.title,
+      hundredthsMax: quiz.points_max_hundredths,
+      dueAt: quiz.closes_at,
+      missingAfter: quiz.closes_at,
+      hidesNames: false,
+    })),
+
+  async marks(database, { courseId, studentIds, now }) {
+    const quizzes = await gradedQuizzes(database, [courseId]);
+    const standingOf = await loadStandings(tablesOf(database), quizzes, studentIds, now);
+    const marks = new Map<string, StudentMark>();
+    for (const quiz of quizzes)
+      for (const studentId of studentIds) {
+        const { rules, hundredths, isReleased, isExpected, submittedAt } = standingOf(quiz, studentId);
+        const ownDueAt = rules.closesAt === quiz.closes_at ? null : rules.closesAt;
+        marks.set(markKey(quiz.id, studentId), {
+          hundredths,
+          gradedBy: null,
+          gradedAt: hundredths === null ? null : submittedAt,
+          isReleased,
+          isHandedIn: submittedAt !== null,
+          isExpected,
+          ownDueAt,
+          ownMissingAfter: ownDueAt,
+        });
+      }
+    return marks;
+  },
+
+  async waiting(database, { taught, managed, limit }) {
+    const db = tablesOf<QuizzesTables>(database);
+    const rows = await db
+      .selectFrom("quiz_attempts")
+      .select(({ fn }) => [
+        "quiz_id",
+        fn.countAll().filterWhere("ungraded", ">", 0).as("ungraded"),
+        fn.count("student_id").distinct().filterWhere("ungraded", "=", 0).as("graded"),
+        fn.min("submitted_at").filterWhere("ungraded", ">", 0).as("ungradedSince"),
+        fn.min("submitted_at").as("since"),
+      ])
+      .where("course_id", "in", taught)
+      .where("submitted_at", "is not", null)
+      .groupBy("quiz_id")
+      .execute();
+    const counts = new Map(rows.map((row) => [row.quiz_id, row]));
+    return (await quizzesByIds(db, [...counts.keys()]))
+      .map((quiz) => {
+        const row = counts.get(quiz.id);
+        return {
+          id: quiz.id,
+          courseId: quiz.course_id,
+          title: quiz.title,
+          toGrade: Number(row?.ungraded),
+          toRelease: gradeAwaitsRelease(quiz) && managed.includes(quiz.course_id) ? Number(row?.graded) : 0,
+          waitingSince: Number(row?.ungradedSince ?? row?.since),
+        };
+      })
+      .filter(({ toGrade, toRelease }) => toGrade + toRelease > 0)
+      .sort((one, other) => one.waitingSince - other.waitingSince)
+      .slice(0, limit);
+  },
+
+  async released(database, { personId, courseIds, since, limit, now }) {
+    const db = tablesOf<QuizzesTables>(database);
+    const quizzes = await gradedQuizzes(db, courseIds);
+    const standingOf = await loadStandings(db, quizzes, [personId], now);
+    const shown = quizzes.filter((quiz) => standingOf(quiz, personId).isReleased);
+    if (shown.length === 0) return [];
+    const rules = await loadClassRules(db, courseIds);
+    const byHand = await db
+      .selectFrom("quiz_answers")
+      .select(["quiz_id", "graded_at"])
+      .where("student_id", "=", personId)
+      .where("graded_at", ">", since)
+      .orderBy("graded_at")
+      .execute();
+    const gradedAt = new Map(byHand.map((row) => [row.quiz_id, row.graded_at]));
+    return shown
+      .map((quiz) => ({
+        id: quiz.id,
+        courseId: quiz.course_id,
+        title: quiz.title,
+        // A grade that appeared as the student submitted is no news.
+        at: Math.max(gradeShownFrom(quiz, rules), gradedAt.get(quiz.id) ?? 0),
+        hidesNames: false,
+      }))
+      .filter(({ at }) => at > since)
+      .sort((one, other) => other.at - one.at)
+      .slice(0, limit);
+  },
+});

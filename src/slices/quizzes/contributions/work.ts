@@ -1,0 +1,61 @@
+/** Graded quizzes are due, and count as progress. Practice only counts as being active. */
+import { tablesOf } from "#engines/store/port.ts";
+import { dueWork, lastActive, markKey, type StudentWork } from "#slices/courses/api.ts";
+import { windowAt } from "../accommodations/rules.ts";
+import { loadStandings, type Standing } from "../results/standing.ts";
+import { quizSubject } from "../subject.ts";
+import type { QuizzesTables } from "../tables.ts";
+import { gradedQuizzes } from "./grades.ts";
+
+export const dueQuizzes = dueWork({
+  about: quizSubject,
+  async ofPerson(database, { personId, courseIds, now }) {
+    const quizzes = await gradedQuizzes(database, courseIds);
+    const standingOf = await loadStandings(tablesOf(database), quizzes, [personId], now);
+    return quizzes.map((quiz) => {
+      const { state, rules, submittedAt } = standingOf(quiz, personId);
+      return {
+        id: quiz.id,
+        courseId: quiz.course_id,
+        title: quiz.title,
+        // Starting another attempt doesn't undo the submitted one.
+        state: state === "draft" && submittedAt !== null ? "handed_in" : state,
+        dueAt: rules.closesAt,
+        untilAt: rules.closesAt,
+        isOwnDate: rules.closesAt !== quiz.closes_at,
+        receivedAt: submittedAt,
+        hidesNames: false,
+      };
+    });
+  },
+  async progress(database, { courseId, studentIds, excused, now }) {
+    const quizzes = await gradedQuizzes(database, [courseId]);
+    const standingOf = await loadStandings(tablesOf(database), quizzes, studentIds, now);
+    const standingsOf = (studentId: string) =>
+      quizzes.filter(({ id }) => !excused.has(markKey(id, studentId))).map((quiz) => standingOf(quiz, studentId));
+    return { students: new Map(studentIds.map((id) => [id, workOf(standingsOf(id), now)])), unnamed: 0 };
+  },
+});
+
+function workOf(standings: readonly Standing[], now: number): StudentWork {
+  const expected = standings.filter(({ state }) => state !== "closed");
+  const submitted = expected.flatMap(({ submittedAt }) => submittedAt ?? []);
+  return {
+    expected: expected.length,
+    handedIn: submitted.length,
+    late: 0,
+    missing: expected.filter(({ state }) => state === "missing").length,
+    due: expected.filter(({ rules }) => windowAt(rules, now) === "closed").length,
+    lastHandedInAt: submitted.length === 0 ? null : Math.max(...submitted),
+  };
+}
+
+export const lastAttempts = lastActive(async (database, courseId) => {
+  const rows = await tablesOf<QuizzesTables>(database)
+    .selectFrom("quiz_attempts")
+    .select(({ fn }) => ["student_id", fn.max("started_at").as("at")])
+    .where("course_id", "=", courseId)
+    .groupBy("student_id")
+    .execute();
+  return new Map(rows.map((row) => [row.student_id, Number(row.at)]));
+});

@@ -1,0 +1,45 @@
+import { z } from "zod";
+import { currentItems, ItemType } from "#slices/items/api.ts";
+import { teachesQuiz } from "../policy.ts";
+import { quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { sectionsOf } from "./quizzes.ts";
+import { QuizSection, QuizSlot } from "./section-schema.ts";
+import { fixedIdsOf, readinessOf } from "./sections.ts";
+
+const ShownSlot = QuizSlot.extend({
+  item: z.object({ title: z.string(), type: ItemType }).nullable(),
+  poolSize: z.int().nullable().meta({ description: "How many questions a draw can choose from." }),
+}).meta({ id: "QuizSlot" });
+
+/** What the builder shows. Only for people who teach. */
+export const getQuizSections = operation({
+  name: "quizzes.getQuizSections",
+  summary: "Returns the sections of a quiz, and what keeps students from taking it.",
+  kind: "read",
+  input: z.strictObject({ quizId: quizIdField }),
+  output: z.object({
+    sections: z.array(QuizSection.extend({ slots: z.array(ShownSlot) }).meta({ id: "QuizSection" })),
+    problems: z.array(z.string()).meta({ description: "Empty if the quiz can be published." }),
+    version: z.int(),
+  }),
+  policy: teachesQuiz,
+  async handle({ db, found: { row, courseId } }) {
+    const sections = sectionsOf(row);
+    const items = await currentItems(db, courseId, fixedIdsOf(sections));
+    const { problems, poolSizes } = await readinessOf(db, row);
+    const shown = (slot: QuizSlot) => {
+      const item = items.get(slot.itemId ?? "");
+      return {
+        ...slot,
+        item: item === undefined ? null : { title: item.title, type: item.content.type },
+        poolSize: poolSizes.get(slot.slotId) ?? null,
+      };
+    };
+    return {
+      sections: sections.map((section) => ({ ...section, slots: section.slots.map(shown) })),
+      problems,
+      version: row.version,
+    };
+  },
+});

@@ -1,0 +1,51 @@
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { courseTimeZone, teaches } from "#slices/courses/api.ts";
+import { windowAt } from "../accommodations/rules.ts";
+import { seesQuiz } from "../policy.ts";
+import { quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { QuizSummary, summariesOf } from "./quiz-view.ts";
+import { settingsOf } from "./quizzes.ts";
+import { loadReview } from "./review.ts";
+import { QuizSettings } from "./settings-schema.ts";
+
+export const Quiz = QuizSummary.extend({
+  settings: QuizSettings,
+  review: z
+    .object({ grade: z.boolean(), answers: z.boolean(), solutions: z.boolean() })
+    .meta({ description: "What students can see of submitted attempts now." }),
+  isReleased: z.boolean().meta({ description: "Whether an instructor has released the results." }),
+  opensInMs: z.int().nullable().meta({ description: "Null once it has opened." }),
+  timeZone: z.string(),
+  version: z.int(),
+}).meta({ id: "Quiz" });
+export type Quiz = z.output<typeof Quiz>;
+
+/** Students never get the password, and only get the instructions once the quiz has opened for them. */
+export const getQuiz = operation({
+  name: "quizzes.getQuiz",
+  summary: "Returns a quiz with the rules that apply to you, without its questions.",
+  kind: "read",
+  input: z.strictObject({ quizId: quizIdField }),
+  output: Quiz,
+  policy: seesQuiz,
+  clockFields: ["opensInMs"],
+  recheckMs: ({ opensInMs }) => (opensInMs === null ? null : Math.min(opensInMs, 300_000)),
+  async handle(context) {
+    const { db, now, found } = context;
+    const { row } = found;
+    const summary = present((await summariesOf(context, [row]))[0], "each quiz has a summary");
+    const isUpcoming = windowAt(summary.rules, now) === "upcoming";
+    const hidden = { password: null, instructions: isUpcoming ? "" : row.instructions };
+    return {
+      ...summary,
+      settings: settingsOf(teaches(found.access) ? row : { ...row, ...hidden }),
+      review: await loadReview(db, row, now),
+      isReleased: row.released_at !== null,
+      opensInMs: isUpcoming ? (summary.rules.opensAt ?? now) - now : null,
+      timeZone: await courseTimeZone(db, row.course_id),
+      version: row.version,
+    };
+  },
+});

@@ -1,0 +1,53 @@
+/** Checks the sections of a quiz against the question bank. */
+import type { Database } from "#engines/store/port.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { toHundredths } from "#slices/assignments/api.ts";
+import { currentItems, itemsInPool } from "#slices/items/api.ts";
+import type { QuizzesTable } from "../tables.ts";
+import { sectionsOf } from "./quizzes.ts";
+import { itemsMax, type QuizSection, type QuizSectionInput } from "./section-schema.ts";
+
+/** The columns for these sections. Ids are positions, which can't change once answers refer to them. */
+export async function columnsOfSections(
+  database: Database,
+  courseId: string,
+  given: readonly QuizSectionInput[],
+): Promise<Pick<QuizzesTable, "sections" | "item_count" | "points_max_hundredths">> {
+  const slots = given.flatMap((section) => section.slots);
+  const count = slots.reduce((sum, { draw }) => sum + (draw?.count ?? 1), 0);
+  if (count > itemsMax) throw invalidField("sections", `A quiz can have at most ${itemsMax} questions.`);
+  const items = await currentItems(database, courseId, fixedIdsOf(given));
+  const used = new Set<string | null>();
+  const sections = given.map((section, at): QuizSection => ({
+    ...section,
+    sectionId: `${at + 1}`,
+    slots: section.slots.map((slot, place) => {
+      const refusal = (message: string) => invalidField(`sections.${at}.slots.${place}`, message);
+      if ((slot.itemId === null) === (slot.draw === null)) throw refusal("Choose either a question or a draw.");
+      if (slot.itemId !== null) {
+        const item = items.get(slot.itemId);
+        if (item === undefined) throw refusal("This question isn't in the course's question bank.");
+        if (used.has(slot.itemId)) throw refusal(`“${item.title}” is already in this quiz.`);
+        used.add(slot.itemId);
+      }
+      return { ...slot, slotId: `${at + 1}.${place + 1}` };
+    }),
+  }));
+  return {
+    sections: JSON.stringify(sections),
+    item_count: count,
+    points_max_hundredths: slots.reduce((sum, { draw, points }) => sum + (draw?.count ?? 1) * toHundredths(points), 0),
+  };
+}
+
+/** The items that every attempt gets. */
+export function fixedIdsOf(sections: readonly QuizSectionInput[]): string[] {
+  return sections.flatMap(({ slots }) => slots.flatMap(({ itemId }) => itemId ?? []));
+}
+
+/** Refuses with `quiz_not_ready` if a published quiz couldn't be taken. */
+export async function requireReady(database: Database, quiz: QuizzesTable): Promise<void> {
+  if (quiz.published === 0) return;
+  const { problems } = await readinessOf(database, quiz);
+  if (problems.length > 0) throw new Refusal("quiz_not_ready", problems.join(" "));
+}

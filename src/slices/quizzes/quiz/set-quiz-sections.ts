@@ -1,0 +1,34 @@
+import { isDeepStrictEqual } from "node:util";
+import { z } from "zod";
+import { versionField } from "#slices/courses/api.ts";
+import { quizRows, teachesQuiz } from "../policy.ts";
+import { quizIdField, SavedQuiz } from "../schema.ts";
+import { operation, type QuizzesTable } from "../tables.ts";
+import { requireUnattempted } from "./changes.ts";
+import { sectionsOf } from "./quizzes.ts";
+import { sectionsField } from "./section-schema.ts";
+import { columnsOfSections, requireReady } from "./sections.ts";
+
+/** Replaces all sections. Once students have started, only their titles, instructions and shuffling can change. */
+export const setQuizSections = operation({
+  name: "quizzes.setQuizSections",
+  summary: "Sets the sections of a quiz, with their questions, random draws and points.",
+  kind: "command",
+  input: z.strictObject({ quizId: quizIdField, version: versionField, sections: sectionsField }),
+  output: SavedQuiz,
+  policy: teachesQuiz,
+  refusals: { stale_version: "conflict", quiz_not_ready: "failed_precondition", quiz_has_attempts: "failed_precondition" },
+  async handle({ input: { quizId, version, sections }, found: { row, courseId }, actor, tx, now }) {
+    await quizRows.requireVersion(tx, row, version);
+    const saved = await quizRows.update({ tx, actor, now }, row, await columnsOfSections(tx, courseId, sections));
+    if (!isDeepStrictEqual(slotsOf(row), slotsOf(saved))) {
+      await requireUnattempted(tx, quizId, "its questions and points are fixed. You can still correct or drop a question by regrading.");
+      await requireReady(tx, saved);
+    }
+    return { quizId, version: saved.version };
+  },
+});
+
+function slotsOf(quiz: QuizzesTable) {
+  return sectionsOf(quiz).flatMap(({ slots }) => slots);
+}

@@ -1,0 +1,43 @@
+import { z } from "zod";
+import { versionField } from "#slices/courses/api.ts";
+import { quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
+import { quizRows, teachesQuiz } from "../policy.ts";
+import { publishedField, quizIdField, SavedQuiz } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { changedSettings, requireFair, requireUnattempted } from "./changes.ts";
+import { columnsOfSettings, settingsOf } from "./quizzes.ts";
+import { requireReady } from "./sections.ts";
+import { QuizSettings } from "./settings-schema.ts";
+
+/** Missing fields stay as they are. New dates and longer time limits also apply to open attempts. */
+export const updateQuiz = operation({
+  name: "quizzes.updateQuiz",
+  summary: "Changes the settings of a quiz, or publishes it.",
+  kind: "command",
+  input: z.strictObject({
+    quizId: quizIdField,
+    version: versionField,
+    ...QuizSettings.partial().shape,
+    published: publishedField.optional(),
+  }),
+  output: SavedQuiz,
+  policy: teachesQuiz,
+  refusals: { stale_version: "conflict", quiz_not_ready: "failed_precondition", quiz_has_attempts: "failed_precondition" },
+  async handle({ input, found: { row, courseId }, actor, tx, now, emit }) {
+    const { quizId, version, published = row.published === 1, ...changes } = input;
+    await quizRows.requireVersion(tx, row, version);
+    const before = settingsOf(row);
+    const after = changedSettings(before, changes);
+    await requireFair(tx, quizId, { before, after });
+    const saved = await quizRows.update({ tx, actor, now }, row, { ...columnsOfSettings(after), published: published ? 1 : 0 });
+    emit(quizUpdated, { quizId, courseId });
+    // A draw that has run short must not keep anyone from moving a date.
+    if (saved.published > row.published || saved.graded > row.graded) await requireReady(tx, saved);
+    if (saved.published > row.published) emit(quizPublished, { quizId, courseId });
+    if (saved.published < row.published) {
+      await requireUnattempted(tx, quizId, "you can't unpublish it. Set a closing date instead.");
+      emit(quizUnpublished, { quizId, courseId });
+    }
+    return { quizId, version: saved.version };
+  },
+});

@@ -1,0 +1,101 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { studentIdsOf, studentsByName, WorkState } from "#slices/courses/api.ts";
+import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
+import { teachesQuiz } from "../policy.ts";
+import { quizIdField } from "../schema.ts";
+import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
+import { gradeOfAttempt, pointsOf } from "./grade.ts";
+import { loadStandings } from "./standing.ts";
+
+const Filter = z.enum(["all", "in_progress", "submitted", "not_started"]).meta({ id: "QuizResultFilter" });
+
+export const QuizResult = z
+  .object({
+    studentId: z.string(),
+    name: z.string(),
+    state: WorkState,
+    points: z.number().nullable().meta({ description: "The grade. Null until an attempt is fully graded." }),
+    rules: QuizRules,
+    attempts: z.array(
+      z.object({
+        attemptId: z.string(),
+        startedAt: z.int().meta({ description: "Milliseconds UTC." }),
+        submittedAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null while it's open." }),
+        endsAt: z.int().nullable().meta({ description: "When its time is up. Milliseconds UTC." }),
+        answered: z.int().nullable().meta({ description: "The saved answers, while it's open." }),
+        toGrade: z.int(),
+        points: z.number().nullable(),
+      }),
+    ),
+  })
+  .meta({ id: "QuizResult" });
+export type QuizResult = z.output<typeof QuizResult>;
+
+/** Lists the current students by name, including open attempts. */
+export const listResults = operation({
+  name: "quizzes.listResults",
+  summary: "Lists each student's attempts and grade for a quiz.",
+  kind: "read",
+  input: z.strictObject({
+    quizId: quizIdField,
+    filter: Filter.default("all"),
+    search: z.string().max(100).optional().meta({ description: "Part of a name or email address." }),
+    ...pageFields,
+  }),
+  output: pageOf(QuizResult),
+  policy: teachesQuiz,
+  async handle({ input, found: { row: quiz }, db, now }) {
+    const among = await studentsWith(db, quiz, input.filter);
+    const page = await studentsByName(db, quiz.course_id, { ...input, among });
+    const studentIds = page.items.map(({ personId }) => personId);
+    const standingOf = await loadStandings(db, [quiz], studentIds, now);
+    const open = studentIds.flatMap((id) => standingOf(quiz, id).attempts).filter((row) => row.submitted_at === null);
+    const answered = await countAnswered(db, open.map(({ id }) => id));
+    const items = page.items.map(({ personId: studentId, name }) => {
+      const { state, hundredths, rules, attempts } = standingOf(quiz, studentId);
+      return {
+        studentId,
+        name,
+        state,
+        points: pointsOf(hundredths),
+        rules,
+        attempts: attempts.map((attempt) => ({
+          attemptId: attempt.id,
+          startedAt: attempt.started_at,
+          submittedAt: attempt.submitted_at,
+          endsAt: deadlineOf(rules, attempt.started_at),
+          answered: answered.get(attempt.id) ?? null,
+          toGrade: attempt.ungraded,
+          points: pointsOf(gradeOfAttempt(quiz, attempt)),
+        })),
+      };
+    });
+    return { items, nextCursor: page.nextCursor };
+  },
+});
+
+async function studentsWith(db: Kysely<QuizzesTables>, quiz: QuizzesTable, filter: z.output<typeof Filter>) {
+  if (filter === "all") return undefined;
+  const rows = await db
+    .selectFrom("quiz_attempts")
+    .select("student_id")
+    .where("quiz_id", "=", quiz.id)
+    .$if(filter !== "not_started", (query) => query.where("submitted_at", filter === "submitted" ? "is not" : "is", null))
+    .execute();
+  const found = new Set(rows.map((row) => row.student_id));
+  if (filter !== "not_started") return found;
+  return new Set([...(await studentIdsOf(db, quiz.course_id))].filter((id) => !found.has(id)));
+}
+
+async function countAnswered(db: Kysely<QuizzesTables>, attemptIds: readonly string[]): Promise<Map<string, number>> {
+  if (attemptIds.length === 0) return new Map();
+  const rows = await db
+    .selectFrom("quiz_answers")
+    .select(({ fn }) => ["attempt_id", fn.count("response").as("count")])
+    .where("attempt_id", "in", attemptIds)
+    .groupBy("attempt_id")
+    .execute();
+  return new Map(rows.map((row) => [row.attempt_id, Number(row.count)]));
+}

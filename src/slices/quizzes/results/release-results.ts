@@ -1,0 +1,27 @@
+import { z } from "zod";
+import { resultsReleased } from "../events.ts";
+import { managesQuiz, quizRows } from "../policy.ts";
+import { loadReview } from "../quiz/review.ts";
+import { quizIdField, SavedQuiz } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/** Students are only notified if they can see more than before. */
+export const releaseResults = operation({
+  name: "quizzes.releaseResults",
+  summary: "Shows students the results that wait for a release or the closing date, or hides them again.",
+  kind: "command",
+  input: z.strictObject({
+    quizId: quizIdField,
+    released: z.boolean().default(true).meta({ description: "False undoes the release." }),
+  }),
+  output: SavedQuiz,
+  policy: managesQuiz,
+  async handle({ input: { quizId, released }, found: { row, courseId }, actor, tx, now, emit }) {
+    const saved = await quizRows.update({ tx, actor, now }, row, { released_at: released ? (row.released_at ?? now) : null });
+    const before = await loadReview(tx, row, now);
+    const after = await loadReview(tx, saved, now);
+    if ((["grade", "answers", "solutions"] as const).some((part) => after[part] && !before[part]))
+      emit(resultsReleased, { quizId, courseId });
+    return { quizId, version: saved.version };
+  },
+});

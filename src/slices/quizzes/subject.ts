@@ -1,0 +1,15 @@
+/** Where quizzes are shown, and who sees them. */
+import { loadAccessByCourse, type Subject } from "#slices/courses/api.ts";
+import { knowsOf } from "./policy.ts";
+import { quizzesByIds } from "./quiz/quizzes.ts";
+
+export const quizSubject = {
+  kind: "quiz",
+  path: ({ courseId, id }) => `/courses/${courseId}/quizzes/${id}`,
+  async seenBy({ database, actor }, ids) {
+    const rows = await quizzesByIds(database, ids);
+    const accessByCourse = await loadAccessByCourse(database, actor, rows.map((row) => row.course_id));
+    const seen = rows.filter((row) => knowsOf(accessByCourse.get(row.course_id) ?? { kind: "outsider" }, row));
+    return new Map(seen.map((row) => [row.id, { courseId: row.course_id, title: row.title }]));
+  },
+} satisfies Subject;
