@@ -1,0 +1,53 @@
+import { z } from "zod";
+import { requireAttachable } from "#kernel/attachments/attachments.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { fileRefusals } from "#kernel/files/file-kinds.ts";
+import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
+import { operation } from "../tables.ts";
+import { answerFiles } from "./answer-files.ts";
+import { answerAt, contentOf, responseOf } from "./attempts.ts";
+import { heldRefusals, requireHeld } from "./holder.ts";
+import { ownsAttempt } from "./policy.ts";
+import { AnswerFile, answerFileBytesMax, heldFields, positionField } from "./schema.ts";
+
+/** Keeps a file for a question. It counts once `saveAnswer` names it. */
+export const addAnswerFile = operation({
+  name: "quizzes.addAnswerFile",
+  summary: "Uploads a file for a question. Then save an answer with its id.",
+  kind: "command",
+  accepts: "blob",
+  input: z.strictObject({ ...heldFields, position: positionField, uploadId: uploadIdField }),
+  output: AnswerFile,
+  policy: ownsAttempt,
+  refusals: { ...fileRefusals, ...heldRefusals },
+  prepare: (context) =>
+    requireAttachable(context, {
+      bytesMax: answerFileBytesMax,
+      tooLarge: `A file in a quiz can have at most ${answerFileBytesMax / 1024 ** 2} MiB.`,
+    }),
+  async handle(context) {
+    const { input, tx, now, newId } = context;
+    await requireHeld(tx, context);
+    const answer = await answerAt(tx, input);
+    const { type, extensions, filesMax } = await contentOf(tx, answer);
+    if (type !== "file_upload") throw invalidField("position", "This question doesn't take files.");
+    const name = uploadOf(context).fileName.toLowerCase();
+    const endings = extensions.map((extension) => `.${extension}`);
+    if (endings.length > 0 && !endings.some((ending) => name.endsWith(ending)))
+      throw new Refusal("unsupported_type", `Upload one of these types: ${endings.join(", ")}.`);
+    const place = { attempt_id: answer.attempt_id, answer_id: answer.id };
+    const row = await answerFiles.add(context, {
+      ...place,
+      id: newId(),
+      course_id: answer.course_id,
+      student_id: answer.student_id,
+      added_at: now,
+    });
+    // Uploads that were never saved make room, so that they neither pile up nor block the student.
+    const saved = responseOf(answer)?.fileIds ?? [];
+    const unsaved = (await answerFiles.list(tx, place)).filter(({ id }) => !saved.includes(id));
+    await answerFiles.remove(context, unsaved.slice(0, -filesMax));
+    return { fileId: row.id, file: fileOf(row) };
+  },
+});

@@ -1,0 +1,49 @@
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { isGradedByHand } from "#slices/items/api.ts";
+import { loadReview } from "../quiz/review.ts";
+import { operation } from "../tables.ts";
+import { answerAt, contentOf, markingOf, responseOf, triesOf } from "./attempts.ts";
+import { heldRefusals, requireHeld } from "./holder.ts";
+import { ownsAttempt } from "./policy.ts";
+import { checkedResult } from "./questions.ts";
+import { AnswerResult, heldFields, positionField } from "./schema.ts";
+
+/** Uses one try on the saved answer. Checking the same answer again costs nothing. */
+export const checkAnswer = operation({
+  name: "quizzes.checkAnswer",
+  summary: "Checks your saved answer, in a quiz that gives feedback right away.",
+  kind: "command",
+  input: z.strictObject({ ...heldFields, position: positionField }),
+  output: AnswerResult,
+  policy: ownsAttempt,
+  refusals: {
+    ...heldRefusals,
+    no_feedback_yet: "failed_precondition",
+    nothing_to_check: "failed_precondition",
+  },
+  async handle(context) {
+    const { input, found, tx, now } = context;
+    await requireHeld(tx, context);
+    const answer = await answerAt(tx, input);
+    const content = await contentOf(tx, answer);
+    const marking = markingOf(found.row);
+    if (marking.feedback === "deferred" || isGradedByHand(content.type))
+      throw new Refusal("no_feedback_yet", "This question is graded after you submit the quiz.");
+    const response = responseOf(answer);
+    if (response === null) throw new Refusal("nothing_to_check", "Answer the question first.");
+    // After the last try, `saveAnswer` keeps the response as it is, so no more can be added.
+    const earlier = triesOf(answer);
+    const tries =
+      JSON.stringify(earlier.at(-1)) === answer.response
+        ? answer.tries
+        : JSON.stringify([...earlier, response]);
+    await tx.updateTable("quiz_answers").set({ tries }).where("id", "=", answer.id).execute();
+    const { solutions } = await loadReview(tx, found.parent, now);
+    return present(
+      checkedResult({ ...answer, tries }, content, { marking, showsSolution: solutions }),
+      "it has a try",
+    );
+  },
+});

@@ -1,0 +1,38 @@
+import { z } from "zod";
+import { seededRandom } from "#base/random.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import {
+  ItemImage,
+  ItemResponse,
+  imagesFor,
+  responseProblem,
+  score,
+  solutionOf,
+  variantOf,
+} from "#slices/items/api.ts";
+import { teachesQuiz } from "../policy.ts";
+import { operation } from "../tables.ts";
+import { contentOf } from "./attempts.ts";
+import { drawItems, drawRefusals } from "./draw.ts";
+import { previewQuiz } from "./preview-quiz.ts";
+import { AnswerResult, positionField } from "./schema.ts";
+
+/** Scores an answer in a preview by its key. */
+export const checkPreview = operation({
+  name: "quizzes.checkPreview",
+  summary: "Checks an answer in the preview of a quiz, and shows the correct one.",
+  kind: "read",
+  input: previewQuiz.input.extend({ position: positionField, response: ItemResponse.optional() }),
+  output: AnswerResult.pick({ score: true, solution: true }).extend({ images: z.array(ItemImage) }),
+  policy: teachesQuiz,
+  refusals: drawRefusals,
+  async handle({ input: { seed, position, response }, found: { row: quiz }, db }) {
+    const drawn = (await drawItems(db, quiz, { random: seededRandom(seed).bytes }))[position];
+    if (drawn === undefined) throw new Refusal("not_found", "This quiz has no such question.");
+    const variant = variantOf(await contentOf(db, drawn), drawn.seed);
+    const problem = response && responseProblem(variant, response);
+    if (problem) throw invalidField("response", problem);
+    const result = { score: response ? score(variant, response) : null, solution: solutionOf(variant) };
+    return { ...result, images: await imagesFor(db, quiz.course_id, result) };
+  },
+});

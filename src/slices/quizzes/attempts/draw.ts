@@ -1,0 +1,101 @@
+/** Chooses the items of an attempt: unseen ones first, and none twice. */
+import type { Kysely } from "kysely";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { currentItems, itemsInPool } from "#slices/items/api.ts";
+import { sectionsOf } from "../quiz/quizzes.ts";
+import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+
+export type DrawnItem = Pick<
+  QuizAnswersTable,
+  "position" | "section_id" | "slot_id" | "item_id" | "item_version" | "seed" | "points_max_hundredths"
+>;
+type Bytes = (count: number) => Uint8Array;
+type Candidate = { readonly itemId: string; readonly version: number };
+
+export const drawRefusals = { too_few_items: "failed_precondition" } as const;
+
+/** The items in order, each with its current version and its own seed. `seen` says how often a student had each. */
+export async function drawItems(
+  db: Kysely<QuizzesTables>,
+  quiz: QuizzesTable,
+  { random, seen = new Map() }: { readonly random: Bytes; readonly seen?: ReadonlyMap<string, number> },
+): Promise<DrawnItem[]> {
+  const places = sectionsOf(quiz).flatMap(({ sectionId, slots, shuffle }) => {
+    const own = slots.flatMap((slot) =>
+      Array.from({ length: slot.draw?.count ?? 1 }, () => ({ ...slot, sectionId })),
+    );
+    return shuffle ? shuffled(own, random) : own;
+  });
+  const fixed = await currentItems(
+    db,
+    quiz.course_id,
+    places.flatMap(({ itemId }) => itemId ?? []),
+  );
+  const timesSeen = ({ itemId }: Candidate) => seen.get(itemId) ?? 0;
+  const pools = new Map<string, Candidate[]>();
+  const wishes: Candidate[][] = [];
+  for (const { itemId, draw } of places) {
+    const key = JSON.stringify(draw?.pool ?? null);
+    if (draw !== null && !pools.has(key)) {
+      const free = (await itemsInPool(db, quiz.course_id, draw.pool)).filter(
+        (item) => !fixed.has(item.itemId),
+      );
+      pools.set(
+        key,
+        shuffled(free, random).sort((one, other) => timesSeen(one) - timesSeen(other)),
+      );
+    }
+    wishes.push(pools.get(key) ?? [fixed.get(itemId ?? "") ?? []].flat());
+  }
+  const chosen = distinctChoices(wishes);
+  return places.map(({ sectionId, slotId, points }, position) => {
+    const item = chosen[position];
+    if (item === undefined)
+      throw new Refusal(
+        "too_few_items",
+        "The question bank has too few questions for this quiz. An instructor needs to add some.",
+      );
+    return {
+      position,
+      section_id: sectionId,
+      slot_id: slotId,
+      item_id: item.itemId,
+      item_version: item.version,
+      seed: Buffer.from(random(4)).readUInt32BE(),
+      points_max_hundredths: Math.round(points * 100),
+    };
+  });
+}
+
+/**
+ * A different item from each list, as near the front as possible. Pools can overlap, so an earlier choice moves if it
+ * blocks a later one (augmenting paths; Kuhn, 1955). Stops at the first list for which nothing is left.
+ */
+export function distinctChoices<Item extends { readonly itemId: string }>(
+  lists: readonly (readonly Item[])[],
+): Item[] {
+  const chosen: Item[] = [];
+  const owners = new Map<string, number>();
+  function choose(at: number, asked: Set<number>): boolean {
+    if (asked.has(at)) return false;
+    asked.add(at);
+    const list = lists[at] ?? [];
+    const item =
+      list.find(({ itemId }) => !owners.has(itemId)) ??
+      list.find(({ itemId }) => choose(owners.get(itemId) ?? at, asked));
+    if (item === undefined) return false;
+    owners.set(item.itemId, at);
+    chosen[at] = item;
+    return true;
+  }
+  for (const at of lists.keys()) if (!choose(at, new Set())) break;
+  return chosen;
+}
+
+function shuffled<Value>(values: readonly Value[], random: Bytes): Value[] {
+  const keys = Buffer.from(random(values.length * 4));
+  return values
+    .map((value, at) => ({ value, key: keys.readUInt32BE(at * 4) }))
+    .sort((one, other) => one.key - other.key)
+    .map(({ value }) => value);
+}

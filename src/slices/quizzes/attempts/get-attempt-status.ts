@@ -1,0 +1,35 @@
+import { z } from "zod";
+import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
+import { operation } from "../tables.ts";
+import { attemptStates, isInSession, standingOf } from "./holder.ts";
+import { ownsAttempt } from "./policy.ts";
+import { endsAtField, heldFields, nowField } from "./schema.ts";
+
+/** What the page of an open attempt keeps live. It reads no answers, so saving one never repeats it. */
+export const getAttemptStatus = operation({
+  name: "quizzes.getAttemptStatus",
+  summary: "Shows whether your attempt is open in this tab, and how much time is left.",
+  kind: "read",
+  input: z.strictObject(heldFields),
+  output: z.object({
+    title: z.string(),
+    state: z.enum(attemptStates).meta({ id: "AttemptState" }),
+    needsPassword: z.boolean().describe("Whether moving it here takes the quiz's password."),
+    rules: QuizRules,
+    endsAt: endsAtField,
+    now: nowField,
+  }),
+  clockFields: ["now"],
+  policy: ownsAttempt,
+  async handle(context) {
+    const {
+      found: { row, parent: quiz },
+      actor,
+      db,
+      now,
+    } = context;
+    const { state, rules } = await standingOf(db, context);
+    const needsPassword = quiz.password !== null && !isInSession(row, actor);
+    return { title: quiz.title, state, needsPassword, rules, endsAt: deadlineOf(rules, row.started_at), now };
+  },
+});

@@ -1,0 +1,40 @@
+import { z } from "zod";
+import { ItemImage } from "#slices/items/api.ts";
+import { loadReview } from "../quiz/review.ts";
+import { operation } from "../tables.ts";
+import { markingOf } from "./attempts.ts";
+import { heldRefusals, requireHeld } from "./holder.ts";
+import { ownsAttempt } from "./policy.ts";
+import { answeredQuestions, checkedResult, imagesOf } from "./questions.ts";
+import { AnsweredQuestion, heldFields, Marking } from "./schema.ts";
+
+/** The questions of an open attempt, for the tab that has it. */
+export const getAttempt = operation({
+  name: "quizzes.getAttempt",
+  summary: "Shows the questions of your open attempt, with your saved answers.",
+  kind: "read",
+  input: z.strictObject(heldFields),
+  output: z.object({
+    instructions: z.string(),
+    marking: Marking,
+    questions: z.array(AnsweredQuestion),
+    images: z.array(ItemImage),
+  }),
+  policy: ownsAttempt,
+  refusals: heldRefusals,
+  async handle(context) {
+    const { found, db, now } = context;
+    await requireHeld(db, context);
+    const marking = markingOf(found.row);
+    const { solutions } = await loadReview(db, found.parent, now);
+    const questions = await answeredQuestions(db, found, (answer, content) => ({
+      result: checkedResult(answer, content, { marking, showsSolution: solutions }),
+    }));
+    return {
+      instructions: found.parent.instructions,
+      marking,
+      questions,
+      images: await imagesOf(db, found.courseId, questions),
+    };
+  },
+});

@@ -1,0 +1,46 @@
+import { z } from "zod";
+import { personOf } from "#kernel/declare/policy.ts";
+import { loadRules, QuizRules } from "../accommodations/rules.ts";
+import { takesQuiz } from "../policy.ts";
+import { loadReview } from "../quiz/review.ts";
+import { quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { attemptsOf } from "./attempts.ts";
+import { summaryOf } from "./questions.ts";
+import { AttemptSummary, nowField } from "./schema.ts";
+import { Obstacle, obstacleOf } from "./start-attempt.ts";
+
+/** Your attempts at a quiz, oldest first. */
+export const getMyAttempts = operation({
+  name: "quizzes.getMyAttempts",
+  summary: "Shows your attempts at a quiz, and whether you can start another.",
+  kind: "read",
+  input: z.strictObject({ quizId: quizIdField }),
+  output: z.object({
+    attempts: z.array(AttemptSummary),
+    obstacle: Obstacle.nullable().describe("Why you can't start another, or null."),
+    needsPassword: z.boolean(),
+    rules: QuizRules,
+    now: nowField,
+  }),
+  clockFields: ["now"],
+  // A class that waits for an exam gets the button on time.
+  recheckMs({ rules, now }) {
+    const next = [rules.opensAt, rules.closesAt].find((at) => at !== null && at > now);
+    return next == null ? null : next - now;
+  },
+  policy: takesQuiz,
+  async handle({ found: { row: quiz }, actor, db, now }) {
+    const { personId } = personOf(actor);
+    const rules = await loadRules(db, quiz, personId);
+    const rows = await attemptsOf(db, quiz.id, personId);
+    const { grade } = await loadReview(db, quiz, now);
+    return {
+      attempts: rows.map((row) => summaryOf(quiz, row, grade)),
+      obstacle: obstacleOf(rules, rows.length, now),
+      needsPassword: quiz.password !== null,
+      rules,
+      now,
+    };
+  },
+});

@@ -1,0 +1,55 @@
+/** Who may work on an attempt, and who may look at it. For classmates, it doesn't exist. */
+import { withFact } from "#kernel/access/explain-policy.ts";
+import {
+  allow,
+  allowIf,
+  type Decision,
+  denyNotFound,
+  isPerson,
+  type SignedInQuestion,
+} from "#kernel/declare/policy.ts";
+import { courseRow, type FoundRow, studies, teaches } from "#slices/courses/api.ts";
+import { knowsOf, quizRows } from "../policy.ts";
+import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+
+/** An attempt as `row`, and its quiz as `parent`. */
+export type FoundAttempt = FoundRow<QuizAttemptsTable> & { readonly parent: QuizzesTable };
+
+const attemptRows = quizRows.child({
+  table: "quiz_attempts",
+  noun: "attempt",
+  idField: "attemptId",
+  parentId: (row) => row.quiz_id,
+});
+
+function attemptRule({ allowsStaff }: { readonly allowsStaff: boolean }) {
+  return ({ row, parent, access }: FoundAttempt, { actor }: SignedInQuestion): Decision => {
+    const own = isPerson(actor, row.student_id) && studies(access) && knowsOf(access, parent);
+    const decision =
+      own || teaches(access)
+        ? allowIf(own || allowsStaff, "Only the student can work on their attempt.")
+        : denyNotFound("attempt");
+    return withFact(decision, "quiz", parent.id, { own });
+  };
+}
+
+/** The student, while they're in the course. */
+export const ownsAttempt = attemptRows.policy(
+  "is the student of the attempt",
+  attemptRule({ allowsStaff: false }),
+);
+
+/** The student, and people who teach the course. */
+export const seesAttempt = attemptRows.policy(
+  "is the student of the attempt, or teaches its course",
+  attemptRule({ allowsStaff: true }),
+);
+
+/** The same for a file of an answer. */
+export const seesAnswerFile = courseRow<QuizzesTables>()({
+  table: "quiz_answer_files",
+  noun: "file",
+  idField: "fileId",
+}).policy("uploaded the file, or teaches its course", ({ row, access }, { actor }) =>
+  teaches(access) || (studies(access) && isPerson(actor, row.student_id)) ? allow : denyNotFound("file"),
+);

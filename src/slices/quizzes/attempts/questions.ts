@@ -1,0 +1,132 @@
+/** Turns stored answers into what people see. Items only get here through `show`, which leaves out the key. */
+import type { Kysely } from "kysely";
+import { present } from "#base/assert.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import {
+  type ItemContent,
+  imagesFor,
+  isGradedByHand,
+  score,
+  show,
+  solutionOf,
+  variantOf,
+} from "#slices/items/api.ts";
+import { sectionsOf } from "../quiz/quizzes.ts";
+import { gradeOfAttempt } from "../results/grade.ts";
+import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+import { answerFiles } from "./answer-files.ts";
+import { answersOf, contentsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
+import type { DrawnItem } from "./draw.ts";
+import type { FoundAttempt } from "./policy.ts";
+import type { AnsweredQuestion, AnswerResult, AttemptSummary, Marking, Question } from "./schema.ts";
+import { scoreAnswer } from "./scoring.ts";
+
+/** The question for each drawn item, next to its row and its content with the key. */
+export async function questionsOf<Row extends DrawnItem>(
+  db: Kysely<QuizzesTables>,
+  rows: readonly Row[],
+  { quiz, marking }: { readonly quiz: QuizzesTable; readonly marking: Marking },
+): Promise<{ row: Row; content: ItemContent; question: Question }[]> {
+  const contents = await contentsOf(db, rows);
+  const sections = new Map(
+    sectionsOf(quiz).map(({ sectionId, title, instructions }) => [sectionId, { title, instructions }]),
+  );
+  return rows.map((row, at) => {
+    const content = present(contents[at], "each answer has its item");
+    const question = {
+      position: row.position,
+      section: rows[at - 1]?.section_id === row.section_id ? null : (sections.get(row.section_id) ?? null),
+      item: show(variantOf(content, row.seed), { shuffle: marking.shuffleOptions }),
+      isGradedByHand: isGradedByHand(content.type),
+      pointsMax: row.points_max_hundredths / 100,
+    };
+    return { row, content, question };
+  });
+}
+
+/** The questions of an attempt with the student's answers. `reveal` adds what the reader may know about each. */
+export async function answeredQuestions<Revealed>(
+  db: Kysely<QuizzesTables>,
+  { row: attempt, parent: quiz }: FoundAttempt,
+  reveal: (answer: QuizAnswersTable, content: ItemContent) => Revealed,
+): Promise<(Omit<AnsweredQuestion, "result"> & Revealed)[]> {
+  const files = await answerFiles.list(db, { attempt_id: attempt.id });
+  const questions = await questionsOf(db, await answersOf(db, attempt.id), {
+    quiz,
+    marking: markingOf(attempt),
+  });
+  return questions.map(({ row, content, question }) => ({
+    ...question,
+    response: responseOf(row),
+    certainty: row.certainty,
+    isFlagged: row.flagged === 1,
+    sequence: row.sequence,
+    savedAt: row.saved_at,
+    files: files
+      .filter(({ answer_id }) => answer_id === row.id)
+      .map((file) => ({ fileId: file.id, file: fileOf(file) })),
+    ...reveal(row, content),
+  }));
+}
+
+/**
+ * What a student has learned by checking an answer, or null. It never depends on a response that is only saved, or
+ * they could try answers for free.
+ */
+export function checkedResult(
+  answer: QuizAnswersTable,
+  content: ItemContent,
+  { marking, showsSolution = false }: { readonly marking: Marking; readonly showsSolution?: boolean },
+): AnswerResult | null {
+  const tries = triesOf(answer);
+  const last = tries.at(-1);
+  if (last === undefined) return null;
+  const variant = variantOf(content, answer.seed);
+  const scored = score(variant, last);
+  const triesLeft =
+    marking.feedback === "interactive" && scored.fraction !== 1 ? marking.triesMax - tries.length : 0;
+  return {
+    score: scored,
+    points: pointsOf(scoreAnswer({ ...answer, response: null }, content, marking).points_hundredths),
+    triesUsed: tries.length,
+    triesLeft,
+    hint: triesLeft > 0 ? (variant.hints[tries.length - 1] ?? "") : "",
+    solution: showsSolution && triesLeft === 0 ? solutionOf(variant) : null,
+  };
+}
+
+/** An attempt without its questions. */
+export function summaryOf(
+  quiz: QuizzesTable,
+  attempt: QuizAttemptsTable,
+  showsGrade: boolean,
+): AttemptSummary {
+  return {
+    attemptId: attempt.id,
+    number: attempt.number,
+    startedAt: attempt.started_at,
+    submittedAt: attempt.submitted_at,
+    ranOutOfTime: attempt.submitted_by === "deadline",
+    showsGrade,
+    points: showsGrade ? pointsOf(gradeOfAttempt(quiz, attempt)) : null,
+    pointsMax: quiz.points_max_hundredths / 100,
+  };
+}
+
+/** Stored hundredths as points. */
+export function pointsOf(hundredths: number | null): number | null {
+  return hundredths === null ? null : hundredths / 100;
+}
+
+/** The images in questions and their feedback. Students' own words are left out, because they could name any image. */
+export function imagesOf(
+  db: Kysely<QuizzesTables>,
+  courseId: string,
+  questions: readonly Pick<AnsweredQuestion, "item" | "result">[],
+) {
+  return imagesFor(
+    db,
+    courseId,
+    questions.map(({ item, result }) => [item, result]),
+  );
+}

@@ -1,0 +1,30 @@
+import { z } from "zod";
+import { operation } from "../tables.ts";
+import { heldRefusals, holderOf, isInSession, refusalIn, standingOf } from "./holder.ts";
+import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
+import { ownsAttempt } from "./policy.ts";
+import { attemptIdField, heldFields, passwordField } from "./schema.ts";
+
+/** Moves an attempt to this tab. Another session needs the password, so that no one continues from outside the room. */
+export const resumeAttempt = operation({
+  name: "quizzes.resumeAttempt",
+  summary: "Moves your open attempt to this tab or device. The other one can no longer save answers.",
+  kind: "command",
+  input: z.strictObject({ ...heldFields, password: passwordField }),
+  output: z.object({ attemptId: attemptIdField }),
+  policy: ownsAttempt,
+  refusals: { ...heldRefusals, ...passwordRefusals },
+  prepare: async (context) => limitGuesses(context, context.found.parent),
+  async handle(context) {
+    const { input, found, actor, tx } = context;
+    const { state } = await standingOf(tx, context);
+    if (state === "time_up" || state === "submitted") throw refusalIn(state);
+    if (!isInSession(found.row, actor)) requirePassword(found.parent, input.password);
+    await tx
+      .updateTable("quiz_attempts")
+      .set({ holder: holderOf(actor, input.tab) })
+      .where("id", "=", input.attemptId)
+      .execute();
+    return { attemptId: input.attemptId };
+  },
+});

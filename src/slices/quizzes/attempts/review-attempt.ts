@@ -1,0 +1,126 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { teaches } from "#slices/courses/api.ts";
+import { namesOf } from "#slices/identity/api.ts";
+import {
+  criteriaOf,
+  type ItemContent,
+  ItemImage,
+  type ItemScore,
+  score,
+  solutionOf,
+  variantOf,
+} from "#slices/items/api.ts";
+import { correctionsOf } from "../quiz/quizzes.ts";
+import { loadReview, type Review } from "../quiz/review.ts";
+import { Correction } from "../schema.ts";
+import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
+import { attemptsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
+import { type FoundAttempt, seesAttempt } from "./policy.ts";
+import { answeredQuestions, imagesOf, pointsOf, summaryOf } from "./questions.ts";
+import { AnsweredQuestion, type AnswerResult, AttemptSummary, attemptIdField, Marking } from "./schema.ts";
+
+const ReviewedQuestion = AnsweredQuestion.extend({
+  correction: Correction.nullable(),
+  comment: z.string(),
+  levels: z
+    .array(z.object({ criterion: z.string(), level: z.string(), description: z.string() }))
+    .describe("What the grader chose in the rubric."),
+  proposedBy: z.string().nullable().describe("What proposed the grade, such as a model."),
+  gradedBy: z.string().nullable().describe("The name of the person who decided. Null if the key did."),
+}).meta({ id: "ReviewedQuestion" });
+
+/** An attempt with as much as the quiz's review rules allow. People who teach see everything. */
+export const reviewAttempt = operation({
+  name: "quizzes.reviewAttempt",
+  summary: "Shows an attempt with its grade, answers and feedback, as far as the quiz allows.",
+  kind: "read",
+  input: z.strictObject({ attemptId: attemptIdField }),
+  output: AttemptSummary.extend({
+    title: z.string(),
+    studentName: z.string(),
+    marking: Marking,
+    questionCount: z.int(),
+    answeredCount: z.int(),
+    showsSolutions: z.boolean(),
+    questions: z.array(ReviewedQuestion).describe("Empty while you can't review them."),
+    images: z.array(ItemImage),
+  }),
+  policy: seesAttempt,
+  async handle({ found, db, now }) {
+    const { row: attempt, parent: quiz } = found;
+    const review = await reviewOf(db, found, now);
+    const corrections = correctionsOf(quiz);
+    const all = await answeredQuestions(db, found, (answer, content) => ({
+      result: attempt.submitted_at === null ? null : resultOf(answer, content, review),
+      correction: corrections.get(answer.item_id) ?? null,
+      comment: answer.comment,
+      levels: levelsOf(answer, content),
+      proposedBy: answer.proposed_by,
+      graderId: answer.manual_hundredths === null ? null : answer.graded_by,
+    }));
+    const shown = review.answers ? all : [];
+    const nameOf = await namesOf(db, [
+      attempt.student_id,
+      ...shown.flatMap(({ graderId }) => graderId ?? []),
+    ]);
+    return {
+      ...summaryOf(quiz, attempt, review.grade),
+      title: quiz.title,
+      studentName: nameOf(attempt.student_id),
+      marking: markingOf(attempt),
+      questionCount: all.length,
+      answeredCount: all.filter(({ response }) => response !== null).length,
+      showsSolutions: review.solutions,
+      questions: shown.map(({ graderId, ...question }) => ({
+        ...question,
+        gradedBy: graderId && nameOf(graderId),
+      })),
+      images: await imagesOf(db, found.courseId, shown),
+    };
+  },
+});
+
+/** While an attempt is open, earlier ones would give its answers away. */
+async function reviewOf(
+  db: Kysely<QuizzesTables>,
+  { row, parent, access }: FoundAttempt,
+  now: number,
+): Promise<Review> {
+  if (teaches(access)) return { grade: true, answers: true, solutions: true };
+  const review = await loadReview(db, parent, now);
+  const attempts = await attemptsOf(db, parent.id, row.student_id);
+  return attempts.some(({ submitted_at }) => submitted_at === null)
+    ? { ...review, answers: false, solutions: false }
+    : review;
+}
+
+function resultOf(answer: QuizAnswersTable, content: ItemContent, { solutions }: Review): AnswerResult {
+  const variant = variantOf(content, answer.seed);
+  const response = responseOf(answer);
+  const scored = response && score(variant, response);
+  return {
+    score: solutions || scored === null ? scored : withoutFeedback(scored),
+    points: pointsOf(answer.points_hundredths),
+    triesUsed: triesOf(answer).length,
+    triesLeft: 0,
+    hint: "",
+    solution: solutions ? solutionOf(variant) : null,
+  };
+}
+
+/** Feedback often names the correct answer. */
+function withoutFeedback({ fraction, parts }: ItemScore): ItemScore {
+  return { fraction, feedback: "", parts: parts.map((part) => ({ ...part, feedback: "" })) };
+}
+
+function levelsOf(answer: QuizAnswersTable, content: ItemContent) {
+  const chosen = JSON.parse(answer.levels ?? "[]") as { criterionId: string; levelId: string }[];
+  return criteriaOf(content).flatMap(({ criterionId, title, levels }) => {
+    const levelId = chosen.find((each) => each.criterionId === criterionId)?.levelId;
+    const level = levels.find((each) => each.levelId === levelId);
+    return level === undefined
+      ? []
+      : [{ criterion: title, level: level.title, description: level.description }];
+  });
+}

@@ -1,0 +1,100 @@
+import { z } from "zod";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { preparedForRow } from "#kernel/declare/prepared.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { ItemResponse, isBlank, responseProblem, variantOf } from "#slices/items/api.ts";
+import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
+import { answerFiles } from "./answer-files.ts";
+import { answerAt, contentOf, markingOf, responseOf } from "./attempts.ts";
+import { heldRefusals, holderOf, requireHeld } from "./holder.ts";
+import { ownsAttempt } from "./policy.ts";
+import { checkedResult } from "./questions.ts";
+import { certaintyField, heldFields, positionField } from "./schema.ts";
+
+type Saved = Pick<QuizAnswersTable, "id" | "response" | "certainty" | "flagged" | "sequence" | "saved_at">;
+
+const save = preparedForRow<QuizzesTables, Saved>()((db, { id, ...columns }) =>
+  db.updateTable("quiz_answers").set(columns).where("id", "=", id),
+);
+
+/** Saves one answer. It changes one row, which no live page reads, and says nothing about the score. */
+export const saveAnswer = operation({
+  name: "quizzes.saveAnswer",
+  summary: "Saves your answer to one question. It's safe to send again.",
+  kind: "command",
+  input: z.strictObject({
+    ...heldFields,
+    position: positionField,
+    sequence: z
+      .int()
+      .min(1)
+      .max(2 ** 48)
+      .describe("Higher for each change of this answer, so that a late retry can't replace a newer one."),
+    response: ItemResponse.nullable().describe("Null clears the answer."),
+    certainty: certaintyField.default(null),
+    isFlagged: z.boolean().default(false).describe("A reminder to come back to it."),
+  }),
+  output: z.object({ savedAt: z.int().describe("Milliseconds UTC.") }),
+  policy: ownsAttempt,
+  refusals: { ...heldRefusals, answer_outdated: "conflict", answer_checked: "failed_precondition" },
+  async handle(context) {
+    const {
+      input,
+      found: { row: attempt },
+      actor,
+      tx,
+      now,
+    } = context;
+    const answer = await answerAt(tx, input);
+    const marking = markingOf(attempt);
+    const { response } = input;
+    const next: Saved = {
+      id: answer.id,
+      response: response === null || isBlank(response) ? null : JSON.stringify(response),
+      certainty: marking.asksCertainty ? (input.certainty as Saved["certainty"]) : null,
+      flagged: input.isFlagged ? 1 : 0,
+      sequence: input.sequence,
+      saved_at: now,
+    };
+    const keeps = (...columns: (keyof Saved)[]) => columns.every((column) => next[column] === answer[column]);
+    // A retry learns that its answer counts, even if the time is up by now.
+    if (
+      keeps("sequence", "response", "certainty", "flagged") &&
+      attempt.holder === holderOf(actor, input.tab)
+    )
+      return { savedAt: answer.saved_at ?? now };
+
+    await requireHeld(tx, context);
+    if (next.sequence <= answer.sequence)
+      throw new Refusal("answer_outdated", "A newer answer to this question is already saved.", {
+        kind: "conflict",
+      });
+    const content = await contentOf(tx, answer);
+    const checked = checkedResult(answer, content, { marking });
+    if (checked?.triesLeft === 0 && !keeps("response"))
+      throw new Refusal("answer_checked", "This answer has been checked, so you can't change it.");
+    if (checked !== null && !keeps("certainty"))
+      throw new Refusal("answer_checked", "You can't change how sure you are after checking an answer.");
+    const problem = response && responseProblem(variantOf(content, answer.seed), response);
+    if (problem !== null) throw invalidField("response", problem);
+    if (content.type === "file_upload") await keepFiles(context, answer, response?.fileIds ?? []);
+    await save(tx, next);
+    return { savedAt: now };
+  },
+});
+
+/** Checks that these files were uploaded for the answer, and deletes those that it no longer names. */
+async function keepFiles(
+  step: Step<QuizzesTables>,
+  answer: QuizAnswersTable,
+  fileIds: readonly string[],
+): Promise<void> {
+  const files = await answerFiles.list(step.tx, { attempt_id: answer.attempt_id, answer_id: answer.id });
+  if (files.filter(({ id }) => fileIds.includes(id)).length !== fileIds.length)
+    throw invalidField("response", "One of these files doesn't belong to this question. Upload it again.");
+  const before = responseOf(answer)?.fileIds ?? [];
+  await answerFiles.remove(
+    step,
+    files.filter(({ id }) => before.includes(id) && !fileIds.includes(id)),
+  );
+}

@@ -1,0 +1,100 @@
+/** What answers and attempts are worth. Submitting, checking, grading by hand and regrading all ask here. */
+import { present } from "#base/assert.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { type ItemContent, type ItemResponse, isBlank, score, variantOf } from "#slices/items/api.ts";
+import { correctionsOf } from "../quiz/quizzes.ts";
+import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+import { answersOf, contentsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
+import type { Marking } from "./schema.ts";
+
+/** Gardner-Medwin, "Confidence assessment in the teaching of basic science" (1995), scaled so that the best is 1. */
+const stakes = {
+  1: { correct: 1 / 3, wrong: 0 },
+  2: { correct: 2 / 3, wrong: -2 / 3 },
+  3: { correct: 1, wrong: -2 },
+} as const;
+
+type Given = Pick<QuizAnswersTable, "seed" | "response" | "tries" | "certainty" | "points_max_hundredths">;
+type AnswerScore = Pick<QuizAnswersTable, "fraction" | "points_hundredths">;
+type Total = Pick<QuizAttemptsTable, "points_hundredths" | "points_max_hundredths" | "ungraded">;
+
+/** An answer's score by the key. Its best try counts, less the penalty for each try before it. */
+export function scoreAnswer(answer: Given, content: ItemContent, marking: Marking): AnswerScore {
+  const variant = variantOf(content, answer.seed);
+  // What is left unchecked is one more try. If it repeats the last one, it can't be better.
+  const tries = [...triesOf(answer), responseOf(answer)].filter(
+    (each): each is ItemResponse => each !== null && !isBlank(each),
+  );
+  if (tries.length === 0) return { fraction: 0, points_hundredths: 0 };
+  const stake = stakes[answer.certainty ?? 1];
+  let [fraction, share] = [0, -Infinity];
+  for (const [before, response] of tries.entries()) {
+    const scored = score(variant, response).fraction;
+    if (scored === null) return { fraction: null, points_hundredths: null };
+    const lessPenalty = (value: number) =>
+      Math.min(value, Math.max(0, value - (before * marking.tryPenaltyPercent) / 100));
+    const correct = Math.max(0, scored);
+    const staked = correct * stake.correct + (1 - correct) * stake.wrong;
+    fraction = Math.max(fraction, lessPenalty(correct));
+    share = Math.max(share, lessPenalty(marking.asksCertainty ? staked : scored));
+  }
+  return { fraction, points_hundredths: Math.round(share * answer.points_max_hundredths) || 0 };
+}
+
+/**
+ * An attempt and its answers with their scores. `contents` are in the order of `answers`. A correction of the item counts
+ * first, then a person's grade, then the key.
+ */
+export function scoredAttempt(
+  quiz: Pick<QuizzesTable, "corrections">,
+  attempt: Pick<QuizAttemptsTable, "marking">,
+  given: { readonly answers: readonly QuizAnswersTable[]; readonly contents: readonly ItemContent[] },
+): { readonly answers: QuizAnswersTable[]; readonly total: Total } {
+  const corrections = correctionsOf(quiz);
+  const marking = markingOf(attempt);
+  const answers = given.answers.map((answer, at) => {
+    const byKey = scoreAnswer(answer, present(given.contents[at], "each answer has its item"), marking);
+    const correction = corrections.get(answer.item_id);
+    const corrected = correction && { full_credit: answer.points_max_hundredths, dropped: 0 }[correction];
+    return {
+      ...answer,
+      ...byKey,
+      points_hundredths: corrected ?? answer.manual_hundredths ?? byKey.points_hundredths,
+    };
+  });
+  const counted = answers.filter(({ item_id }) => corrections.get(item_id) !== "dropped");
+  const sumOf = (column: "points_hundredths" | "points_max_hundredths") =>
+    counted.reduce((sum, answer) => sum + (answer[column] ?? 0), 0);
+  const total = {
+    points_hundredths: Math.max(0, sumOf("points_hundredths")),
+    points_max_hundredths: sumOf("points_max_hundredths"),
+    ungraded: counted.filter(({ points_hundredths }) => points_hundredths === null).length,
+  };
+  return { answers, total };
+}
+
+/** Scores a submitted attempt from its stored answers, saves what has changed, and returns its new row. */
+export async function scoreAttempt(
+  { tx }: Pick<Step<QuizzesTables>, "tx">,
+  attempt: QuizAttemptsTable,
+): Promise<QuizAttemptsTable> {
+  const quiz = await tx
+    .selectFrom("quizzes")
+    .select("corrections")
+    .where("id", "=", attempt.quiz_id)
+    .executeTakeFirstOrThrow();
+  const before = await answersOf(tx, attempt.id);
+  const { answers, total } = scoredAttempt(quiz, attempt, {
+    answers: before,
+    contents: await contentsOf(tx, before),
+  });
+  for (const [at, { id, fraction, points_hundredths }] of answers.entries())
+    if (before[at]?.fraction !== fraction || before[at]?.points_hundredths !== points_hundredths)
+      await tx
+        .updateTable("quiz_answers")
+        .set({ fraction, points_hundredths })
+        .where("id", "=", id)
+        .execute();
+  await tx.updateTable("quiz_attempts").set(total).where("id", "=", attempt.id).execute();
+  return { ...attempt, ...total };
+}

@@ -1,0 +1,126 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { loadRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
+import { takesQuiz } from "../policy.ts";
+import { settingsOf } from "../quiz/quizzes.ts";
+import { attemptsMax } from "../quiz/settings-schema.ts";
+import { quizIdField } from "../schema.ts";
+import { operation, type QuizzesTables, ungradedColumns } from "../tables.ts";
+import { attemptsOf } from "./attempts.ts";
+import { drawItems, drawRefusals } from "./draw.ts";
+import { finishAttempt } from "./finish.ts";
+import { holderOf, isRunning } from "./holder.ts";
+import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
+import { attemptIdField, Marking, passwordField, tabField } from "./schema.ts";
+
+export const Obstacle = z
+  .enum(["quiz_not_open", "quiz_closed", "no_attempts_left"])
+  .meta({ id: "AttemptObstacle" });
+
+const messages = {
+  quiz_not_open: "This quiz isn't open yet.",
+  quiz_closed: "This quiz has closed.",
+  no_attempts_left: "You've used all your attempts.",
+} as const;
+
+/** Starts an attempt and its clock. If you have an open one, you get that, and it stays in its tab. */
+export const startAttempt = operation({
+  name: "quizzes.startAttempt",
+  summary: "Starts an attempt at a quiz, or returns the one you have open.",
+  kind: "command",
+  input: z.strictObject({ quizId: quizIdField, tab: tabField, password: passwordField }),
+  output: z.object({ attemptId: attemptIdField }),
+  policy: takesQuiz,
+  refusals: {
+    ...passwordRefusals,
+    ...drawRefusals,
+    quiz_not_open: "failed_precondition",
+    quiz_closed: "failed_precondition",
+    no_attempts_left: "failed_precondition",
+  },
+  prepare: async (context) => limitGuesses(context, context.found.row),
+  async handle(context) {
+    const {
+      input,
+      found: { row: quiz },
+      actor,
+      tx,
+      now,
+      newId,
+      random,
+    } = context;
+    const { personId } = personOf(actor);
+    const rules = await loadRules(tx, quiz, personId);
+    const earlier = await attemptsOf(tx, quiz.id, personId);
+    const running = earlier.find((attempt) => isRunning(attempt, rules, now));
+    if (running !== undefined) return { attemptId: running.id };
+    const obstacle = obstacleOf(rules, earlier.length, now);
+    if (obstacle !== null) throw new Refusal(obstacle, messages[obstacle]);
+    requirePassword(quiz, input.password);
+    for (const attempt of earlier) await finishAttempt(context, attempt, rules);
+
+    const drawn = await drawItems(tx, quiz, { random, seen: await seenBy(tx, personId, quiz.course_id) });
+    const attemptId = newId();
+    const shared = {
+      course_id: quiz.course_id,
+      quiz_id: quiz.id,
+      student_id: personId,
+      points_hundredths: null,
+    };
+    await tx
+      .insertInto("quiz_attempts")
+      .values({
+        ...shared,
+        id: attemptId,
+        number: earlier.length + 1,
+        started_at: now,
+        holder: holderOf(actor, input.tab),
+        marking: JSON.stringify(Marking.parse(settingsOf(quiz))),
+        points_max_hundredths: drawn.reduce((sum, item) => sum + item.points_max_hundredths, 0),
+        ungraded: 0,
+      })
+      .execute();
+    const blank = {
+      ...shared,
+      ...ungradedColumns,
+      attempt_id: attemptId,
+      flagged: 0,
+      sequence: 0,
+      tries: "[]",
+    } as const;
+    await tx
+      .insertInto("quiz_answers")
+      .values(drawn.map((item) => ({ ...blank, ...item, id: newId() })))
+      .execute();
+    return { attemptId };
+  },
+});
+
+/** Why a student who has `used` this many attempts can't start another, or null. */
+export function obstacleOf(rules: QuizRules, used: number, now: number): z.output<typeof Obstacle> | null {
+  const window = windowAt(rules, now);
+  if (window !== "open") return window === "closed" ? "quiz_closed" : "quiz_not_open";
+  return used >= (rules.attemptsMax ?? attemptsMax) ? "no_attempts_left" : null;
+}
+
+/** All quizzes of the course count, so that an exam avoids what a student had in practice. */
+async function seenBy(
+  db: Kysely<QuizzesTables>,
+  studentId: string,
+  courseId: string,
+): Promise<Map<string, number>> {
+  const attempts = db
+    .selectFrom("quiz_attempts")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where("student_id", "=", studentId);
+  const rows = await db
+    .selectFrom("quiz_answers")
+    .select((each) => ["item_id", each.fn.countAll().as("times")])
+    .where("attempt_id", "in", attempts)
+    .groupBy("item_id")
+    .execute();
+  return new Map(rows.map((row) => [row.item_id, Number(row.times)]));
+}

@@ -1,0 +1,22 @@
+import { z } from "zod";
+import { operation } from "../tables.ts";
+import { finishAttempt } from "./finish.ts";
+import { heldRefusals, refusalIn, standingOf } from "./holder.ts";
+import { ownsAttempt } from "./policy.ts";
+import { heldFields } from "./schema.ts";
+
+/** Ends an attempt with the answers that are saved. Submitting again changes nothing. */
+export const submitAttempt = operation({
+  name: "quizzes.submitAttempt",
+  summary: "Submits your attempt with its saved answers.",
+  kind: "command",
+  input: z.strictObject(heldFields),
+  output: z.object({ submittedAt: z.int().describe("Milliseconds UTC.") }),
+  policy: ownsAttempt,
+  refusals: { attempt_elsewhere: heldRefusals.attempt_elsewhere },
+  async handle(context) {
+    const { state, rules } = await standingOf(context.tx, context);
+    if (state === "elsewhere") throw refusalIn(state);
+    return { submittedAt: await finishAttempt(context, context.found.row, rules) };
+  },
+});
