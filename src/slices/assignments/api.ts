@@ -1,6 +1,13 @@
 /** What other slices may use from assignments. Everything else in this folder is private. */
 
 export { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
+export {
+  ChosenLevel,
+  ChosenLevelInput,
+  CriterionInput,
+  criteriaMax,
+  RubricCriterion,
+} from "./grading/grading-schema.ts";
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
+export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
-export { CriterionInput, criteriaMax } from "./grading/grading-schema.ts";

@@ -139,7 +139,7 @@ export async function loadLines(
           .where("course_id", "=", courseId)
           .where("student_id", "in", studentIds)
           .execute();
-  const marks = await gradesIn(db, book, studentIds);
+  const marks = await gradesIn(db, book, { studentIds, now });
   const setOf = new Map(set.map((cell) => [markKey(cell.column_id, cell.student_id), cell]));
   return new Map(
     studentIds.map((studentId) => {
@@ -165,10 +165,10 @@ export async function loadLines(
 export async function gradesIn(
   db: Db,
   { courseId, sources }: Book,
-  studentIds: readonly string[],
+  { studentIds, now }: { readonly studentIds: readonly string[]; readonly now: number },
 ): Promise<ReadonlyMap<string, StudentMark>> {
   if (studentIds.length === 0) return new Map();
-  return new Map(await gather(sources, ({ marks }) => marks(db, { courseId, studentIds })));
+  return new Map(await gather(sources, ({ marks }) => marks(db, { courseId, studentIds, now })));
 }
 
 type Unfated = Omit<GradeCell, "fate">;

@@ -104,7 +104,7 @@ async function newsItems(
     limit,
     now,
   });
-  const grades = await newGrades(sources, { personId, courseIds, since, limit });
+  const grades = await newGrades(sources, { personId, courseIds, since, limit, now });
   return [...things, ...grades.filter(({ hidesNames }) => !hidesNames || !isLookedAs(person))]
     .map((thing) => newsItemOf(courses, thing))
     .sort((one, other) => other.at - one.at || (one.subjectId < other.subjectId ? -1 : 1))

@@ -43,6 +43,7 @@ export async function observedNow(
   const due = items.map((item) => (item.state === "draft" ? { ...item, state: "to_do" as const } : item));
   const since = now - newGradesMs;
   const grades = await newGrades(sources, {
+    now,
     personId: studentId,
     courseIds,
     since,

@@ -1,10 +1,50 @@
 /** Copies quizzes with a course, with new dates and without attempts, and deletes them with it. */
-import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
+import { sectionsOf } from "./quiz/quizzes.ts";
 import type { QuizzesTables } from "./tables.ts";
 
+const quizRows = coursePartFor<QuizzesTables>()({
+  choice: "quizzes",
+  isItem: true,
+  read: ({ db, courseId }) =>
+    db.selectFrom("quizzes").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+  idOf: (row) => row.id,
+  dates: ({ title, opens_at, closes_at }) =>
+    Object.entries({ available_from: opens_at, until_at: closes_at }).flatMap(([field, at]) =>
+      at === null ? [] : { title, field, at },
+    ),
+  async write({ tx, now, courseId, by, newIdOf, shift, relinked }, rows) {
+    for (const row of rows) {
+      const sections = sectionsOf(row).map((section) => ({
+        ...section,
+        instructions: relinked(section.instructions),
+        slots: section.slots.map((slot) => ({ ...slot, itemId: slot.itemId && newIdOf(slot.itemId) })),
+      }));
+      await tx
+        .insertInto("quizzes")
+        .values({
+          ...row,
+          id: newIdOf(row.id),
+          course_id: courseId,
+          instructions: relinked(row.instructions),
+          opens_at: shift(row.opens_at),
+          closes_at: shift(row.closes_at),
+          sections: JSON.stringify(sections),
+          corrections: "{}",
+          released_at: null,
+          version: 1,
+          updated_by: by,
+          updated_at: now,
+        })
+        .execute();
+    }
+  },
+});
+
 export const quizzesLife = courseLifeFor<QuizzesTables>()({
+  parts: [quizRows],
   async purge(step, courseId) {
     if ((await answerFiles.drop(step, { course_id: courseId })) > 0) return true;
     return dropRowsOfCourse(

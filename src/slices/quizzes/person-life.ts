@@ -1,6 +1,7 @@
 /** Attempts and accommodations belong to the student, and are erased with them. */
 import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
+import { exportedAttempts } from "./results/export-attempts.ts";
 import type { QuizzesTables } from "./tables.ts";
 
 const eraseFile = rowErasureFor<QuizzesTables>()(async (step, [id = ""]) => {
@@ -9,9 +10,10 @@ const eraseFile = rowErasureFor<QuizzesTables>()(async (step, [id = ""]) => {
   return false;
 });
 
-const ofStudent = { key: ["id"], theirs: ["student_id"], shown: "Quizzes" } as const;
+const ofStudent = { key: ["id"], theirs: ["student_id"], shown: { by: exportedAttempts.name } } as const;
 
 export const quizzesPerson = personLifeFor<QuizzesTables>()({
+  sections: [exportedAttempts],
   tables: {
     quizzes: { key: ["id"], authored: ["updated_by"] },
     quiz_accommodations: {
@@ -23,6 +25,10 @@ export const quizzesPerson = personLifeFor<QuizzesTables>()({
     quiz_attempts: ofStudent,
     quiz_answers: { ...ofStudent, authored: ["graded_by"] },
     quiz_answer_files: { ...ofStudent, erase: eraseFile },
-    quiz_grade_history: { ...ofStudent, authored: ["graded_by"] },
+    quiz_grade_history: {
+      ...ofStudent,
+      authored: ["graded_by"],
+      shown: { never: "Earlier grades are the graders' drafts." },
+    },
   },
 });

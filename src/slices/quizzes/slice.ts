@@ -1,17 +1,75 @@
 /** Quizzes, attempts and results. */
 import type { Slice } from "#kernel/declare/slice.ts";
+import { copyChoice } from "#slices/courses/api.ts";
+import { listAccommodations } from "./accommodations/list-accommodations.ts";
+import { removeAccommodation } from "./accommodations/remove-accommodation.ts";
+import { setAccommodation } from "./accommodations/set-accommodation.ts";
+import { quizColumns } from "./contributions/grades.ts";
+import { quizNotifications } from "./contributions/notifications.ts";
+import { datedQuizzes, indexedQuizzes, quizzesInContents } from "./contributions/places.ts";
+import { quizActs, quizThing } from "./contributions/things.ts";
+import { dueQuizzes, lastAttempts } from "./contributions/work.ts";
 import { quizzesLife } from "./course-life.ts";
 import { quizzes } from "./migrations/0001-quizzes.ts";
 import { quizzesPerson } from "./person-life.ts";
+import { createQuiz } from "./quiz/create-quiz.ts";
+import { deleteQuiz } from "./quiz/delete-quiz.ts";
+import { getQuiz } from "./quiz/get-quiz.ts";
+import { getQuizSections } from "./quiz/get-quiz-sections.ts";
+import { listQuizzes } from "./quiz/list-quizzes.ts";
+import { setQuizSections } from "./quiz/set-quiz-sections.ts";
+import { updateQuiz } from "./quiz/update-quiz.ts";
+import { exportResults } from "./results/export-results.ts";
+import { getAnswerToGrade } from "./results/get-answer-to-grade.ts";
+import { gradeAnswer } from "./results/grade-answer.ts";
+import { listAskedItems } from "./results/list-asked-items.ts";
+import { listResults } from "./results/list-results.ts";
+import { previewRegrade } from "./results/preview-regrade.ts";
+import { regradeItem, regradeJob } from "./results/regrade-item.ts";
+import { releaseResults } from "./results/release-results.ts";
+import { getQuizStatistics } from "./statistics/get-quiz-statistics.ts";
 import { quizzesTables } from "./tables.ts";
 
 export const quizzesSlice = {
   name: "quizzes",
   grpcService: "QuizzesService",
   summary: "Quizzes, attempts and results.",
-  operations: [],
+  operations: [
+    createQuiz,
+    updateQuiz,
+    deleteQuiz,
+    getQuiz,
+    listQuizzes,
+    setQuizSections,
+    getQuizSections,
+    setAccommodation,
+    removeAccommodation,
+    listAccommodations,
+    listResults,
+    exportResults,
+    releaseResults,
+    listAskedItems,
+    getAnswerToGrade,
+    gradeAnswer,
+    previewRegrade,
+    regradeItem,
+    getQuizStatistics,
+  ],
   migrations: [quizzes],
   tables: quizzesTables,
   course: quizzesLife,
   person: quizzesPerson,
+  things: [quizThing],
+  jobs: [regradeJob],
+  contributes: [
+    ...quizNotifications,
+    quizActs,
+    indexedQuizzes,
+    datedQuizzes,
+    quizzesInContents,
+    dueQuizzes,
+    lastAttempts,
+    quizColumns,
+    copyChoice({ name: "quizzes", isDefault: true, needs: ["items", "gradebook", "places", "work_modes"] }),
+  ],
 } as const satisfies Slice;

@@ -86,8 +86,6 @@ export interface ManualGradeColumns {
   comment: string;
   /** JSON: the chosen levels of the rubric, or null. */
   levels: string | null;
-  /** What proposed the grade, such as the name of a model, or null. */
-  proposed_by: string | null;
   graded_by: string | null;
   graded_at: number | null;
   /** How often it was graded. Two graders can't overwrite each other. */
@@ -99,7 +97,6 @@ export const ungradedColumns: ManualGradeColumns = {
   manual_hundredths: null,
   comment: "",
   levels: null,
-  proposed_by: null,
   graded_by: null,
   graded_at: null,
   grade_version: 0,

@@ -153,25 +153,28 @@ export async function levelReader(
       if (keys.has(`${row.assignment_id} ${row.version}`))
         rubrics.set(`${row.assignment_id} ${row.version}`, storedRubric(row).criteria);
   }
-  return (row) => {
-    const criteria = rubrics.get(`${row.assignment_id} ${row.rubric_version}`) ?? [];
-    const choices = new Map(choicesOf(row).map((choice) => [choice.criterionId, choice]));
-    return criteria.flatMap(({ criterionId, title, levels }) => {
-      const choice = choices.get(criterionId);
-      const level = levels.find(({ levelId }) => levelId === choice?.levelId);
-      if (choice === undefined || level === undefined) return [];
-      return {
-        criterionId,
-        criterion: title,
-        levelId: level.levelId,
-        level: level.title,
-        description: level.description,
-        points: fromHundredths(level.hundredths),
-        pointsMax: fromHundredths(Math.max(...levels.map(({ hundredths }) => hundredths))),
-        note: choice.note,
-      };
-    });
-  };
+  return (row) =>
+    chosenLevels(rubrics.get(`${row.assignment_id} ${row.rubric_version}`) ?? [], choicesOf(row));
+}
+
+/** The chosen levels with their titles and points. */
+export function chosenLevels(criteria: readonly Criterion[], chosen: readonly Choice[]): ChosenLevel[] {
+  const choices = new Map(chosen.map((choice) => [choice.criterionId, choice]));
+  return criteria.flatMap(({ criterionId, title, levels }) => {
+    const choice = choices.get(criterionId);
+    const level = levels.find(({ levelId }) => levelId === choice?.levelId);
+    if (choice === undefined || level === undefined) return [];
+    return {
+      criterionId,
+      criterion: title,
+      levelId: level.levelId,
+      level: level.title,
+      description: level.description,
+      points: fromHundredths(level.hundredths),
+      pointsMax: fromHundredths(Math.max(...levels.map(({ hundredths }) => hundredths))),
+      note: choice.note,
+    };
+  });
 }
 
 /** Refuses while grades are moving to another rubric, because a new one could be missed. */

@@ -10,7 +10,7 @@ import type { Subject } from "./subject.ts";
 
 /** What happened to an activity. */
 export type ActivityChange = { readonly courseId: string; readonly id: string } & (
-  | { readonly change: "drafted" | "published" | "names_hidden" | "names_shown" }
+  | { readonly change: "drafted" | "published" | "deleted" | "names_hidden" | "names_shown" }
   | { readonly change: "completed"; readonly studentIds: readonly string[]; readonly hidesNames: boolean }
   | { readonly change: "withdrawn"; readonly studentIds: readonly string[] }
 );

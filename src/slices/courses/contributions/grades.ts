@@ -76,6 +76,7 @@ export interface NewGradesQuestion {
   /** Never empty. */
   readonly courseIds: readonly string[];
   readonly since: number;
+  readonly now: number;
   readonly limit: number;
 }
 
@@ -90,7 +91,7 @@ export interface GradeSource {
   /** The grades of one to a few hundred students, by `markKey`. The gradebook hides unreleased and anonymous ones. */
   marks(
     database: Database,
-    students: { readonly courseId: string; readonly studentIds: readonly string[] },
+    students: { readonly courseId: string; readonly studentIds: readonly string[]; readonly now: number },
   ): Promise<ReadonlyMap<string, StudentMark>>;
   /** For a grader's home page: what there is to grade or release, longest waiting first. */
   waiting?(database: Database, question: GraderQuestion): Promise<readonly WaitingWork[]>;

@@ -217,7 +217,7 @@ async function whatIsHere(
   if (studentIds.length === 0) return new Map();
   const { courseId } = book;
   const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
-  const marks = await gradesIn(db, book, studentIds);
+  const marks = await gradesIn(db, book, { studentIds, now });
   const set = await db
     .selectFrom("grade_cells")
     .select(["column_id", "student_id", "hundredths"])

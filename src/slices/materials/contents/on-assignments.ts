@@ -32,6 +32,18 @@ function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { exec
         .values({ assignment_id, course_id, published, placed: 0, module_id: "", place: 0 })
         .onConflict((conflict) => conflict.column("assignment_id").doUpdateSet({ published }));
     }
+    case "deleted":
+      return {
+        async execute() {
+          // Otherwise the materials that wait for it would never open.
+          await tx
+            .deleteFrom("material_prerequisites")
+            .where("course_id", "=", course_id)
+            .where("required_id", "=", assignment_id)
+            .execute();
+          await tx.deleteFrom("course_assignments").where("assignment_id", "=", assignment_id).execute();
+        },
+      };
     case "completed": {
       const names_hidden = activity.hidesNames ? 1 : 0;
       return tx

@@ -5,11 +5,14 @@ import { loadClassRules } from "../accommodations/rules.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
 import { gradeAwaitsRelease, gradeShownFrom } from "../quiz/review.ts";
 import { loadStandings } from "../results/standing.ts";
-import { quizSubject } from "../subject.ts";
+import { quizSubject } from "../subjects.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 /** The published quizzes that count toward the grade. */
-export async function gradedQuizzes(database: Database, courseIds: readonly string[]): Promise<QuizzesTable[]> {
+export async function gradedQuizzes(
+  database: Database,
+  courseIds: readonly string[],
+): Promise<QuizzesTable[]> {
   return (await quizzesIn(database, courseIds)).filter((quiz) => quiz.published === 1 && quiz.graded === 1);
 }
 

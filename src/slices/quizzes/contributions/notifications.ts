@@ -7,7 +7,7 @@ import { loadClassRules, loadRules } from "../accommodations/rules.ts";
 import { accommodationGranted, quizGraded, quizPublished, resultsReleased } from "../events.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadStandings } from "../results/standing.ts";
-import { quizSubject as about } from "../subject.ts";
+import { quizSubject as about } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
 const toStudent = (data: { courseId: string; quizId: string; studentId: string }, position: number) => ({
@@ -92,7 +92,9 @@ async function closingBetween(
     .execute();
   const rules = await loadClassRules(db, [...new Set(quizzes.map((quiz) => quiz.course_id))]);
   return quizzes
-    .flatMap((quiz) => rules.closingDates(quiz).map((dueAt) => ({ id: quiz.id, courseId: quiz.course_id, dueAt })))
+    .flatMap((quiz) =>
+      rules.closingDates(quiz).map((dueAt) => ({ id: quiz.id, courseId: quiz.course_id, dueAt })),
+    )
     .filter(({ dueAt }) => dueAt > from && dueAt <= to)
     .sort((one, other) => one.dueAt - other.dueAt)
     .slice(0, limit);

@@ -4,10 +4,17 @@ import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse, calendarDates, courseContents } from "#slices/courses/api.ts";
 import { accommodationsOf, rulesFor } from "../accommodations/rules.ts";
-import { attemptSubmitted, quizCreated, quizDeleted, quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
+import {
+  attemptSubmitted,
+  quizCreated,
+  quizDeleted,
+  quizPublished,
+  quizUnpublished,
+  quizUpdated,
+} from "../events.ts";
 import { knowsOf } from "../policy.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
-import { quizSubject } from "../subject.ts";
+import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
 const { kind } = quizSubject;

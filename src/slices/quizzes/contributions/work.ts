@@ -3,7 +3,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { dueWork, lastActive, markKey, type StudentWork } from "#slices/courses/api.ts";
 import { windowAt } from "../accommodations/rules.ts";
 import { loadStandings, type Standing } from "../results/standing.ts";
-import { quizSubject } from "../subject.ts";
+import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 import { gradedQuizzes } from "./grades.ts";
 
@@ -32,7 +32,9 @@ export const dueQuizzes = dueWork({
     const quizzes = await gradedQuizzes(database, [courseId]);
     const standingOf = await loadStandings(tablesOf(database), quizzes, studentIds, now);
     const standingsOf = (studentId: string) =>
-      quizzes.filter(({ id }) => !excused.has(markKey(id, studentId))).map((quiz) => standingOf(quiz, studentId));
+      quizzes
+        .filter(({ id }) => !excused.has(markKey(id, studentId)))
+        .map((quiz) => standingOf(quiz, studentId));
     return { students: new Map(studentIds.map((id) => [id, workOf(standingsOf(id), now)])), unnamed: 0 };
   },
 });

@@ -99,7 +99,6 @@ export const quizzes: Migration = {
       .addColumn("manual_hundredths", "integer")
       .addColumn("comment", "text", (column) => column.notNull())
       .addColumn("levels", "text")
-      .addColumn("proposed_by", "text")
       .addColumn("graded_by", "text")
       .addColumn("graded_at", "integer")
       .addColumn("grade_version", "integer", (column) => column.notNull()),
@@ -134,7 +133,6 @@ export const quizzes: Migration = {
       .addColumn("manual_hundredths", "integer")
       .addColumn("comment", "text", (column) => column.notNull())
       .addColumn("levels", "text")
-      .addColumn("proposed_by", "text")
       .addColumn("graded_by", "text")
       .addColumn("graded_at", "integer")
       .addColumn("grade_version", "integer", (column) => column.notNull()),

@@ -3,6 +3,7 @@ import type { Database } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { currentItems, itemsInPool } from "#slices/items/api.ts";
+import { distinctChoices } from "../attempts/draw.ts";
 import type { QuizzesTable } from "../tables.ts";
 import { sectionsOf } from "./quizzes.ts";
 import { itemsMax, type QuizSection, type QuizSectionInput } from "./section-schema.ts";
@@ -18,25 +19,31 @@ export async function columnsOfSections(
   if (count > itemsMax) throw invalidField("sections", `A quiz can have at most ${itemsMax} questions.`);
   const items = await currentItems(database, courseId, fixedIdsOf(given));
   const used = new Set<string | null>();
-  const sections = given.map((section, at): QuizSection => ({
-    ...section,
-    sectionId: `${at + 1}`,
-    slots: section.slots.map((slot, place) => {
-      const refusal = (message: string) => invalidField(`sections.${at}.slots.${place}`, message);
-      if ((slot.itemId === null) === (slot.draw === null)) throw refusal("Choose either a question or a draw.");
-      if (slot.itemId !== null) {
-        const item = items.get(slot.itemId);
-        if (item === undefined) throw refusal("This question isn't in the course's question bank.");
-        if (used.has(slot.itemId)) throw refusal(`“${item.title}” is already in this quiz.`);
-        used.add(slot.itemId);
-      }
-      return { ...slot, slotId: `${at + 1}.${place + 1}` };
+  const sections = given.map(
+    (section, at): QuizSection => ({
+      ...section,
+      sectionId: `${at + 1}`,
+      slots: section.slots.map((slot, place) => {
+        const refusal = (message: string) => invalidField(`sections.${at}.slots.${place}`, message);
+        if ((slot.itemId === null) === (slot.draw === null))
+          throw refusal("Choose either a question or a draw.");
+        if (slot.itemId !== null) {
+          const item = items.get(slot.itemId);
+          if (item === undefined) throw refusal("This question isn't in the course's question bank.");
+          if (used.has(slot.itemId)) throw refusal(`“${item.title}” is already in this quiz.`);
+          used.add(slot.itemId);
+        }
+        return { ...slot, slotId: `${at + 1}.${place + 1}` };
+      }),
     }),
-  }));
+  );
   return {
     sections: JSON.stringify(sections),
     item_count: count,
-    points_max_hundredths: slots.reduce((sum, { draw, points }) => sum + (draw?.count ?? 1) * toHundredths(points), 0),
+    points_max_hundredths: slots.reduce(
+      (sum, { draw, points }) => sum + (draw?.count ?? 1) * toHundredths(points),
+      0,
+    ),
   };
 }
 
@@ -50,4 +57,32 @@ export async function requireReady(database: Database, quiz: QuizzesTable): Prom
   if (quiz.published === 0) return;
   const { problems } = await readinessOf(database, quiz);
   if (problems.length > 0) throw new Refusal("quiz_not_ready", problems.join(" "));
+}
+
+/** What keeps students from taking the quiz, and how many items each draw can choose from. */
+export async function readinessOf(
+  database: Database,
+  quiz: QuizzesTable,
+): Promise<{ readonly problems: string[]; readonly poolSizes: ReadonlyMap<string, number> }> {
+  const sections = sectionsOf(quiz);
+  const fixed = new Set(fixedIdsOf(sections));
+  const poolSizes = new Map<string, number>();
+  const wishes = [];
+  for (const { slotId, draw } of sections.flatMap(({ slots }) => slots)) {
+    if (draw === null) continue;
+    const pool = (await itemsInPool(database, quiz.course_id, draw.pool)).filter(
+      ({ itemId }) => !fixed.has(itemId),
+    );
+    poolSizes.set(slotId, pool.length);
+    wishes.push(...Array.from({ length: draw.count }, () => pool));
+  }
+  const problems = [];
+  if (quiz.item_count === 0) problems.push("The quiz needs at least one question.");
+  else if (quiz.graded === 1 && quiz.points_max_hundredths === 0)
+    problems.push("The quiz has no points. Add some, or make it a practice quiz.");
+  if (distinctChoices(wishes).length < wishes.length)
+    problems.push(
+      "The random draws need more questions than the question bank has. Add some, or draw fewer.",
+    );
+  return { problems, poolSizes };
 }

@@ -14,15 +14,27 @@ export const setQuizSections = operation({
   name: "quizzes.setQuizSections",
   summary: "Sets the sections of a quiz, with their questions, random draws and points.",
   kind: "command",
-  input: z.strictObject({ quizId: quizIdField, version: versionField, sections: sectionsField }),
+  input: z.strictObject({ quizId: quizIdField, version: versionField("the quiz"), sections: sectionsField }),
   output: SavedQuiz,
   policy: teachesQuiz,
-  refusals: { stale_version: "conflict", quiz_not_ready: "failed_precondition", quiz_has_attempts: "failed_precondition" },
+  refusals: {
+    stale_version: "conflict",
+    quiz_not_ready: "failed_precondition",
+    quiz_has_attempts: "failed_precondition",
+  },
   async handle({ input: { quizId, version, sections }, found: { row, courseId }, actor, tx, now }) {
     await quizRows.requireVersion(tx, row, version);
-    const saved = await quizRows.update({ tx, actor, now }, row, await columnsOfSections(tx, courseId, sections));
+    const saved = await quizRows.update(
+      { tx, actor, now },
+      row,
+      await columnsOfSections(tx, courseId, sections),
+    );
     if (!isDeepStrictEqual(slotsOf(row), slotsOf(saved))) {
-      await requireUnattempted(tx, quizId, "its questions and points are fixed. You can still correct or drop a question by regrading.");
+      await requireUnattempted(
+        tx,
+        quizId,
+        "its questions and points are fixed. You can still correct or drop a question by regrading.",
+      );
       await requireReady(tx, saved);
     }
     return { quizId, version: saved.version };

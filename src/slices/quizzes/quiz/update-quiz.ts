@@ -16,20 +16,27 @@ export const updateQuiz = operation({
   kind: "command",
   input: z.strictObject({
     quizId: quizIdField,
-    version: versionField,
+    version: versionField("the quiz"),
     ...QuizSettings.partial().shape,
     published: publishedField.optional(),
   }),
   output: SavedQuiz,
   policy: teachesQuiz,
-  refusals: { stale_version: "conflict", quiz_not_ready: "failed_precondition", quiz_has_attempts: "failed_precondition" },
+  refusals: {
+    stale_version: "conflict",
+    quiz_not_ready: "failed_precondition",
+    quiz_has_attempts: "failed_precondition",
+  },
   async handle({ input, found: { row, courseId }, actor, tx, now, emit }) {
     const { quizId, version, published = row.published === 1, ...changes } = input;
     await quizRows.requireVersion(tx, row, version);
     const before = settingsOf(row);
     const after = changedSettings(before, changes);
     await requireFair(tx, quizId, { before, after });
-    const saved = await quizRows.update({ tx, actor, now }, row, { ...columnsOfSettings(after), published: published ? 1 : 0 });
+    const saved = await quizRows.update({ tx, actor, now }, row, {
+      ...columnsOfSettings(after),
+      published: published ? 1 : 0,
+    });
     emit(quizUpdated, { quizId, courseId });
     // A draw that has run short must not keep anyone from moving a date.
     if (saved.published > row.published || saved.graded > row.graded) await requireReady(tx, saved);

@@ -8,8 +8,14 @@ export const quizSubject = {
   path: ({ courseId, id }) => `/courses/${courseId}/quizzes/${id}`,
   async seenBy({ database, actor }, ids) {
     const rows = await quizzesByIds(database, ids);
-    const accessByCourse = await loadAccessByCourse(database, actor, rows.map((row) => row.course_id));
-    const seen = rows.filter((row) => knowsOf(accessByCourse.get(row.course_id) ?? { kind: "outsider" }, row));
+    const accessByCourse = await loadAccessByCourse(
+      database,
+      actor,
+      rows.map((row) => row.course_id),
+    );
+    const seen = rows.filter((row) =>
+      knowsOf(accessByCourse.get(row.course_id) ?? { kind: "outsider" }, row),
+    );
     return new Map(seen.map((row) => [row.id, { courseId: row.course_id, title: row.title }]));
   },
 } satisfies Subject;

@@ -1,0 +1,64 @@
+/** Finds the submitted answers of a quiz. */
+import type { Kysely } from "kysely";
+import { present } from "#base/assert.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { currentItems, type ItemContent, type StoredItem } from "#slices/items/api.ts";
+import { contentsOf } from "../attempts/attempts.ts";
+import { sectionsOf } from "../quiz/quizzes.ts";
+import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+
+type Db = Kysely<QuizzesTables>;
+
+/** The answers of all submitted attempts, as a query to narrow down. */
+export function submittedAnswers(db: Db, quizId: string) {
+  const submitted = db
+    .selectFrom("quiz_attempts")
+    .select("quiz_attempts.id")
+    .where("quiz_attempts.quiz_id", "=", quizId)
+    .where("submitted_at", "is not", null);
+  return db.selectFrom("quiz_answers").where("quiz_id", "=", quizId).where("attempt_id", "in", submitted);
+}
+
+/** The newest versions of the items that students have been asked, in the order of the quiz. */
+export async function askedItems(db: Db, quiz: QuizzesTable): Promise<StoredItem[]> {
+  const rows = await db
+    .selectFrom("quiz_answers")
+    .select(["item_id", "slot_id"])
+    .distinct()
+    .where("quiz_id", "=", quiz.id)
+    .orderBy("item_id")
+    .execute();
+  const bySlot = Map.groupBy(rows, (row) => row.slot_id);
+  const inOrder = sectionsOf(quiz).flatMap(({ slots }) =>
+    slots.flatMap(({ slotId }) => bySlot.get(slotId) ?? []),
+  );
+  const ids = [...new Set(inOrder.map((row) => row.item_id))];
+  const items = await currentItems(db, quiz.course_id, ids);
+  return ids.flatMap((id) => items.get(id) ?? []);
+}
+
+/** The newest version of one of those items. Refuses any other. */
+export async function requireAsked(db: Db, quiz: QuizzesTable, itemId: string): Promise<StoredItem> {
+  const answer = await db
+    .selectFrom("quiz_answers")
+    .select("id")
+    .where("quiz_id", "=", quiz.id)
+    .where("item_id", "=", itemId)
+    .limit(1)
+    .executeTakeFirst();
+  const item = answer && (await currentItems(db, quiz.course_id, [itemId])).get(itemId);
+  if (item === undefined) throw new Refusal("not_found", "No one has had this question in this quiz.");
+  return item;
+}
+
+type Asked = Pick<QuizAnswersTable, "item_id" | "item_version">;
+
+/** Loads the versions that these answers were given to. */
+export async function loadContents(
+  db: Db,
+  answers: readonly Asked[],
+): Promise<(answer: Asked) => ItemContent> {
+  const inOrder = await contentsOf(db, answers);
+  const contents = new Map(answers.map((row, at) => [row, inOrder[at]]));
+  return (row) => present(contents.get(row), "its version was loaded");
+}

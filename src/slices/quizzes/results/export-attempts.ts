@@ -1,0 +1,86 @@
+/** Attempts in a person's export. It has their own answers, but no more of the results than they may review. */
+import { present } from "#base/assert.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { personSectionFor } from "#kernel/declare/person-life.ts";
+import { variantOf } from "#slices/items/api.ts";
+import { loadClassRules } from "../accommodations/rules.ts";
+import { responseOf } from "../attempts/attempts.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
+import { reviewAt } from "../quiz/review.ts";
+import type { QuizzesTables } from "../tables.ts";
+import { loadContents } from "./answers.ts";
+import { gradeOfAttempt, pointsOf } from "./grade.ts";
+import { responseText } from "./response-text.ts";
+
+export const exportedAttempts = personSectionFor<QuizzesTables>()({
+  name: "attempts",
+  title: "Quiz attempts",
+  async page({ db, personId, now }, { limit, offset }) {
+    const attempts = await db
+      .selectFrom("quiz_attempts")
+      .selectAll()
+      .where("student_id", "=", personId)
+      .orderBy("id")
+      .limit(limit)
+      .offset(offset)
+      .execute();
+    if (attempts.length === 0) return { rows: [] };
+    const ids = attempts.map(({ id }) => id);
+    const quizzes = await quizzesByIds(
+      db,
+      attempts.map((row) => row.quiz_id),
+    );
+    const rules = await loadClassRules(
+      db,
+      quizzes.map((row) => row.course_id),
+    );
+    const answers = await db
+      .selectFrom("quiz_answers")
+      .selectAll()
+      .where("attempt_id", "in", ids)
+      .orderBy("position")
+      .execute();
+    const files = await db
+      .selectFrom("quiz_answer_files")
+      .selectAll()
+      .where("attempt_id", "in", ids)
+      .orderBy("id")
+      .execute();
+    const contentOf = await loadContents(db, answers);
+    const byAttempt = Map.groupBy(answers, (row) => row.attempt_id);
+    const rows = attempts.map((attempt) => {
+      const quiz = present(
+        quizzes.find(({ id }) => id === attempt.quiz_id),
+        "a quiz outlives its attempts",
+      );
+      const review = attempt.submitted_at === null ? null : reviewAt(quiz, rules, now);
+      return {
+        course_id: quiz.course_id,
+        quiz: quiz.title,
+        started_at: attempt.started_at,
+        submitted_at: attempt.submitted_at,
+        points: review?.grade ? pointsOf(gradeOfAttempt(quiz, attempt)) : null,
+        answers: (byAttempt.get(attempt.id) ?? []).map((row) => {
+          const response = responseOf(row);
+          // The texts of chosen options are part of the question.
+          if (!review?.answers) return { answer: row.response };
+          const item = variantOf(contentOf(row), row.seed);
+          return {
+            question: item.text,
+            answer: responseText(item, response),
+            points: pointsOf(row.points_hundredths),
+            comment: row.comment,
+          };
+        }),
+      };
+    });
+    return {
+      rows,
+      files: files.map((row) => ({
+        ...fileOf(row),
+        path: `files/${row.file_name}`,
+        modifiedAt: row.added_at,
+      })),
+    };
+  },
+});

@@ -1,0 +1,85 @@
+import { z } from "zod";
+import { csvText } from "#kernel/csv/csv-text.ts";
+import { TextFile } from "#kernel/files/text-file.ts";
+import { studentsByName } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { variantOf } from "#slices/items/api.ts";
+import { responseOf } from "../attempts/attempts.ts";
+import { teachesQuiz } from "../policy.ts";
+import { quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { askedItems, loadContents, submittedAnswers } from "./answers.ts";
+import { gradeOfAttempt, pointsOf } from "./grade.ts";
+import { responseText } from "./response-text.ts";
+import { loadStandings } from "./standing.ts";
+
+const studentsAtOnce = 100;
+const titles = ["Name", "Email", "Grade", "Out of", "Attempt", "Started", "Submitted", "Points"];
+
+/** A line for each attempt, and one for each student who has none. Questions that weren't drawn stay empty. */
+export const exportResults = operation({
+  name: "quizzes.exportResults",
+  summary: "Exports the results of a quiz as CSV, with the answer and points for each question.",
+  kind: "read",
+  cost: "heavy",
+  returns: "text",
+  input: z.strictObject({ quizId: quizIdField }),
+  output: TextFile,
+  policy: teachesQuiz,
+  async handle({ found: { row: quiz }, db, now }) {
+    const items = await askedItems(db, quiz);
+    const itemTitles = items.flatMap(({ title }, at) => [`${at + 1}. ${title}`, `${at + 1}. Points`]);
+    const pieces = [csvText([[...titles, ...itemTitles]], { bom: true })];
+    let cursor: string | undefined;
+    do {
+      const page = await studentsByName(db, quiz.course_id, { cursor, limit: studentsAtOnce });
+      const studentIds = page.items.map(({ personId }) => personId);
+      if (studentIds.length === 0) break;
+      const people = await peopleByIds(db, studentIds);
+      const standingOf = await loadStandings(db, [quiz], studentIds, now);
+      const rows = await submittedAnswers(db, quiz.id)
+        .selectAll()
+        .where("student_id", "in", studentIds)
+        .execute();
+      const contentOf = await loadContents(db, rows);
+      const cells = new Map(
+        rows.map((row) => [
+          `${row.attempt_id} ${row.item_id}`,
+          [
+            responseText(variantOf(contentOf(row), row.seed), responseOf(row)),
+            pointsOf(row.points_hundredths),
+          ],
+        ]),
+      );
+      const lines = page.items.flatMap(({ personId, name }) => {
+        const { attempts, hundredths } = standingOf(quiz, personId);
+        const student = [
+          name,
+          people.get(personId)?.email ?? "",
+          pointsOf(hundredths),
+          pointsOf(quiz.points_max_hundredths),
+        ];
+        if (attempts.length === 0) return [[...titles, ...itemTitles].map((_, at) => student[at] ?? null)];
+        return attempts.map((attempt, at) => [
+          ...student,
+          at + 1,
+          timeText(attempt.started_at),
+          timeText(attempt.submitted_at),
+          pointsOf(gradeOfAttempt(quiz, attempt)),
+          ...items.flatMap(({ itemId }) => cells.get(`${attempt.id} ${itemId}`) ?? [null, null]),
+        ]);
+      });
+      pieces.push(csvText(lines));
+      cursor = page.nextCursor ?? undefined;
+    } while (cursor !== undefined);
+    return {
+      fileName: `${quiz.title.replaceAll(/[^\p{L}\p{N} ._-]/gu, "-")} results.csv`,
+      mediaType: "text/csv; charset=utf-8",
+      text: pieces.join(""),
+    };
+  },
+});
+
+function timeText(at: number | null): string | null {
+  return at === null ? null : new Date(at).toISOString();
+}

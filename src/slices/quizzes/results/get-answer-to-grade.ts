@@ -1,0 +1,151 @@
+import { z } from "zod";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { ChosenLevel, fromHundredths, RubricCriterion } from "#slices/assignments/api.ts";
+import { idField } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import {
+  criteriaOf,
+  ItemImage,
+  ItemResponse,
+  imagesFor,
+  itemIdField,
+  ShownItem,
+  show,
+  solutionOf,
+  variantOf,
+} from "#slices/items/api.ts";
+import { responseOf } from "../attempts/attempts.ts";
+import { teachesQuiz } from "../policy.ts";
+import { correctionsOf } from "../quiz/quizzes.ts";
+import { Correction, quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
+import { pointsOf } from "./grade.ts";
+import { responseText } from "./response-text.ts";
+
+const AnswerGrade = z
+  .object({
+    version: z.int(),
+    points: z.number().nullable().meta({ description: "Null if the grader left the points to the key." }),
+    levels: z.array(ChosenLevel),
+    comment: z.string(),
+    graderName: z.string(),
+    gradedAt: z.int().meta({ description: "Milliseconds UTC." }),
+  })
+  .meta({ id: "AnswerGrade" });
+
+export const AnswerToGrade = z
+  .object({
+    answerId: z.string(),
+    attemptId: z.string(),
+    studentName: z.string(),
+    title: z.string(),
+    item: ShownItem,
+    response: ItemResponse.nullable(),
+    files: z.array(z.object({ fileId: z.string(), file: FileReference })),
+    solution: z.string().meta({ description: "A correct answer or the model answer, in Markdown." }),
+    graderNotes: z.string(),
+    criteria: z.array(RubricCriterion),
+    images: z.array(ItemImage),
+    points: z.number().nullable().meta({ description: "What counts now. Null if it needs a grade." }),
+    pointsMax: z.number(),
+    correction: Correction.nullable(),
+    grades: z.array(AnswerGrade).meta({ description: "The grades that people gave, newest first." }),
+    place: z.int().meta({ description: "Its position among the answers to the question, from 1." }),
+    count: z.int(),
+    toGrade: z.int(),
+    previousId: z.string().nullable(),
+    nextId: z.string().nullable(),
+    nextUngradedId: z.string().nullable(),
+  })
+  .meta({ id: "AnswerToGrade" });
+export type AnswerToGrade = z.output<typeof AnswerToGrade>;
+
+/** The question is as the student saw it. The rubric and notes are the newest, because they're often written later. */
+export const getAnswerToGrade = operation({
+  name: "quizzes.getAnswerToGrade",
+  summary: "Returns one of the answers to a question, with its grades and the ids of its neighbors.",
+  kind: "read",
+  input: z.strictObject({
+    quizId: quizIdField,
+    itemId: itemIdField,
+    answerId: idField("the answer, by default the first that needs a grade").optional(),
+  }),
+  output: AnswerToGrade,
+  policy: teachesQuiz,
+  async handle({ input: { quizId, itemId, answerId }, found: { row: quiz }, db }) {
+    const newest = await requireAsked(db, quiz, itemId);
+    const all = await submittedAnswers(db, quizId)
+      .select(["id", "points_hundredths"])
+      .where("item_id", "=", itemId)
+      .orderBy("id")
+      .execute();
+    const ids = all.map(({ id }) => id);
+    const ungraded = all.filter((row) => row.points_hundredths === null).map(({ id }) => id);
+    const id = answerId ?? ungraded[0] ?? ids[0] ?? "";
+    const at = ids.indexOf(id);
+    if (at < 0) throw new Refusal("not_found", "There is no such answer in a submitted attempt.");
+    const answer = await db
+      .selectFrom("quiz_answers")
+      .selectAll()
+      .where("id", "=", id)
+      .executeTakeFirstOrThrow();
+    const grades = await db
+      .selectFrom("quiz_grade_history")
+      .selectAll()
+      .where("answer_id", "=", id)
+      .orderBy("grade_version", "desc")
+      .execute();
+    const files = await db
+      .selectFrom("quiz_answer_files")
+      .selectAll()
+      .where("attempt_id", "=", answer.attempt_id)
+      .orderBy("id")
+      .execute();
+    const people = await peopleByIds(db, [
+      answer.student_id,
+      ...grades.flatMap((row) => row.graded_by ?? []),
+    ]);
+    const { modelAnswer, graderNotes } = newest.content;
+    const contentOf = await loadContents(db, [answer]);
+    const variant = variantOf({ ...contentOf(answer), modelAnswer, graderNotes }, answer.seed);
+    const question = {
+      item: show(variant, { shuffle: false }),
+      solution: responseText(variant, solutionOf(variant).response),
+      graderNotes: variant.graderNotes,
+    };
+    const response = responseOf(answer);
+    return {
+      ...question,
+      answerId: id,
+      attemptId: answer.attempt_id,
+      studentName: people.get(answer.student_id)?.name ?? "",
+      title: newest.title,
+      response,
+      files: files
+        .filter((row) => response?.fileIds.includes(row.id))
+        .map((row) => ({ fileId: row.id, file: fileOf(row) })),
+      criteria: criteriaOf(newest.content),
+      images: await imagesFor(db, quiz.course_id, question),
+      points: pointsOf(answer.points_hundredths),
+      pointsMax: fromHundredths(answer.points_max_hundredths),
+      correction: correctionsOf(quiz).get(itemId) ?? null,
+      grades: grades.map((row) => ({
+        version: row.grade_version,
+        points: pointsOf(row.manual_hundredths),
+        levels: z.array(ChosenLevel).parse(JSON.parse(row.levels ?? "[]")),
+        comment: row.comment,
+        graderName: people.get(row.graded_by ?? "")?.name ?? "",
+        gradedAt: row.graded_at ?? 0,
+      })),
+      place: at + 1,
+      count: ids.length,
+      toGrade: ungraded.length,
+      previousId: ids[at - 1] ?? null,
+      nextId: ids[at + 1] ?? null,
+      nextUngradedId: ungraded.find((other) => other > id) ?? ungraded.find((other) => other < id) ?? null,
+    };
+  },
+});

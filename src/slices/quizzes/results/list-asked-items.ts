@@ -1,0 +1,59 @@
+import { z } from "zod";
+import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
+import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
+import { ItemType } from "#slices/items/api.ts";
+import { teachesQuiz } from "../policy.ts";
+import { correctionsOf } from "../quiz/quizzes.ts";
+import { Correction, quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { askedItems, submittedAnswers } from "./answers.ts";
+import { regradeJob } from "./regrade-item.ts";
+
+const AskedItem = z
+  .object({
+    itemId: z.string(),
+    title: z.string(),
+    type: ItemType,
+    answers: z.int().meta({ description: "In submitted attempts." }),
+    toGrade: z.int(),
+    isEdited: z.boolean().meta({ description: "Whether some answers were scored with an earlier version." }),
+    correction: Correction.nullable(),
+  })
+  .meta({ id: "AskedItem" });
+
+/** Questions with ungraded answers come first. `job` is a regrade that isn't done. */
+export const listAskedItems = operation({
+  name: "quizzes.listAskedItems",
+  summary: "Lists the questions that students got in a quiz, with what there is to grade or regrade.",
+  kind: "read",
+  input: z.strictObject({ quizId: quizIdField, ...pageFields }),
+  output: pageOf(AskedItem).extend({ job: jobField }),
+  policy: teachesQuiz,
+  async handle({ input, found: { row: quiz }, db }) {
+    const rows = await submittedAnswers(db, quiz.id)
+      .select(({ fn }) => [
+        "item_id",
+        fn.countAll().as("answers"),
+        fn.count("points_hundredths").as("graded"),
+        fn.min("item_version").as("oldest"),
+      ])
+      .groupBy("item_id")
+      .execute();
+    const counts = new Map(rows.map((row) => [row.item_id, row]));
+    const corrections = correctionsOf(quiz);
+    const items = (await askedItems(db, quiz)).map(({ itemId, title, type, version }) => {
+      const { answers = 0, graded = 0, oldest = version } = counts.get(itemId) ?? {};
+      return {
+        itemId,
+        title,
+        type,
+        answers: Number(answers),
+        toGrade: Number(answers) - Number(graded),
+        isEdited: oldest < version,
+        correction: corrections.get(itemId) ?? null,
+      };
+    });
+    items.sort((one, other) => Math.sign(other.toGrade) - Math.sign(one.toGrade));
+    return { ...pageOfList(items, input), job: await jobAbout(db, [regradeJob], quiz.id) };
+  },
+});

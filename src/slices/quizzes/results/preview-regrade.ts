@@ -1,0 +1,92 @@
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { studentIdsOf, studentsByName } from "#slices/courses/api.ts";
+import { scoredAttempt } from "../attempts/scoring.ts";
+import { managesQuiz } from "../policy.ts";
+import { operation } from "../tables.ts";
+import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
+import { gradeOf, pointsOf } from "./grade.ts";
+import { correctionsAfter, fitsVersion, RegradeInput } from "./regrade.ts";
+
+const gradeField = z.number().nullable().meta({ description: "Null while answers wait for a grader." });
+const Change = z
+  .object({ studentId: z.string(), name: z.string(), before: gradeField, after: gradeField })
+  .meta({ id: "QuizGradeChange" });
+
+export const RegradePreview = pageOf(Change).extend({
+  itemVersion: z.int().meta({ description: "Send this when you regrade." }),
+  raised: z.int().meta({ description: "How many grades go up, or are complete for the first time." }),
+  lowered: z.int().meta({ description: "How many go down, or wait for a grader again." }),
+  pending: z.int().meta({ description: "Attempts whose points change, but that still wait for a grader." }),
+  gradedByHand: z.int().meta({ description: "Answers with a person's grade, which no key replaces." }),
+  unfit: z
+    .int()
+    .meta({ description: "Answers that keep their version, because the new one asks something else." }),
+});
+export type RegradePreview = z.output<typeof RegradePreview>;
+
+/** Lists the current students whose grade would change, by name. */
+export const previewRegrade = operation({
+  name: "quizzes.previewRegrade",
+  summary: "Shows whose grade would change if a question were regraded.",
+  kind: "read",
+  cost: "heavy",
+  input: RegradeInput.extend(pageFields),
+  output: RegradePreview,
+  policy: managesQuiz,
+  async handle({ input, found: { row: quiz }, db }) {
+    const newer = await requireAsked(db, quiz, input.itemId);
+    const corrections = correctionsAfter(quiz, input);
+    const students = await studentIdsOf(db, quiz.course_id);
+    const attempts = await db
+      .selectFrom("quiz_attempts")
+      .selectAll()
+      .where("quiz_id", "=", quiz.id)
+      .orderBy("id")
+      .execute();
+    const all = (await submittedAnswers(db, quiz.id).selectAll().execute()).filter((row) =>
+      students.has(row.student_id),
+    );
+    const contentOf = await loadContents(db, all);
+    const toItem = all.filter((row) => row.item_id === newer.itemId);
+    const older = toItem.filter((row) => input.action === "current_key" && row.item_version < newer.version);
+    const moved = new Set(
+      older.filter((row) => fitsVersion(row, { seen: contentOf(row), newer, isOpen: false })),
+    );
+    const byAttempt = Map.groupBy(all, (row) => row.attempt_id);
+    const changes = new Map<string, { before: number | null; after: number | null }>();
+    let pending = 0;
+    for (const [studentId, own] of Map.groupBy(attempts, (row) => row.student_id)) {
+      const regraded = own.map((attempt) => {
+        const answers = byAttempt.get(attempt.id);
+        if (!answers?.some((row) => row.item_id === newer.itemId)) return attempt;
+        const contents = answers.map((row) => (moved.has(row) ? newer.content : contentOf(row)));
+        const { total } = scoredAttempt({ corrections }, attempt, { answers, contents });
+        const isSame =
+          total.points_hundredths === attempt.points_hundredths &&
+          total.points_max_hundredths === attempt.points_max_hundredths;
+        if (!isSame && total.ungraded > 0 && attempt.ungraded > 0) pending++;
+        return { ...attempt, ...total };
+      });
+      const change = { before: pointsOf(gradeOf(quiz, own)), after: pointsOf(gradeOf(quiz, regraded)) };
+      if (change.before !== change.after) changes.set(studentId, change);
+    }
+    const page = await studentsByName(db, quiz.course_id, { ...input, among: new Set(changes.keys()) });
+    const raised = [...changes.values()].filter(({ before, after }) => (after ?? -1) > (before ?? -1)).length;
+    return {
+      items: page.items.map(({ personId, name }) => ({
+        studentId: personId,
+        name,
+        ...present(changes.get(personId), "only these were listed"),
+      })),
+      nextCursor: page.nextCursor,
+      itemVersion: newer.version,
+      raised,
+      lowered: changes.size - raised,
+      pending,
+      gradedByHand: toItem.filter((row) => row.manual_hundredths !== null).length,
+      unfit: older.length - moved.size,
+    };
+  },
+});

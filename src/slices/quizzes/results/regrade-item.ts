@@ -1,0 +1,89 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { lanes } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { itemVersions, type StoredItem } from "#slices/items/api.ts";
+import { contentOf } from "../attempts/attempts.ts";
+import { managesQuiz, quizRows } from "../policy.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
+import { job, operation, type QuizzesTables } from "../tables.ts";
+import { requireAsked } from "./answers.ts";
+import { correctionsAfter, fitsVersion, RegradeInput } from "./regrade.ts";
+import { rescore } from "./rescore.ts";
+
+/** Full credit and dropping also apply to later attempts. Grades that people gave are never deleted. */
+export const regradeItem = operation({
+  name: "quizzes.regradeItem",
+  summary: "Regrades a question in all attempts: by its corrected key, with full credit, or by dropping it.",
+  kind: "command",
+  input: RegradeInput.extend({ itemVersion: z.int().min(1).meta({ description: "From the preview." }) }),
+  output: z.object({ jobId: z.string() }),
+  policy: managesQuiz,
+  refusals: { stale_version: "conflict" },
+  async handle({ input, found: { row, courseId }, actor, tx, now, enqueue }) {
+    const { quizId, itemId, itemVersion, action } = input;
+    if ((await requireAsked(tx, row, itemId)).version !== itemVersion)
+      throw new Refusal(
+        "stale_version",
+        "The question was edited after your preview. Check the preview again.",
+      );
+    await quizRows.update({ tx, actor, now }, row, { corrections: correctionsAfter(row, input) });
+    const version = action === "current_key" ? itemVersion : null;
+    return { jobId: await enqueue(regradeJob, { quizId, itemId, version }, { courseId }) };
+  },
+});
+
+/** One attempt per step. Each reads the corrections again and only moves to newer versions, so regrades can overlap. */
+export const regradeJob = job({
+  name: "quizzes.regradeItem",
+  title: "Regrade a quiz question",
+  lane: lanes.bulk,
+  inputSchema: z.object({ quizId: z.string(), itemId: z.string(), version: z.int().nullable() }),
+  async run({ input: { quizId, itemId, version }, read, write, progress }) {
+    const answers = await read((db) =>
+      db
+        .selectFrom("quiz_answers")
+        .select("id")
+        .where("quiz_id", "=", quizId)
+        .where("item_id", "=", itemId)
+        .execute(),
+    );
+    const [newer] =
+      version === null || answers.length === 0
+        ? []
+        : await read((db) => itemVersions(db, [{ itemId, version }]));
+    for (const [done, { id }] of answers.entries()) {
+      progress(done / answers.length, `${done} of ${answers.length} attempts`);
+      await write((step) => regradeAnswer(step, id, newer));
+    }
+    return { attempts: answers.length };
+  },
+});
+
+async function regradeAnswer(
+  step: Step<QuizzesTables>,
+  id: string,
+  newer: StoredItem | undefined,
+): Promise<void> {
+  const { tx } = step;
+  const answer = await tx
+    .selectFrom("quiz_answers")
+    .innerJoin("quiz_attempts", "quiz_attempts.id", "attempt_id")
+    .selectAll("quiz_answers")
+    .select("submitted_at")
+    .where("quiz_answers.id", "=", id)
+    .executeTakeFirst();
+  // The student or the course may have been erased since.
+  const [quiz] = answer === undefined ? [] : await quizzesByIds(tx, [answer.quiz_id]);
+  if (answer === undefined || quiz === undefined) return;
+  if (newer !== undefined && answer.item_version < newer.version) {
+    const seen = await contentOf(tx, answer);
+    if (fitsVersion(answer, { seen, newer, isOpen: answer.submitted_at === null }))
+      await tx
+        .updateTable("quiz_answers")
+        .set({ item_version: newer.version })
+        .where("id", "=", id)
+        .execute();
+  }
+  await rescore(step, quiz, answer);
+}

@@ -1,0 +1,102 @@
+/** The only place that stores a person's grade for an answer, whether they typed it or accepted a proposal. */
+import { z } from "zod";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import {
+  ChosenLevelInput,
+  criteriaMax,
+  fromHundredths,
+  gradeByRubric,
+  hasTwoDecimals,
+  toHundredths,
+} from "#slices/assignments/api.ts";
+import { requireVersion } from "#slices/courses/api.ts";
+import { criteriaOf } from "#slices/items/api.ts";
+import type { ManualGradeColumns, QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+import { requireAsked } from "./answers.ts";
+import { rescore } from "./rescore.ts";
+
+/** Grades that are kept per answer. */
+const historyMax = 50;
+
+export const AnswerGradeInput = z.strictObject({
+  version: z.int().min(0).meta({ description: "The version of the grade that you saw. 0 if it had none." }),
+  points: z
+    .number()
+    .min(0)
+    .refine(hasTwoDecimals, "Use at most two decimals.")
+    .nullable()
+    .default(null)
+    .meta({ description: "Without points or levels, the answer is scored by the key again." }),
+  levels: z
+    .array(ChosenLevelInput)
+    .max(criteriaMax)
+    .default([])
+    .meta({ description: "Instead of points: a level for each criterion of the question's newest rubric." }),
+  comment: z.string().max(20_000).default("").meta({ description: "For the student, in Markdown." }),
+});
+type Given = z.output<typeof AnswerGradeInput>;
+
+/** The refusals of `writeAnswerGrade`, for operations that call it. */
+export const answerGradeRefusals = {
+  stale_version: "conflict",
+  attempt_open: "failed_precondition",
+} as const;
+
+/**
+ * Stores the grade with its history, and scores the attempt again. The caller's policy has found that `by` teaches the
+ * course. Changes about five rows, and returns the grade's new version.
+ */
+export async function writeAnswerGrade(
+  step: Pick<Step<QuizzesTables>, "tx" | "now" | "newId" | "emit">,
+  { quiz, answer, by, ...given }: Given & { quiz: QuizzesTable; answer: QuizAnswersTable; by: string },
+): Promise<number> {
+  const { tx, now, newId } = step;
+  const { id, course_id, student_id, grade_version: version } = answer;
+  if (by === student_id) throw new Refusal("forbidden", "You can't grade your own work.");
+  const attempt = await tx
+    .selectFrom("quiz_attempts")
+    .select("submitted_at")
+    .where("id", "=", answer.attempt_id)
+    .executeTakeFirst();
+  if (attempt?.submitted_at == null)
+    throw new Refusal("attempt_open", "You can grade this answer once the attempt is submitted.");
+  const latest = { version, updated_by: answer.graded_by ?? "", updated_at: answer.graded_at ?? now };
+  await requireVersion(tx, "this grade", latest, given.version);
+  const { content } = await requireAsked(tx, quiz, answer.item_id);
+  const columns: ManualGradeColumns = {
+    ...pointsFor(given, criteriaOf(content), answer.points_max_hundredths),
+    comment: given.comment,
+    graded_by: by,
+    graded_at: now,
+    grade_version: version + 1,
+  };
+  await tx.updateTable("quiz_answers").set(columns).where("id", "=", id).execute();
+  await tx
+    .insertInto("quiz_grade_history")
+    .values({ ...columns, id: newId(), answer_id: id, course_id, student_id })
+    .execute();
+  await tx
+    .deleteFrom("quiz_grade_history")
+    .where("answer_id", "=", id)
+    .where("grade_version", "<=", columns.grade_version - historyMax)
+    .execute();
+  await rescore(step, quiz, answer);
+  return columns.grade_version;
+}
+
+function pointsFor(
+  { points, levels }: Given,
+  criteria: ReturnType<typeof criteriaOf>,
+  hundredthsMax: number,
+) {
+  if (levels.length > 0) {
+    if (points !== null) throw invalidField("points", "Give either points or levels of the rubric.");
+    // A question can be worth different points in each quiz, so its rubric is scaled.
+    const { share, chosen } = gradeByRubric(criteria, levels);
+    return { manual_hundredths: Math.round(share * hundredthsMax), levels: JSON.stringify(chosen) };
+  }
+  if (toHundredths(points ?? 0) > hundredthsMax)
+    throw invalidField("points", `Enter ${fromHundredths(hundredthsMax)} or less.`);
+  return { manual_hundredths: points === null ? null : toHundredths(points), levels: null };
+}

@@ -1,0 +1,46 @@
+import { z } from "zod";
+import { teachesQuiz } from "../policy.ts";
+import { askedItems } from "../results/answers.ts";
+import { quizIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { analyzeQuiz } from "./quiz-analysis.ts";
+import { QuizStatistics } from "./statistics-schema.ts";
+
+/** Only first attempts count. In later ones, students already know the questions. */
+export const getQuizStatistics = operation({
+  name: "quizzes.getQuizStatistics",
+  summary: "Returns how students did on a quiz, and which questions look wrong.",
+  kind: "read",
+  cost: "heavy",
+  input: z.strictObject({ quizId: quizIdField }),
+  output: QuizStatistics,
+  policy: teachesQuiz,
+  async handle({ found: { row: quiz }, db }) {
+    const firsts = db
+      .selectFrom("quiz_attempts")
+      .where("quiz_id", "=", quiz.id)
+      .where("number", "=", 1)
+      .where("submitted_at", "is not", null);
+    const attempts = await firsts.selectAll().orderBy("id").execute();
+    const answers = await db
+      .selectFrom("quiz_answers")
+      .select([
+        "attempt_id",
+        "slot_id",
+        "item_id",
+        "points_max_hundredths",
+        "fraction",
+        "manual_hundredths",
+        "response",
+      ])
+      .where("attempt_id", "in", firsts.select("id"))
+      .orderBy("position")
+      .execute();
+    const byAttempt = Map.groupBy(answers, (row) => row.attempt_id);
+    return analyzeQuiz(
+      quiz,
+      await askedItems(db, quiz),
+      attempts.map((row) => ({ ...row, answers: byAttempt.get(row.id) ?? [] })),
+    );
+  },
+});

@@ -1,0 +1,102 @@
+/** How well one item works, and whether it looks wrong. */
+import { mean } from "simple-statistics";
+import type { ItemContent, ItemResponse } from "#slices/items/api.ts";
+import { discriminationOf, studentsEnough, studentsMin } from "./measures.ts";
+import type { ItemStatistics } from "./statistics-schema.ts";
+
+/** One student's answer to the item. */
+export interface Observation {
+  /** Of the item's points, 0 to 1. */
+  readonly share: number;
+  /** Of the points for all their other items. Null if there are none. */
+  readonly rest: number | null;
+  readonly response: ItemResponse | null;
+}
+
+type Analysis = Pick<ItemStatistics, "answers" | "facility" | "discrimination" | "choices" | "findings">;
+type Choice = Analysis["choices"][number];
+type Finding = Analysis["findings"][number];
+
+const typedAnswersMax = 8;
+/** Below this, Ebel (1965) calls an item poor. */
+const discriminationMin = 0.2;
+
+/** An item is only said to discriminate badly if chance is an unlikely explanation. */
+export function analyzeItem(item: ItemContent, observed: readonly Observation[]): Analysis {
+  const answers = observed.length;
+  const facility = answers === 0 ? null : mean(observed.map(({ share }) => share));
+  const discrimination = discriminationOf(observed);
+  const choices = choicesOf(item, observed);
+  const numbers = { answers, facility, discrimination: discrimination?.value ?? null, choices };
+  if (facility === null || answers < studentsMin) return { ...numbers, findings: [] };
+  const facts = { answers, facility, choices, atMost: discrimination?.atMost ?? 1 };
+  const suspicion = suspicionOf(item, facts);
+  const findings =
+    suspicion === null
+      ? remarksOn(facts).map((remark) => ({ ...remark, isSuspicious: false }))
+      : [{ ...suspicion, isSuspicious: true }];
+  return { ...numbers, findings };
+}
+
+interface Facts extends Pick<Analysis, "answers" | "choices"> {
+  readonly facility: number;
+  /** The highest discrimination that is plausible. */
+  readonly atMost: number;
+}
+type Remark = Pick<Finding, "kind" | "choice">;
+
+function suspicionOf(item: ItemContent, { answers, facility, choices, atMost }: Facts): Remark | null {
+  const byCount = choices.toSorted((one, other) => other.count - one.count);
+  const key = byCount.findLast(({ isCorrect }) => isCorrect);
+  const rival = byCount.find(({ isCorrect }) => !isCorrect);
+  if (rival !== undefined && rival.count >= answers / 3) {
+    if (item.options.length === 0) return { kind: "common_answer", choice: rival.text };
+    const isPopular = rival.count > (key?.count ?? 0);
+    const isOfStronger = (rival.restMean ?? 0) > (key?.restMean ?? 0);
+    if (isOfStronger && (isPopular || atMost < 0)) return { kind: "other_key", choice: rival.text };
+  }
+  if (atMost < 0) return { kind: "negative", choice: "" };
+  return facility < 0.2 ? { kind: "very_hard", choice: "" } : null;
+}
+
+function remarksOn({ answers, facility, choices, atMost }: Facts): Remark[] {
+  if (answers < studentsEnough) return [];
+  if (facility > 0.95) return [{ kind: "very_easy", choice: "" }];
+  const unused = choices
+    .filter(({ isCorrect, count }) => !isCorrect && count === 0)
+    .map(({ text }): Remark => ({ kind: "unused_option", choice: text }));
+  return atMost < discriminationMin ? [{ kind: "weak", choice: "" }, ...unused] : unused;
+}
+
+function choicesOf(item: ItemContent, observed: readonly Observation[]): Choice[] {
+  if (["single_choice", "multiple_choice", "true_false"].includes(item.type))
+    return item.options.map(({ id, text, credit }) =>
+      choiceOf(
+        text,
+        credit > 0,
+        observed.filter(({ response }) => response?.optionIds.includes(id)),
+      ),
+    );
+  // With parameters, each student had a different answer to find.
+  if (!["short_text", "numeric"].includes(item.type) || item.parameters.length > 0) return [];
+  const typed = ({ response }: Observation) => response?.text.trim() ?? "";
+  const groups = Map.groupBy(observed, (each) =>
+    item.isCaseSensitive || item.type === "numeric" ? typed(each) : typed(each).toLowerCase(),
+  );
+  groups.delete("");
+  return [...groups]
+    .map(([text, group]) =>
+      choiceOf(
+        text,
+        group.every(({ share }) => share > 0),
+        group,
+      ),
+    )
+    .sort((one, other) => other.count - one.count)
+    .slice(0, typedAnswersMax);
+}
+
+function choiceOf(text: string, isCorrect: boolean, chosenBy: readonly Observation[]): Choice {
+  const rests = chosenBy.flatMap(({ rest }) => rest ?? []);
+  return { text, isCorrect, count: chosenBy.length, restMean: rests.length === 0 ? null : mean(rests) };
+}
