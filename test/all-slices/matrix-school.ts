@@ -12,6 +12,7 @@ import {
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
+import { quizInputs } from "./matrix-quizzes.ts";
 
 export interface MatrixSchool {
   /** By the name of the column. */
@@ -601,6 +602,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     items: {
       ...(await bankInputs(kernel, instructor.token, courseId)),
     },
+    quizzes: await quizInputs(kernel, school, courseId),
   } satisfies Record<string, Record<string, JsonObject>>;
 
   const inputs: Record<string, () => JsonObject> = {};

@@ -51,6 +51,12 @@ export async function peopleByIds(
   return found;
 }
 
+/** Looks up the names of these people. Erased people have an empty one. */
+export async function namesOf(database: Database, ids: Iterable<string>): Promise<(id: string) => string> {
+  const people = await peopleByIds(database, ids);
+  return (id) => people.get(id)?.name ?? "";
+}
+
 /** The person with this email address in any spelling, even if it belonged to a merged account, or null. */
 export async function personByEmail(database: Database, email: string): Promise<Person | null> {
   const db = tablesOf<IdentityTables>(database);

@@ -4,6 +4,9 @@ import { copyChoice } from "#slices/courses/api.ts";
 import { listAccommodations } from "./accommodations/list-accommodations.ts";
 import { removeAccommodation } from "./accommodations/remove-accommodation.ts";
 import { setAccommodation } from "./accommodations/set-accommodation.ts";
+import { submitOverdue } from "./attempts/finish.ts";
+import { attemptedQuizzes } from "./attempts/open-work.ts";
+import { attemptOperations } from "./attempts/operations.ts";
 import { quizColumns } from "./contributions/grades.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
 import { datedQuizzes, indexedQuizzes, quizzesInContents } from "./contributions/places.ts";
@@ -45,6 +48,7 @@ export const quizzesSlice = {
     setAccommodation,
     removeAccommodation,
     listAccommodations,
+    ...attemptOperations,
     listResults,
     exportResults,
     releaseResults,
@@ -60,6 +64,7 @@ export const quizzesSlice = {
   course: quizzesLife,
   person: quizzesPerson,
   things: [quizThing],
+  schedules: [submitOverdue],
   jobs: [regradeJob],
   contributes: [
     ...quizNotifications,
@@ -69,6 +74,7 @@ export const quizzesSlice = {
     quizzesInContents,
     dueQuizzes,
     lastAttempts,
+    attemptedQuizzes,
     quizColumns,
     copyChoice({ name: "quizzes", isDefault: true, needs: ["items", "gradebook", "places", "work_modes"] }),
   ],

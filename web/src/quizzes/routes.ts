@@ -1,3 +1,4 @@
 /** The addresses of the pages in this folder. */
+import { quizRoutes } from "./quiz/routes.ts";
 
-export const quizzesRoutes = [] as const;
+export const quizzesRoutes = [...quizRoutes] as const;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
-import { peopleByIds } from "#slices/identity/api.ts";
+import { namesOf } from "#slices/identity/api.ts";
 import { operation } from "../tables.ts";
 import { accommodationFields } from "./accommodation-schema.ts";
 
@@ -18,23 +18,28 @@ export const listAccommodations = operation({
   input: z.strictObject({
     courseId: courseIdField,
     quizId: idField("a quiz whose accommodations are included").optional(),
+    studentId: idField("a student, to list only theirs").optional(),
     ...pageFields,
   }),
   output: pageOf(Accommodation),
   policy: teachesCourse,
-  async handle({ input: { courseId, quizId, ...page }, db }) {
+  async handle({ input: { courseId, quizId, studentId, ...page }, db }) {
     const select = db
       .selectFrom("quiz_accommodations")
       .selectAll()
       .where("course_id", "=", courseId)
-      .where("scope_id", "in", [courseId, quizId ?? courseId]);
+      .where("scope_id", "in", [courseId, quizId ?? courseId])
+      .$if(studentId !== undefined, (query) => query.where("student_id", "=", studentId ?? ""));
     const { items, nextCursor } = await pageById(select, page, "newest first");
-    const people = await peopleByIds(db, items.map((row) => row.student_id));
+    const nameOf = await namesOf(
+      db,
+      items.map((row) => row.student_id),
+    );
     return {
       items: items.map((row) => ({
         accommodationId: row.id,
         studentId: row.student_id,
-        name: people.get(row.student_id)?.name ?? "",
+        name: nameOf(row.student_id),
         quizId: row.scope_id === courseId ? null : row.scope_id,
         timeFactor: row.time_percent === null ? null : fromHundredths(row.time_percent),
         extraMinutes: row.extra_minutes,

@@ -12,10 +12,10 @@ import {
   variantOf,
 } from "#slices/items/api.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
-import { loadReview, type Review } from "../quiz/review.ts";
+import { loadOwnReview, type Review } from "../quiz/review.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
-import { attemptsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
+import { markingOf, responseOf, triesOf } from "./attempts.ts";
 import { type FoundAttempt, seesAttempt } from "./policy.ts";
 import { answeredQuestions, imagesOf, pointsOf, summaryOf } from "./questions.ts";
 import { AnsweredQuestion, type AnswerResult, AttemptSummary, attemptIdField, Marking } from "./schema.ts";
@@ -26,7 +26,6 @@ const ReviewedQuestion = AnsweredQuestion.extend({
   levels: z
     .array(z.object({ criterion: z.string(), level: z.string(), description: z.string() }))
     .describe("What the grader chose in the rubric."),
-  proposedBy: z.string().nullable().describe("What proposed the grade, such as a model."),
   gradedBy: z.string().nullable().describe("The name of the person who decided. Null if the key did."),
 }).meta({ id: "ReviewedQuestion" });
 
@@ -56,7 +55,6 @@ export const reviewAttempt = operation({
       correction: corrections.get(answer.item_id) ?? null,
       comment: answer.comment,
       levels: levelsOf(answer, content),
-      proposedBy: answer.proposed_by,
       graderId: answer.manual_hundredths === null ? null : answer.graded_by,
     }));
     const shown = review.answers ? all : [];
@@ -81,18 +79,13 @@ export const reviewAttempt = operation({
   },
 });
 
-/** While an attempt is open, earlier ones would give its answers away. */
 async function reviewOf(
   db: Kysely<QuizzesTables>,
   { row, parent, access }: FoundAttempt,
   now: number,
 ): Promise<Review> {
   if (teaches(access)) return { grade: true, answers: true, solutions: true };
-  const review = await loadReview(db, parent, now);
-  const attempts = await attemptsOf(db, parent.id, row.student_id);
-  return attempts.some(({ submitted_at }) => submitted_at === null)
-    ? { ...review, answers: false, solutions: false }
-    : review;
+  return loadOwnReview(db, parent, { studentId: row.student_id, now });
 }
 
 function resultOf(answer: QuizAnswersTable, content: ItemContent, { solutions }: Review): AnswerResult {

@@ -1,6 +1,7 @@
 /** What students may see of submitted attempts. Pages, the gradebook, notifications and exports all ask here. */
 import type { Kysely } from "kysely";
 import { type ClassRules, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
+import { attemptsOf } from "../attempts/attempts.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import type { ReviewTime } from "./settings-schema.ts";
 
@@ -17,19 +18,26 @@ type ReviewedQuiz = RuledQuiz &
   Pick<QuizzesTable, "review_grade" | "review_answers" | "review_solutions" | "released_at">;
 
 /** What students may see at this time. */
-export function reviewAt(quiz: ReviewedQuiz, rules: ClassRules, now: number): Review {
-  const grade = gradeShownFrom(quiz, rules) <= now;
-  const answers = grade && shownFrom(quiz.review_answers, quiz, rules) <= now;
-  return { grade, answers, solutions: answers && shownFrom(quiz.review_solutions, quiz, rules) <= now };
-}
-
-/** `reviewAt` for a single quiz. */
 export async function loadReview(
   db: Kysely<QuizzesTables>,
   quiz: ReviewedQuiz,
   now: number,
 ): Promise<Review> {
-  return reviewAt(quiz, await loadClassRules(db, [quiz.course_id]), now);
+  const rules = await loadClassRules(db, [quiz.course_id]);
+  const grade = gradeShownFrom(quiz, rules) <= now;
+  const answers = grade && shownFrom(quiz.review_answers, quiz, rules) <= now;
+  return { grade, answers, solutions: answers && shownFrom(quiz.review_solutions, quiz, rules) <= now };
+}
+
+/** The same for one student. While they have an attempt open, earlier ones would give its answers away. */
+export async function loadOwnReview(
+  db: Kysely<QuizzesTables>,
+  quiz: ReviewedQuiz,
+  { studentId, now }: { readonly studentId: string; readonly now: number },
+): Promise<Review> {
+  const review = await loadReview(db, quiz, now);
+  const isTaking = (await attemptsOf(db, quiz.id, studentId)).some((row) => row.submitted_at === null);
+  return isTaking ? { ...review, answers: false, solutions: false } : review;
 }
 
 /** From when students see their grades. Infinity if no such time is known. */

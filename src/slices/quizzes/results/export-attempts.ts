@@ -3,10 +3,9 @@ import { present } from "#base/assert.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { variantOf } from "#slices/items/api.ts";
-import { loadClassRules } from "../accommodations/rules.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
-import { reviewAt } from "../quiz/review.ts";
+import { loadOwnReview, type Review } from "../quiz/review.ts";
 import type { QuizzesTables } from "../tables.ts";
 import { loadContents } from "./answers.ts";
 import { gradeOfAttempt, pointsOf } from "./grade.ts";
@@ -30,10 +29,9 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
       db,
       attempts.map((row) => row.quiz_id),
     );
-    const rules = await loadClassRules(
-      db,
-      quizzes.map((row) => row.course_id),
-    );
+    const reviews = new Map<string, Review>();
+    for (const quiz of quizzes)
+      reviews.set(quiz.id, await loadOwnReview(db, quiz, { studentId: personId, now }));
     const answers = await db
       .selectFrom("quiz_answers")
       .selectAll()
@@ -53,7 +51,7 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
         quizzes.find(({ id }) => id === attempt.quiz_id),
         "a quiz outlives its attempts",
       );
-      const review = attempt.submitted_at === null ? null : reviewAt(quiz, rules, now);
+      const review = attempt.submitted_at === null ? null : reviews.get(quiz.id);
       return {
         course_id: quiz.course_id,
         quiz: quiz.title,

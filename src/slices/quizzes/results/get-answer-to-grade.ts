@@ -4,7 +4,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { ChosenLevel, fromHundredths, RubricCriterion } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
-import { peopleByIds } from "#slices/identity/api.ts";
+import { namesOf } from "#slices/identity/api.ts";
 import {
   criteriaOf,
   ItemImage,
@@ -104,10 +104,7 @@ export const getAnswerToGrade = operation({
       .where("attempt_id", "=", answer.attempt_id)
       .orderBy("id")
       .execute();
-    const people = await peopleByIds(db, [
-      answer.student_id,
-      ...grades.flatMap((row) => row.graded_by ?? []),
-    ]);
+    const nameOf = await namesOf(db, [answer.student_id, ...grades.flatMap((row) => row.graded_by ?? [])]);
     const { modelAnswer, graderNotes } = newest.content;
     const contentOf = await loadContents(db, [answer]);
     const variant = variantOf({ ...contentOf(answer), modelAnswer, graderNotes }, answer.seed);
@@ -121,7 +118,7 @@ export const getAnswerToGrade = operation({
       ...question,
       answerId: id,
       attemptId: answer.attempt_id,
-      studentName: people.get(answer.student_id)?.name ?? "",
+      studentName: nameOf(answer.student_id),
       title: newest.title,
       response,
       files: files
@@ -137,7 +134,7 @@ export const getAnswerToGrade = operation({
         points: pointsOf(row.manual_hundredths),
         levels: z.array(ChosenLevel).parse(JSON.parse(row.levels ?? "[]")),
         comment: row.comment,
-        graderName: people.get(row.graded_by ?? "")?.name ?? "",
+        graderName: nameOf(row.graded_by ?? ""),
         gradedAt: row.graded_at ?? 0,
       })),
       place: at + 1,

@@ -56,7 +56,7 @@ export function fitsVersion(
   // A formula is part of the key, so correcting one may change its value.
   const drawn = seen.parameters.filter(({ kind }) => kind !== "formula");
   return (
-    drawn.every(({ name }) => before.values[name] === after.values[name]) &&
+    drawn.every(({ name }) => before.values.get(name) === after.values.get(name)) &&
     needed.every(({ id }) => offered.has(id)) &&
     after.prompts.every(({ optionId }) => offered.has(optionId)) &&
     [...triesOf(answer), responseOf(answer)].every(

@@ -9,12 +9,14 @@ import "../grading/grading-messages.ts";
 import "../grading/grading.css";
 
 export interface RubricLevelsProps {
-  readonly rubric: Rubric;
+  readonly rubric: Pick<Rubric, "criteria" | "pointsMax">;
   readonly chosen: Readonly<Record<string, ChosenLevel>>;
+  /** Keeps the form from being sent without a level for each criterion. */
+  readonly isRequired?: boolean;
   readonly onChange: (chosen: Readonly<Record<string, ChosenLevel>>) => void;
 }
 
-export function RubricLevels({ rubric, chosen, onChange }: RubricLevelsProps) {
+export function RubricLevels({ rubric, chosen, isRequired, onChange }: RubricLevelsProps) {
   const text = useText();
   const place = useRef<HTMLDivElement>(null);
   const choose = (criterionId: string, levelId: string) =>
@@ -44,6 +46,7 @@ export function RubricLevels({ rubric, chosen, onChange }: RubricLevelsProps) {
               <input
                 type="radio"
                 name={criterionId}
+                required={isRequired}
                 checked={chosen[criterionId]?.levelId === level.levelId}
                 onChange={() => choose(criterionId, level.levelId)}
                 onKeyDown={(event) => onKeyDown(event, at)}
@@ -88,7 +91,10 @@ export function RubricLevels({ rubric, chosen, onChange }: RubricLevelsProps) {
   );
 }
 
-export function sumOf(rubric: Rubric, chosen: Readonly<Record<string, ChosenLevel>>): number {
+export function sumOf(
+  rubric: Pick<Rubric, "criteria" | "pointsMax">,
+  chosen: Readonly<Record<string, ChosenLevel>>,
+): number {
   return rubric.criteria.reduce((sum, { criterionId, levels }) => {
     const level = levels.find(({ levelId }) => levelId === chosen[criterionId]?.levelId);
     return sum + (level?.points ?? 0);
@@ -97,7 +103,7 @@ export function sumOf(rubric: Rubric, chosen: Readonly<Record<string, ChosenLeve
 
 /** Criteria that still need a level. */
 export function openCriteria(
-  rubric: Rubric,
+  rubric: Pick<Rubric, "criteria" | "pointsMax">,
   chosen: Readonly<Record<string, ChosenLevel>>,
 ): readonly string[] {
   return rubric.criteria

@@ -1,0 +1,65 @@
+/** A quiz with a graded attempt, in the school for the authorization matrix. */
+import type { JsonObject } from "#base/json.ts";
+import type { TestKernel } from "#kernel/testing.ts";
+import type { BuiltPerson } from "#slices/identity/fixtures.ts";
+
+/** Fills every table of quizzes, and returns an input for each operation. */
+export async function quizInputs(
+  kernel: TestKernel,
+  { instructor, student }: Readonly<Record<"instructor" | "student", BuiltPerson>>,
+  courseId: string,
+): Promise<Record<string, JsonObject>> {
+  const make = (by: BuiltPerson, name: string, input: JsonObject) =>
+    kernel.must<Record<string, string>>(by.token, name, input);
+  const content = { type: "file_upload", text: "Describe a cell." };
+  const { itemId = "" } = await make(instructor, "items.createItem", { courseId, content });
+  const sections = [{ slots: [{ itemId }] }];
+  const createQuiz = { courseId, title: "Cell quiz", sections, published: true };
+  const { quizId = "" } = await make(instructor, "quizzes.createQuiz", createQuiz);
+  const setAccommodation = { courseId, studentId: student.id, extraAttempts: 1 };
+  const { accommodationId = "" } = await make(instructor, "quizzes.setAccommodation", setAccommodation);
+  const { attemptId = "" } = await make(student, "quizzes.startAttempt", { quizId });
+  const place = { attemptId, position: 0 };
+  const uploadId = await kernel.upload(`person:${student.id}`, "cell.txt", Buffer.from("It has a membrane."));
+  const { fileId = "" } = await make(student, "quizzes.addAnswerFile", { ...place, uploadId });
+  const saveAnswer = { ...place, sequence: 1, response: { fileIds: [fileId] } };
+  await make(student, "quizzes.saveAnswer", saveAnswer);
+  await make(student, "quizzes.submitAttempt", { attemptId });
+  const { answerId = "" } = await make(instructor, "quizzes.getAnswerToGrade", { quizId, itemId });
+  await make(instructor, "quizzes.gradeAnswer", { answerId, version: 0, points: 1 });
+  const previewRegrade = { quizId, itemId, action: "full_credit" };
+  return {
+    createQuiz,
+    updateQuiz: { quizId, version: 1, title: "Cells" },
+    deleteQuiz: { quizId },
+    getQuiz: { quizId },
+    listQuizzes: { courseId },
+    setQuizSections: { quizId, version: 1, sections },
+    getQuizSections: { quizId },
+    setAccommodation,
+    removeAccommodation: { accommodationId },
+    listAccommodations: { courseId },
+    getMyAttempts: { quizId },
+    startAttempt: { quizId },
+    resumeAttempt: { attemptId },
+    getAttemptStatus: { attemptId },
+    getAttempt: { attemptId },
+    saveAnswer,
+    checkAnswer: place,
+    addAnswerFile: { ...place, uploadId: "any" },
+    getAnswerFile: { fileId },
+    submitAttempt: { attemptId },
+    reviewAttempt: { attemptId },
+    previewQuiz: { quizId },
+    checkPreview: { quizId, position: 0 },
+    listResults: { quizId },
+    exportResults: { quizId },
+    releaseResults: { quizId },
+    listAskedItems: { quizId },
+    getAnswerToGrade: { quizId, itemId },
+    gradeAnswer: { answerId, version: 1, points: 0.5 },
+    previewRegrade,
+    regradeItem: { ...previewRegrade, itemVersion: 1 },
+    getQuizStatistics: { quizId },
+  };
+}

@@ -1,0 +1,129 @@
+/** The builder's dialogs: for a section, for points or a draw, and for a new question. */
+import { useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
+import { useCommand } from "../../data.ts";
+import { PoolFields } from "../../items/bank/pool-fields.tsx";
+import { newItem } from "../../items/editor/blanks.ts";
+import { ItemEditor } from "../../items/editor/item-editor.tsx";
+import type { ItemPool } from "../../items/item-types.ts";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { NumberField } from "../../ui/forms/number-field.tsx";
+import { useText } from "../../ui/text.ts";
+import { FormDialog } from "./form-dialog.tsx";
+import { useQuiz } from "./quiz-context.ts";
+import type { Section, ShownSection, ShownSlot, Slot } from "./sections.ts";
+
+interface Saving<Value> {
+  readonly onSave: (value: Value) => Promise<unknown>;
+  readonly onClose: () => void;
+}
+
+/** `section` is null for a new one. */
+export function SectionDialog({
+  section,
+  onSave,
+  onClose,
+}: Saving<Omit<Section, "slots">> & { readonly section: ShownSection | null }) {
+  const text = useText();
+  const { quizId } = useQuiz();
+  return (
+    <FormDialog
+      title={text(section === null ? "builder.addSection" : "builder.editSection")}
+      draft={`quiz-section:${quizId}:${section?.sectionId ?? "new"}`}
+      onSubmit={({ title = "", instructions = "", shuffle }) =>
+        onSave({ title, instructions, shuffle: shuffle !== undefined })
+      }
+      onClose={onClose}
+    >
+      <TextField label={text("title")} name="title" defaultValue={section?.title ?? ""} autoFocus />
+      <TextField
+        label={text("quiz.field.instructions")}
+        hint={text("supportsMarkdown")}
+        name="instructions"
+        rows={3}
+        defaultValue={section?.instructions ?? ""}
+      />
+      <Checkbox name="shuffle" defaultSelected={section?.shuffle === true}>
+        {text("builder.shuffle")}
+      </Checkbox>
+    </FormDialog>
+  );
+}
+
+/** `slot` is null for a new draw. */
+export function SlotDialog({ slot, onSave, onClose }: Saving<Slot> & { readonly slot: ShownSlot | null }) {
+  const text = useText();
+  const { quizId, courseId } = useQuiz();
+  const itemId = slot?.itemId ?? null;
+  const [pool, setPool] = useState<ItemPool>(slot?.draw?.pool ?? { category: [], tags: [] });
+  return (
+    <FormDialog
+      title={slot?.item?.title ?? text(slot === null ? "builder.addDraw" : "builder.editDraw")}
+      draft={`quiz-slot:${quizId}:${itemId ?? slot?.slotId ?? "new"}`}
+      onSubmit={({ points = "", count = "" }) =>
+        onSave({
+          itemId,
+          points: numberIn(points),
+          draw: itemId === null ? { pool, count: numberIn(count) } : null,
+        })
+      }
+      onClose={onClose}
+    >
+      {itemId === null && (
+        <>
+          <p className="soft">{text("builder.drawHint")}</p>
+          <PoolFields courseId={courseId} pool={pool} onChange={setPool} />
+          <NumberField
+            label={text("builder.count")}
+            name="count"
+            min={1}
+            defaultValue={String(slot?.draw?.count ?? 1)}
+            isRequired
+          />
+        </>
+      )}
+      <NumberField
+        label={text(itemId === null ? "builder.pointsPerItem" : "quiz.field.points")}
+        name="points"
+        min={0}
+        step={0.01}
+        defaultValue={String(slot?.points ?? 1)}
+        autoFocus={itemId !== null}
+        isRequired
+      />
+    </FormDialog>
+  );
+}
+
+/** Adds a question to the bank, and then to the quiz. */
+export function NewItemDialog({
+  onAdd,
+  onClose,
+}: {
+  readonly onAdd: (slot: Slot) => void;
+  readonly onClose: () => void;
+}) {
+  const text = useText();
+  const { quizId, courseId } = useQuiz();
+  const create = useCommand("items.createItem");
+  return (
+    <Dialog title={text("builder.newItem")} isOpen onClose={onClose}>
+      <div className="quiz-wide">
+        <ItemEditor
+          courseId={courseId}
+          draft={`quiz-item:${quizId}`}
+          item={newItem([])}
+          submitLabel={text("builder.addItem")}
+          onCancel={onClose}
+          onSave={async (item) => {
+            const { itemId, points } = await create.run({ courseId, ...item });
+            onAdd({ itemId, points, draw: null });
+            onClose();
+          }}
+        />
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,117 @@
+/** The page of a quiz: rules and attempts for students, tabs for instructors. */
+import { Link, Outlet, useParams } from "@tanstack/react-router";
+import { Fragment } from "react";
+import { AccessLink } from "../../access/access-link.tsx";
+import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
+import { isOpen } from "../../courses/course-context.ts";
+import { useRead } from "../../data.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { Markdown } from "../../materials/pages/markdown.tsx";
+import { WorkMode } from "../../tutor/rules/work-mode.tsx";
+import { PageHead } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
+import { QuizActions } from "./quiz-actions.tsx";
+import { type Quiz, QuizContext, quizPath } from "./quiz-context.ts";
+import { factsText, QuizBadges } from "./quiz-facts.tsx";
+import { reviewTimesOf } from "./review-times.ts";
+
+const tabs = ["questions", "settings", "accommodations", "results", "grading", "statistics"] as const;
+
+export function QuizPage() {
+  const { courseId = "", quizId = "" } = useParams({ strict: false });
+  const text = useText();
+  const course = useRead("courses.getCourse", { courseId }).data;
+  const found = useRead("quizzes.getQuiz", { quizId });
+  return (
+    <Loaded of={found}>
+      {(quiz) => (
+        <QuizContext
+          key={quizId}
+          value={{ ...quiz, mayManage: course?.mayManage === true && isOpen(course) }}
+        >
+          <PageHead
+            title={quiz.title}
+            path={
+              <nav aria-label={text("path")}>
+                <ol className="crumbs">
+                  <li>
+                    <PlaceLink href={`/courses/${courseId}`}>{course?.title ?? "…"}</PlaceLink>
+                  </li>
+                  <li>
+                    <PlaceLink href={`/courses/${courseId}/quizzes`}>{text("quiz.all")}</PlaceLink>
+                  </li>
+                </ol>
+              </nav>
+            }
+            lead={
+              <p className="row soft">
+                {factsText(quiz, quiz.timeZone)}
+                <QuizBadges quiz={quiz} />
+                {quiz.counts !== null && <AccessLink kind="quiz" id={quizId} />}
+              </p>
+            }
+            actions={quiz.counts !== null && <QuizActions />}
+          />
+          <div className="stack-wide">
+            {quiz.mine !== null && <ForStudent quiz={quiz} />}
+            {quiz.counts !== null && (
+              <>
+                <nav className="tabs quiz-tabs" aria-label={text("quiz.tabs")}>
+                  {tabs.map((tab) => (
+                    <Link
+                      key={tab}
+                      to={quizPath(quiz) + (tab === "questions" ? "" : `/${tab}`)}
+                      className="tab"
+                      activeOptions={{ exact: true }}
+                    >
+                      {text(`quiz.tab.${tab}`)}
+                    </Link>
+                  ))}
+                </nav>
+                <Outlet />
+              </>
+            )}
+          </div>
+        </QuizContext>
+      )}
+    </Loaded>
+  );
+}
+
+function ForStudent({ quiz }: { readonly quiz: Quiz }) {
+  const text = useText();
+  const { courseId, quizId, rules, settings, review, timeZone } = quiz;
+  const times = reviewTimesOf(settings);
+  const facts = [
+    ["opensAt", rules.opensAt !== null && dateTimeIn(rules.opensAt, timeZone)],
+    ["closesAt", rules.closesAt !== null && dateTimeIn(rules.closesAt, timeZone)],
+    ["timeLimit", timeLimitText(rules)],
+    ["attemptsMax", attemptsText(rules)],
+    ["gradeMethod", rules.attemptsMax !== 1 && text(`quiz.choice.${settings.gradeMethod}`)],
+    ["feedback", settings.feedback !== "deferred" && text(`quiz.choice.${settings.feedback}`)],
+    ["reviewGrade", text(`quiz.choice.${review.grade ? "after_submit" : times.reviewGrade}`)],
+    ["reviewSolutions", text(`quiz.choice.${review.solutions ? "after_submit" : times.reviewSolutions}`)],
+  ] as const;
+  return (
+    <>
+      {settings.instructions.trim() !== "" && <Markdown source={settings.instructions} />}
+      <div className="card stack-tight">
+        <dl className="facts">
+          {facts.map(
+            ([name, value]) =>
+              value !== false && (
+                <Fragment key={name}>
+                  <dt>{text(`quiz.field.${name}`)}</dt>
+                  <dd>{value}</dd>
+                </Fragment>
+              ),
+          )}
+        </dl>
+        {rules.hasOwnDates && <p className="faint">{text("quiz.ownDates")}</p>}
+      </div>
+      <WorkMode courseId={courseId} workId={quizId} />
+    </>
+  );
+}

@@ -1,0 +1,87 @@
+/** Preview, publish, duplicate and delete. */
+import { useRouter } from "@tanstack/react-router";
+import { useState } from "react";
+import { read } from "../../client.ts";
+import { IfOpen } from "../../courses/if-open.tsx";
+import { useCommand } from "../../data.ts";
+import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ConfirmDialog } from "../../ui/dialog.tsx";
+import { Menu } from "../../ui/menu.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { hasAttempts, quizPath, useQuiz } from "./quiz-context.ts";
+import { factsText } from "./quiz-facts.tsx";
+import { inputOf } from "./sections.ts";
+
+type Action = "publish" | "unpublish" | "duplicate" | "delete";
+
+export function QuizActions() {
+  const text = useText();
+  const router = useRouter();
+  const quiz = useQuiz();
+  const { quizId, courseId, version, title, isPublished } = quiz;
+  const [asked, ask] = useState<Action | null>(null);
+  const update = useCommand("quizzes.updateQuiz");
+  const create = useCommand("quizzes.createQuiz");
+  const remove = useCommand("quizzes.deleteQuiz");
+  const actions: Record<Action, (key: string) => Promise<unknown>> = {
+    publish: (key) => update.run({ quizId, version, published: true }, key),
+    unpublish: (key) => update.run({ quizId, version, published: false }, key),
+    async duplicate(key) {
+      const { sections } = await read("quizzes.getQuizSections", { quizId });
+      const copy = {
+        ...quiz.settings,
+        courseId,
+        title: text("quiz.copyOf", { title: title.slice(0, 180) }),
+        sections: inputOf(sections),
+      };
+      router.history.push(quizPath({ courseId, ...(await create.run(copy, key)) }));
+    },
+    async delete(key) {
+      await remove.run({ quizId }, key);
+      router.history.replace(`/courses/${courseId}/quizzes`);
+    },
+  };
+  const more: Action[] = ["duplicate"];
+  if (!hasAttempts(quiz)) more.push(...(isPublished ? ["unpublish" as const] : []), "delete");
+  return (
+    <>
+      {quiz.itemCount > 0 && (
+        <PlaceLink look="plain" href={`${quizPath(quiz)}/preview`}>
+          {text("quiz.preview")}
+        </PlaceLink>
+      )}
+      <IfOpen>
+        {!isPublished && quiz.itemCount > 0 && (
+          <Button look="primary" onPress={() => ask("publish")}>
+            {text("quiz.publish")}
+          </Button>
+        )}
+        <Menu
+          label={text("actionsFor", { name: title })}
+          actions={more.map((id) => ({
+            id,
+            label: text(`quiz.${id}`),
+            isDangerous: id === "delete",
+            run: () => ask(id),
+          }))}
+        />
+      </IfOpen>
+      {asked !== null && (
+        <ConfirmDialog
+          title={text(`quiz.${asked}.title`, { title })}
+          isOpen
+          onClose={() => ask(null)}
+          confirmLabel={text(`quiz.${asked}`)}
+          cancelLabel={text("cancel")}
+          isDanger={asked === "delete"}
+          onConfirm={(key) => actions[asked](key).then(() => toast(text(`quiz.${asked}.done`)))}
+        >
+          {asked === "publish" && <p className="soft">{factsText(quiz, quiz.timeZone)}</p>}
+          <p>{text(`quiz.${asked}.hint`)}</p>
+        </ConfirmDialog>
+      )}
+    </>
+  );
+}

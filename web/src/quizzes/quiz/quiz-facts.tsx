@@ -1,0 +1,64 @@
+/** What lists and headings say about a quiz. */
+import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
+import { pointsText } from "../../assignments/grading/points-text.ts";
+import { Badge, type Tone } from "../../ui/pieces.tsx";
+import { text, useText } from "../../ui/text.ts";
+import type { QuizSummary } from "./quiz-context.ts";
+import "./messages.ts";
+
+/** Its next date, its size and its time limit in one line. */
+export function factsText({ rules, itemCount, pointsMax }: QuizSummary, timeZone: string): string {
+  const { opensAt, closesAt, timeLimitMinutes } = rules;
+  const now = Date.now();
+  return [
+    opensAt !== null && opensAt > now && text("quiz.opensOn", { when: dateTimeIn(opensAt, timeZone) }),
+    closesAt !== null &&
+      text(closesAt > now ? "quiz.closesOn" : "quiz.closedOn", { when: dateTimeIn(closesAt, timeZone) }),
+    text("quiz.questions", { count: itemCount }),
+    text("quiz.points", { count: pointsMax }),
+    timeLimitMinutes !== null && text("quiz.minutes", { count: timeLimitMinutes }),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+/** "7.5 of 10". */
+export function gradeText(points: number, pointsMax: number): string {
+  return text("quiz.pointsOf", { points: pointsText(points), max: pointsText(pointsMax) });
+}
+
+type State = NonNullable<QuizSummary["mine"]>["state"];
+const tones: Partial<Record<State, Tone>> = {
+  draft: "accent",
+  handed_in: "good",
+  graded: "good",
+  missing: "danger",
+};
+
+export function StateBadge({ state }: { readonly state: State }) {
+  const text = useText();
+  return <Badge tone={tones[state]}>{text(`quiz.state.${state}`)}</Badge>;
+}
+
+/** A student's state or grade, or the counts for instructors. */
+export function QuizBadges({ quiz }: { readonly quiz: QuizSummary }) {
+  const text = useText();
+  const { mine, counts } = quiz;
+  return (
+    <span className="quiz-badges">
+      {!quiz.isPublished && <Badge>{text("quiz.draft")}</Badge>}
+      {!quiz.isGraded && <Badge>{text("quiz.practice")}</Badge>}
+      {mine !== null && mine.state !== "graded" && <StateBadge state={mine.state} />}
+      {mine?.points != null && <Badge tone="good">{gradeText(mine.points, quiz.pointsMax)}</Badge>}
+      {counts !== null && quiz.isPublished && (
+        <>
+          <Badge>{text("quiz.submitted", { count: counts.submitted, total: counts.students })}</Badge>
+          {counts.inProgress > 0 && (
+            <Badge tone="accent">{text("quiz.inProgress", { count: counts.inProgress })}</Badge>
+          )}
+          {counts.toGrade > 0 && <Badge tone="warm">{text("quiz.toGrade", { count: counts.toGrade })}</Badge>}
+        </>
+      )}
+    </span>
+  );
+}

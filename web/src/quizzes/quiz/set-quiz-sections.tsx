@@ -1,0 +1,88 @@
+/** The builder. Each change is saved immediately. */
+import { useState } from "react";
+import { CallError } from "../../client.ts";
+import type { ReadOutput } from "../../contract.ts";
+import { useIsOpen } from "../../courses/if-open.tsx";
+import { refresh, useCommand, useRead } from "../../data.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { Button } from "../../ui/button.tsx";
+import { InView } from "../../ui/forms/conflict-notice.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { SectionDialog } from "./builder-dialogs.tsx";
+import { type Builder, BuilderSection } from "./builder-section.tsx";
+import { hasAttempts, useQuiz } from "./quiz-context.ts";
+import { blankSection, inputOf, type Section } from "./sections.ts";
+import "./messages.ts";
+
+export function BuilderPage() {
+  const found = useRead("quizzes.getQuizSections", { quizId: useQuiz().quizId });
+  return <Loaded of={found}>{(stored) => <Sections stored={stored} />}</Loaded>;
+}
+
+function Sections({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSections"> }) {
+  const text = useText();
+  const quiz = useQuiz();
+  const isLocked = !useIsOpen() || hasAttempts(quiz);
+  const set = useCommand("quizzes.setQuizSections");
+  const [error, setError] = useState<unknown>(null);
+  const [isAdding, setAdding] = useState(false);
+  const sections = stored.sections.length === 0 ? [blankSection] : stored.sections;
+
+  async function save(next: readonly Section[], version = stored.version) {
+    setError(null);
+    try {
+      return await set.run({ quizId: quiz.quizId, version, sections: inputOf(next) });
+    } catch (failure) {
+      // An open dialog holds back other people's changes, so trying again would fail too.
+      if (failure instanceof CallError && failure.code === "stale_version") await refresh();
+      throw failure;
+    }
+  }
+
+  const builder: Builder = {
+    sections,
+    isLocked,
+    save,
+    change(next, message) {
+      if (set.isPending) return;
+      save(next).then(({ version }) => {
+        if (message !== undefined) toast(message, () => void save(sections, version).catch(setError));
+      }, setError);
+    },
+  };
+  return (
+    <div className="stack-wide">
+      {error !== null && (
+        <InView>
+          <ErrorNotice error={error} />
+        </InView>
+      )}
+      {hasAttempts(quiz) && <Notice>{text("builder.locked")}</Notice>}
+      {quiz.itemCount > 0 &&
+        stored.problems.map((problem) => (
+          <Notice key={problem} tone="warm">
+            {problem}
+          </Notice>
+        ))}
+      {sections.map((section) => (
+        <BuilderSection key={section.sectionId} section={section} builder={builder} />
+      ))}
+      {!isLocked && quiz.itemCount > 0 && (
+        <div>
+          <Button look="quiet" icon="plus" onPress={() => setAdding(true)}>
+            {text("builder.addSection")}
+          </Button>
+        </div>
+      )}
+      {isAdding && (
+        <SectionDialog
+          section={null}
+          onSave={(added) => save([...sections, { ...added, slots: [] }])}
+          onClose={() => setAdding(false)}
+        />
+      )}
+    </div>
+  );
+}

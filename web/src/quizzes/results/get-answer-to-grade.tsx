@@ -1,0 +1,170 @@
+/** The grader: all answers to one question, one after the other. */
+import { useParams, useRouter, useSearch } from "@tanstack/react-router";
+import { useEffect, useState } from "react";
+import { AttachmentList } from "../../attachments/attachment-list.tsx";
+import { read } from "../../client.ts";
+import { useRead } from "../../data.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { ItemInput } from "../../items/inputs/item-input.tsx";
+import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { Markdown } from "../../materials/pages/markdown.tsx";
+import { imageUrlOf } from "../../materials/pages/markdown-image.tsx";
+import { IconButton } from "../../ui/button.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { Badge, PageHead } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { quizPath } from "../quiz/quiz-context.ts";
+import { gradeText } from "../quiz/quiz-facts.tsx";
+import { type Answer, GradeForm, GradeLine } from "./grade-answer.tsx";
+import "./messages.ts";
+
+export function GraderPage() {
+  const { courseId = "", quizId = "", itemId = "" } = useParams({ strict: false });
+  const { answer: answerId } = useSearch({ strict: false });
+  const text = useText();
+  const { history } = useRouter();
+  const [hidesNames, setHidesNames] = useState(false);
+  const quiz = useRead("quizzes.getQuiz", { quizId }).data;
+  const found = useRead("quizzes.getAnswerToGrade", { quizId, itemId, ...(answerId && { answerId }) });
+  const path = quizPath({ courseId, quizId });
+  const address = `${path}/grade/${itemId}?answer=`;
+  const { previousId, nextId } = found.data ?? {};
+
+  // "The first that needs a grade" changes as people grade, so the address must name the answer.
+  const firstId = answerId === undefined && !found.isFetching ? found.data?.answerId : undefined;
+  useEffect(() => {
+    if (firstId !== undefined) history.replace(address + firstId);
+  }, [firstId, history, address]);
+
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent) {
+      const id = event.altKey && { PageUp: previousId, PageDown: nextId }[event.key];
+      if (!id) return;
+      event.preventDefault();
+      history.replace(address + id);
+    }
+    addEventListener("keydown", onKeyDown);
+    return () => removeEventListener("keydown", onKeyDown);
+  }, [previousId, nextId, history, address]);
+
+  function goOn(graded: Answer) {
+    const id = graded.points === null ? graded.nextUngradedId : graded.nextId;
+    if (id !== null) return history.replace(address + id);
+    toast(text("grader.last"));
+    history.push(`${path}/grading`);
+  }
+
+  return (
+    <Loaded of={{ ...found, data: answerId === undefined ? undefined : found.data }} lines={6}>
+      {(answer) => (
+        <>
+          <PageHead
+            title={answer.title}
+            path={
+              <nav aria-label={text("path")}>
+                <ol className="crumbs">
+                  <li>
+                    <PlaceLink href={path}>{quiz?.title ?? "…"}</PlaceLink>
+                  </li>
+                  <li>
+                    <PlaceLink href={`${path}/grading`}>{text("quiz.tab.grading")}</PlaceLink>
+                  </li>
+                </ol>
+              </nav>
+            }
+            lead={
+              <p className="soft">
+                {answer.toGrade > 0
+                  ? text("quiz.toGrade", { count: answer.toGrade })
+                  : text("grader.allGraded")}
+              </p>
+            }
+            actions={
+              <>
+                <Checkbox isSelected={hidesNames} onChange={setHidesNames}>
+                  {text("grader.hideNames")}
+                </Checkbox>
+                <IconButton
+                  icon="back"
+                  label={text("grading.previous")}
+                  isDisabled={!previousId}
+                  onPress={() => history.replace(address + previousId)}
+                />
+                <span className="number">
+                  {text("grading.place", { at: answer.place, count: answer.count })}
+                </span>
+                <IconButton
+                  icon="next"
+                  label={text("grading.next")}
+                  isDisabled={!nextId}
+                  onPress={() => history.replace(address + nextId)}
+                />
+              </>
+            }
+          />
+          <div key={answer.answerId} className="split">
+            <Work
+              answer={answer}
+              name={hidesNames ? text("grader.answer", { number: answer.place }) : answer.studentName}
+            />
+            <div className="stack">
+              {answer.correction !== null && (
+                <Notice tone="warm" title={text(`regrade.is.${answer.correction}`)}>
+                  {text("grader.corrected")}
+                </Notice>
+              )}
+              <GradeForm answer={answer} onSaved={() => goOn(answer)} />
+              {answer.grades.length > 0 && (
+                <details className="grade-more">
+                  <summary>{text("grading.history")}</summary>
+                  <ol className="list">
+                    {answer.grades.map((grade) => (
+                      <li key={grade.version}>
+                        <GradeLine grade={grade} />
+                      </li>
+                    ))}
+                  </ol>
+                </details>
+              )}
+            </div>
+          </div>
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function Work({ answer, name }: { readonly answer: Answer; readonly name: string }) {
+  const text = useText();
+  const { item, response, images, points } = answer;
+  return (
+    <div className="stack">
+      <section className="card stack" aria-labelledby="graded-answer">
+        <div className="row row-apart">
+          <h2 id="graded-answer">{name}</h2>
+          <Badge tone={points === null ? "warm" : undefined}>
+            {points === null ? text("results.notGraded") : gradeText(points, answer.pointsMax)}
+          </Badge>
+        </div>
+        <ItemInput item={item} response={response} images={images} />
+        {response === null && <p className="faint">{text("grader.blank")}</p>}
+        <AttachmentList
+          items={answer.files}
+          keyOf={({ fileId }) => fileId}
+          linkOf={({ fileId }) => read("quizzes.getAnswerFile", { fileId })}
+        />
+      </section>
+      {(["solution", "graderNotes"] as const).map(
+        (part) =>
+          answer[part] !== "" && (
+            <div key={part} className="stack-tight">
+              <h3>{text(`grader.${part}`)}</h3>
+              <Markdown source={answer[part]} imageUrl={imageUrlOf(images)} />
+            </div>
+          ),
+      )}
+    </div>
+  );
+}
