@@ -148,6 +148,14 @@ export function command<Name extends CommandName>(
   return patiently(() => send(pathOf(name), init)) as Promise<CommandOutput<Name>>;
 }
 
+/** Sends a command once and without a key. For commands that are safe to repeat, from callers that retry themselves. */
+export function commandOnce<Name extends CommandName>(
+  name: Name,
+  input: CommandInput<Name>,
+): Promise<CommandOutput<Name>> {
+  return send(pathOf(name), post(input, null, "application/json")) as Promise<CommandOutput<Name>>;
+}
+
 /** The pieces of a streamed answer. It's retried until it starts. After that, losing the node is an error. */
 export async function* stream<Name extends StreamName>(
   name: Name,
@@ -164,13 +172,13 @@ export async function* stream<Name extends StreamName>(
   throw offline();
 }
 
-function post(input: unknown, key: string, accept: string): RequestInit {
+function post(input: unknown, key: string | null, accept: string): RequestInit {
   return {
     method: "POST",
     headers: {
       accept,
       "content-type": "application/json",
-      "idempotency-key": key,
+      ...(key === null ? {} : { "idempotency-key": key }),
       ...sessionHeaders,
     },
     body: JSON.stringify(input),

@@ -15,11 +15,19 @@ export const checkAnswer = operation({
   name: "quizzes.checkAnswer",
   summary: "Checks your saved answer, in a quiz that gives feedback right away.",
   kind: "command",
-  input: z.strictObject({ ...heldFields, position: positionField }),
+  input: z.strictObject({
+    ...heldFields,
+    position: positionField,
+    sequence: z
+      .int()
+      .optional()
+      .describe("Of the answer to check, so that a late request can't use a try on a newer one."),
+  }),
   output: AnswerResult,
   policy: ownsAttempt,
   refusals: {
     ...heldRefusals,
+    answer_outdated: "conflict",
     no_feedback_yet: "failed_precondition",
     nothing_to_check: "failed_precondition",
   },
@@ -33,6 +41,8 @@ export const checkAnswer = operation({
       throw new Refusal("no_feedback_yet", "This question is graded after you submit the quiz.");
     const response = responseOf(answer);
     if (response === null) throw new Refusal("nothing_to_check", "Answer the question first.");
+    if ((input.sequence ?? answer.sequence) !== answer.sequence)
+      throw new Refusal("answer_outdated", "The answer has changed. Check it again.", { kind: "conflict" });
     // After the last try, `saveAnswer` keeps the response as it is, so no more can be added.
     const earlier = triesOf(answer);
     const tries =

@@ -22,6 +22,7 @@ export const checkPreview = operation({
   name: "quizzes.checkPreview",
   summary: "Checks an answer in the preview of a quiz, and shows the correct one.",
   kind: "read",
+  returns: "blobs",
   input: previewQuiz.input.extend({ position: positionField, response: ItemResponse.optional() }),
   output: AnswerResult.pick({ score: true, solution: true }).extend({ images: z.array(ItemImage) }),
   policy: teachesQuiz,

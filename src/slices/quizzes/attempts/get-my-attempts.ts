@@ -27,7 +27,7 @@ export const getMyAttempts = operation({
   // A class that waits for an exam gets the button on time.
   recheckMs({ rules, now }) {
     const next = [rules.opensAt, rules.closesAt].find((at) => at !== null && at > now);
-    return next == null ? null : next - now;
+    return next == null ? null : Math.min(next - now, 3_600_000);
   },
   policy: takesQuiz,
   async handle({ found: { row: quiz }, actor, db, now }) {

@@ -14,6 +14,7 @@ export const previewQuiz = operation({
   name: "quizzes.previewQuiz",
   summary: "Shows the questions that a student could get.",
   kind: "read",
+  returns: "blobs",
   input: z.strictObject({
     quizId: quizIdField,
     seed: z.int().min(0).default(1).describe("The same number gives the same questions."),

@@ -86,6 +86,7 @@ export function checkedResult(
   const triesLeft =
     marking.feedback === "interactive" && scored.fraction !== 1 ? marking.triesMax - tries.length : 0;
   return {
+    response: last,
     score: scored,
     points: pointsOf(scoreAnswer({ ...answer, response: null }, content, marking).points_hundredths),
     triesUsed: tries.length,
@@ -127,6 +128,6 @@ export function imagesOf(
   return imagesFor(
     db,
     courseId,
-    questions.map(({ item, result }) => [item, result]),
+    questions.map(({ item, result }) => [item, { ...result, response: null }]),
   );
 }

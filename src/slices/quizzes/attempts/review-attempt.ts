@@ -1,9 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { ChosenLevel } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
-import { namesOf } from "#slices/identity/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
 import {
-  criteriaOf,
   type ItemContent,
   ItemImage,
   type ItemScore,
@@ -34,6 +34,7 @@ export const reviewAttempt = operation({
   name: "quizzes.reviewAttempt",
   summary: "Shows an attempt with its grade, answers and feedback, as far as the quiz allows.",
   kind: "read",
+  returns: "blobs",
   input: z.strictObject({ attemptId: attemptIdField }),
   output: AttemptSummary.extend({
     title: z.string(),
@@ -58,10 +59,11 @@ export const reviewAttempt = operation({
       graderId: answer.manual_hundredths === null ? null : answer.graded_by,
     }));
     const shown = review.answers ? all : [];
-    const nameOf = await namesOf(db, [
+    const people = await peopleByIds(db, [
       attempt.student_id,
       ...shown.flatMap(({ graderId }) => graderId ?? []),
     ]);
+    const nameOf = (id: string) => people.get(id)?.name ?? "";
     return {
       ...summaryOf(quiz, attempt, review.grade),
       title: quiz.title,
@@ -93,6 +95,7 @@ function resultOf(answer: QuizAnswersTable, content: ItemContent, { solutions }:
   const response = responseOf(answer);
   const scored = response && score(variant, response);
   return {
+    response,
     score: solutions || scored === null ? scored : withoutFeedback(scored),
     points: pointsOf(answer.points_hundredths),
     triesUsed: triesOf(answer).length,
@@ -105,15 +108,4 @@ function resultOf(answer: QuizAnswersTable, content: ItemContent, { solutions }:
 /** Feedback often names the correct answer. */
 function withoutFeedback({ fraction, parts }: ItemScore): ItemScore {
   return { fraction, feedback: "", parts: parts.map((part) => ({ ...part, feedback: "" })) };
-}
-
-function levelsOf(answer: QuizAnswersTable, content: ItemContent) {
-  const chosen = JSON.parse(answer.levels ?? "[]") as { criterionId: string; levelId: string }[];
-  return criteriaOf(content).flatMap(({ criterionId, title, levels }) => {
-    const levelId = chosen.find((each) => each.criterionId === criterionId)?.levelId;
-    const level = levels.find((each) => each.levelId === levelId);
-    return level === undefined
-      ? []
-      : [{ criterion: title, level: level.title, description: level.description }];
-  });
 }

@@ -49,6 +49,7 @@ export const AnswerFile = z
 
 export const AnswerResult = z
   .object({
+    response: ItemResponse.nullable().describe("The answer that was scored."),
     score: ItemScore.nullable().describe("By the key. Null if nothing was answered."),
     points: z.number().nullable().describe("Null until a person has graded it."),
     triesUsed: z.int(),

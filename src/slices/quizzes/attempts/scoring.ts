@@ -1,18 +1,12 @@
 /** What answers and attempts are worth. Submitting, checking, grading by hand and regrading all ask here. */
 import { present } from "#base/assert.ts";
+import { stakes } from "#base/certainty.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { type ItemContent, type ItemResponse, isBlank, score, variantOf } from "#slices/items/api.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { answersOf, contentsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
 import type { Marking } from "./schema.ts";
-
-/** Gardner-Medwin, "Confidence assessment in the teaching of basic science" (1995), scaled so that the best is 1. */
-const stakes = {
-  1: { correct: 1 / 3, wrong: 0 },
-  2: { correct: 2 / 3, wrong: -2 / 3 },
-  3: { correct: 1, wrong: -2 },
-} as const;
 
 type Given = Pick<QuizAnswersTable, "seed" | "response" | "tries" | "certainty" | "points_max_hundredths">;
 type AnswerScore = Pick<QuizAnswersTable, "fraction" | "points_hundredths">;

@@ -22,7 +22,7 @@ export function Choices(props: ControlProps) {
   return (
     <fieldset ref={group} className="bare stack-tight" aria-labelledby={questionId}>
       {answer && (
-        <div className="row-apart">
+        <div className="row row-apart">
           <p className="field-hint">{text(isMany ? "input.chooseAll" : "input.chooseOne")}</p>
           {!isMany && response.optionIds.length > 0 && (
             <Button look="link" onPress={clear}>

@@ -1,0 +1,148 @@
+/** A student's attempts on the page of a quiz, and the button that starts or continues one. */
+import { Link, useNavigate } from "@tanstack/react-router";
+import { useState } from "react";
+import type { ReadOutput } from "../../contract.ts";
+import { useCommand, useRead } from "../../data.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { pointsText } from "../../grades/numbers.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { DateTime, dateTimeText } from "../../ui/pieces.tsx";
+import { text, useText } from "../../ui/text.ts";
+import { timeLimitText } from "../accommodations/rules-text.ts";
+import { tab } from "./this-tab.ts";
+
+type Mine = ReadOutput<"quizzes.getMyAttempts">;
+type Place = Readonly<Record<"courseId" | "quizId", string>>;
+
+const takePath = "/courses/$courseId/quizzes/$quizId/take/$attemptId";
+const reviewPath = "/courses/$courseId/quizzes/$quizId/attempts/$attemptId";
+
+export function MyAttempts(place: Place) {
+  const mine = useRead("quizzes.getMyAttempts", { quizId: place.quizId });
+  return (
+    <Loaded of={mine} lines={1}>
+      {(data) => <Attempts place={place} mine={data} />}
+    </Loaded>
+  );
+}
+
+function Attempts({ place, mine }: { readonly place: Place; readonly mine: Mine }) {
+  const text = useText();
+  const [isStarting, setStarting] = useState(false);
+  const { attempts, obstacle } = mine;
+  const open = attempts.find(({ submittedAt }) => submittedAt === null);
+  return (
+    <div className="stack">
+      <div>
+        {open && (
+          <Link
+            to={takePath}
+            params={{ ...place, attemptId: open.attemptId }}
+            className="button"
+            data-look="primary"
+          >
+            {text("take.continue")}
+          </Link>
+        )}
+        {!open && obstacle !== null && <p className="soft">{text(`take.${obstacle}`)}</p>}
+        {!open && obstacle === null && (
+          <Button look="primary" onPress={() => setStarting(true)}>
+            {text(attempts.length === 0 ? "take.start" : "take.startAgain")}
+          </Button>
+        )}
+      </div>
+      {attempts.length > 0 && (
+        <ul className="list" aria-label={text("take.attempts")}>
+          {attempts.map((attempt) => (
+            <li key={attempt.attemptId}>
+              <div className="grow">
+                <Link
+                  className="item-title"
+                  to={attempt.submittedAt === null ? takePath : reviewPath}
+                  params={{ ...place, attemptId: attempt.attemptId }}
+                >
+                  {text("take.attempt", { number: attempt.number })}
+                </Link>
+                <p className="faint">
+                  <DateTime at={attempt.submittedAt ?? attempt.startedAt} />
+                </p>
+              </div>
+              <span className="number">{outcomeText(attempt)}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+      {isStarting && <StartDialog place={place} mine={mine} onClose={() => setStarting(false)} />}
+    </div>
+  );
+}
+
+function StartDialog({
+  place,
+  mine: { rules, needsPassword },
+  onClose,
+}: {
+  readonly place: Place;
+  readonly mine: Mine;
+  readonly onClose: () => void;
+}) {
+  const text = useText();
+  const navigate = useNavigate();
+  const start = useCommand("quizzes.startAttempt");
+  async function submit({ password = "" }, key: string) {
+    const { attemptId } = await start.run({ quizId: place.quizId, tab, password }, key);
+    await navigate({ to: takePath, params: { ...place, attemptId } });
+  }
+  return (
+    <Dialog title={text("take.startTitle")} isOpen onClose={onClose}>
+      <Form draft={null} onSubmit={submit}>
+        {({ isPending }) => (
+          <>
+            <p className="notice-title">{timeLimitText(rules)}</p>
+            <p>
+              {text("take.startSaved")} {rules.timeLimitMinutes !== null && text("take.startTimed")}
+            </p>
+            {rules.closesAt !== null && rules.timeLimitMinutes !== null && (
+              <p>{text("take.startCloses", { date: dateTimeText(rules.closesAt) })}</p>
+            )}
+            {needsPassword && <PasswordField />}
+            <div className="dialog-actions">
+              <Button onPress={onClose}>{text("cancel")}</Button>
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("take.start")}
+              </Button>
+            </div>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
+
+/** A one-time code for the browser, so that it doesn't fill in or replace the account's password. */
+export function PasswordField() {
+  return (
+    <TextField
+      name="password"
+      type="password"
+      label={text("take.password")}
+      autoComplete="one-time-code"
+      isRequired
+    />
+  );
+}
+
+/** An attempt's points, or why there are none. */
+export function outcomeText({
+  submittedAt,
+  showsGrade,
+  points,
+  pointsMax,
+}: Mine["attempts"][number]): string {
+  if (submittedAt === null) return text("take.inProgress");
+  if (points === null) return text(showsGrade ? "take.ungraded" : "take.gradeHidden");
+  return text("take.pointsOf", { points: pointsText(points), count: pointsMax });
+}

@@ -1,0 +1,124 @@
+/** What the pages for taking, reviewing and previewing a quiz share. */
+import { Link } from "@tanstack/react-router";
+import type { ReactNode } from "react";
+import type { ReadOutput } from "../../contract.ts";
+import { pointsText } from "../../grades/numbers.ts";
+import { Verdict } from "../../items/inputs/control.tsx";
+import { ItemInput } from "../../items/inputs/item-input.tsx";
+import type { ItemImage } from "../../items/item-types.ts";
+import { Markdown } from "../../materials/pages/markdown.tsx";
+import { imageUrlOf } from "../../materials/pages/markdown-image.tsx";
+import { useText } from "../../ui/text.ts";
+import type { AnsweredQuestion } from "./answer-queue.ts";
+import "./attempts.css";
+import "./messages.ts";
+
+export type Question = ReadOutput<"quizzes.previewQuiz">["questions"][number];
+
+export function BackToQuiz({ courseId, quizId }: Readonly<Record<"courseId" | "quizId", string>>) {
+  const text = useText();
+  return (
+    <p className="crumbs">
+      <Link
+        to="/courses/$courseId/quizzes/$quizId"
+        params={{ courseId, quizId }}
+        activeOptions={{ exact: true }}
+      >
+        {text("take.back")}
+      </Link>
+    </p>
+  );
+}
+
+/** The id of a question's card. */
+export const anchorOf = (position: number): string => `question-${position + 1}`;
+
+interface QuestionCardProps {
+  readonly question: Question;
+  readonly points?: number | null | undefined;
+  readonly corner?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** A question's frame, after the heading of the section that starts with it. */
+export function QuestionCard({
+  question: { position, section, pointsMax: count },
+  points,
+  corner,
+  children,
+}: QuestionCardProps) {
+  const text = useText();
+  const title = text("take.question", { number: position + 1 });
+  return (
+    <>
+      {section?.title ? <h2 dir="auto">{section.title}</h2> : null}
+      {section?.instructions ? <Markdown source={section.instructions} /> : null}
+      <section id={anchorOf(position)} className="card stack take-card" aria-label={title} tabIndex={-1}>
+        <header>
+          <h2>{title}</h2>
+          <span className="faint grow">
+            {points == null
+              ? text("take.points", { count })
+              : text("take.pointsOf", { points: pointsText(points), count })}
+          </span>
+          {corner}
+        </header>
+        {children}
+      </section>
+    </>
+  );
+}
+
+interface FeedbackProps {
+  readonly question: Question;
+  readonly result: Partial<NonNullable<AnsweredQuestion["result"]>>;
+  readonly images: readonly ItemImage[];
+}
+
+/** As much of the verdict, the hint and the solution as the server has sent. */
+export function Feedback({
+  question: { item, isGradedByHand },
+  result: { score, hint, solution },
+  images,
+}: FeedbackProps) {
+  const text = useText();
+  const prose = (source = "") => source !== "" && <Markdown source={source} imageUrl={imageUrlOf(images)} />;
+  const titled = (title: string, body: ReactNode) =>
+    body && (
+      <div className="stack-tight">
+        <h3 className="field-label">{title}</h3>
+        {body}
+      </div>
+    );
+  return (
+    <div className="stack take-feedback">
+      {score?.fraction != null && (
+        <p>
+          <Verdict fraction={score.fraction} />
+        </p>
+      )}
+      {prose(score?.feedback)}
+      {titled(text("take.hint"), prose(hint))}
+      {isGradedByHand && titled(text("take.modelAnswer"), prose(solution?.response.text))}
+      {solution &&
+        !isGradedByHand &&
+        score?.fraction !== 1 &&
+        titled(
+          text("take.solution"),
+          <ItemInput
+            item={onlyChosen(item, solution.response.optionIds)}
+            images={images}
+            response={solution.response}
+            regions={solution.regions}
+            hidesQuestion
+          />,
+        )}
+      {prose(solution?.feedback)}
+    </div>
+  );
+}
+
+/** The wrong options are right above, so the solution doesn't repeat them. */
+function onlyChosen(item: Question["item"], ids: readonly string[]): Question["item"] {
+  return ids.length === 0 ? item : { ...item, options: item.options.filter(({ id }) => ids.includes(id)) };
+}

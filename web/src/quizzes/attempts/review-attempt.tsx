@@ -1,0 +1,129 @@
+/** The receipt for an attempt, with as much of its grade, answers and feedback as the quiz shows. */
+import { useParams } from "@tanstack/react-router";
+import { useEffect } from "react";
+import { RubricResult } from "../../assignments/rubrics/rubric-result.tsx";
+import type { ReadOutput } from "../../contract.ts";
+import { useRead } from "../../data.ts";
+import { forgetDraft } from "../../drafts.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { ItemInput } from "../../items/inputs/item-input.tsx";
+import { Markdown } from "../../materials/pages/markdown.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { AnswerFileList } from "./answer-files.tsx";
+import { outcomeText } from "./my-attempts.tsx";
+import { BackToQuiz, Feedback, QuestionCard } from "./pieces.tsx";
+import { draftNameOf } from "./this-tab.ts";
+
+type Review = ReadOutput<"quizzes.reviewAttempt">;
+
+export function ReviewPage() {
+  const params = useParams({ from: "/frame/column/courses/$courseId/quizzes/$quizId/attempts/$attemptId" });
+  const { attemptId } = params;
+  const text = useText();
+  const found = useRead("quizzes.reviewAttempt", { attemptId });
+  const isSubmitted = found.data?.submittedAt != null;
+  useEffect(() => {
+    if (isSubmitted) forgetDraft(draftNameOf(attemptId));
+  }, [isSubmitted, attemptId]);
+  return (
+    <Loaded of={found}>
+      {(review) => (
+        <>
+          <PageHead
+            title={review.title}
+            path={<BackToQuiz {...params} />}
+            lead={
+              <p className="soft">
+                {review.studentName} · {text("take.attempt", { number: review.number })}
+              </p>
+            }
+          />
+          <div className="stack take-column">
+            <Receipt review={review} />
+            {review.questions.map((question) => (
+              <ReviewedQuestion key={question.position} review={review} question={question} />
+            ))}
+          </div>
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function Receipt({ review }: { readonly review: Review }) {
+  const text = useText();
+  return (
+    <section className="card stack">
+      <h2 aria-live="polite">{outcomeText(review)}</h2>
+      <dl className="facts">
+        <dt>{text("take.questions")}</dt>
+        <dd>{text("take.progress", { answered: review.answeredCount, total: review.questionCount })}</dd>
+        <dt>{text("take.started")}</dt>
+        <dd>
+          <DateTime at={review.startedAt} />
+        </dd>
+        {review.submittedAt !== null && (
+          <>
+            <dt>{text("take.submitted")}</dt>
+            <dd>
+              <DateTime at={review.submittedAt} /> {review.ranOutOfTime && `(${text("take.automatically")})`}
+            </dd>
+            <dt>{text("take.receipt")}</dt>
+            <dd className="mono">{review.attemptId}</dd>
+          </>
+        )}
+      </dl>
+      {!review.showsSolutions && (
+        <p className="soft">
+          {text(review.questions.length === 0 ? "take.answersHidden" : "take.solutionsHidden")}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function ReviewedQuestion({
+  review: { images, marking },
+  question,
+}: {
+  readonly review: Review;
+  readonly question: Review["questions"][number];
+}) {
+  const { response, result, correction, levels, comment, gradedBy: name, proposedBy: proposer } = question;
+  const text = useText();
+  // The key's verdict would contradict a person who overruled it.
+  const score = name === null ? (result?.score ?? null) : null;
+  const corner = (
+    <>
+      {response === null && <Badge>{text("take.unanswered")}</Badge>}
+      {response !== null && marking.asksCertainty && !question.isGradedByHand && (
+        <Badge>{text(`take.certainty.${(question.certainty ?? 1) as 1 | 2 | 3}`)}</Badge>
+      )}
+      {result !== null && result.triesUsed > 1 && (
+        <Badge>{text("take.bestTry", { count: result.triesUsed })}</Badge>
+      )}
+      {result?.points === null && <Badge tone="warm">{text("take.ungraded")}</Badge>}
+    </>
+  );
+  return (
+    <QuestionCard question={question} points={result?.points} corner={corner}>
+      {correction !== null && <Notice title={text(`take.correction.${correction}`)} />}
+      <ItemInput item={question.item} images={images} response={response} score={score} />
+      <AnswerFileList files={question.files} response={response} />
+      {name !== null && (
+        <div className="stack-tight take-feedback">
+          {levels.length > 0 && <RubricResult levels={levels} />}
+          {comment !== "" && <Markdown source={comment} />}
+          <p className="faint">
+            {proposer === null
+              ? text("take.gradedBy", { name })
+              : text("take.proposedBy", { proposer, name })}
+          </p>
+        </div>
+      )}
+      {result !== null && <Feedback question={question} result={{ ...result, score }} images={images} />}
+    </QuestionCard>
+  );
+}
