@@ -1,0 +1,256 @@
+/** What must hold while students take a quiz, on both databases. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { z } from "zod";
+import type { JsonObject } from "#base/json.ts";
+import { attemptedWork } from "#slices/courses/api.ts";
+import type { BuiltCourse } from "../../courses/fixtures.ts";
+import { eachCourse } from "../../courses/testing.ts";
+import { itemsSlice } from "../../items/slice.ts";
+import { buildAttempt, buildItem, buildQuiz } from "../fixtures.ts";
+import { quizzesSlice } from "../slice.ts";
+import { distinctChoices } from "./draw.ts";
+import type { getAttempt } from "./get-attempt.ts";
+import type { reviewAttempt } from "./review-attempt.ts";
+import type { AnswerResult } from "./schema.ts";
+
+const planet = {
+  type: "short_text",
+  text: "Which planet is red?",
+  answers: [{ text: "Mars" }],
+  hints: ["It's our neighbor."],
+  feedback: "Mars is rusty.",
+  feedbackIfWrong: "No, it's Mars.",
+};
+
+/** The student's open attempt at a new quiz with one question for 3 points. */
+async function sit(built: BuiltCourse, settings: JsonObject = {}, content: JsonObject = planet) {
+  const { test: kernel, people } = built;
+  const { token } = people.student;
+  const { itemId } = await buildItem(built, content);
+  const quizId = await buildQuiz(built, [{ itemId, points: 3 }], settings);
+  const { attemptId } = await kernel.must<{ attemptId: string }>(token, "quizzes.startAttempt", {
+    quizId,
+    password: settings.password ?? "",
+  });
+  const must = <Output>(name: string, input: JsonObject = {}) =>
+    kernel.must<Output>(token, `quizzes.${name}`, { attemptId, ...input });
+  const outcome = (name: string, input: JsonObject = {}, as = token) =>
+    outcomeOf(built, as, name, { attemptId, ...input });
+  return {
+    itemId,
+    quizId,
+    attemptId,
+    must,
+    outcome,
+    save: (sequence: number, text: string, more: JsonObject = {}, as = token) =>
+      outcome("saveAnswer", { position: 0, sequence, response: { text }, ...more }, as),
+    check: () => must<AnswerResult>("checkAnswer", { position: 0 }),
+    paper: () => must<z.output<typeof getAttempt.output>>("getAttempt"),
+    review: () => must<z.output<typeof reviewAttempt.output>>("reviewAttempt"),
+  };
+}
+
+async function outcomeOf(built: BuiltCourse, token: string, name: string, input: JsonObject) {
+  const result = await built.test.call(token, `quizzes.${name}`, input);
+  return "failure" in result ? result.failure.code : "done";
+}
+
+test("a wide draw leaves a narrow one the only item that it can have", () => {
+  const choose = (...lists: string[]) =>
+    distinctChoices(lists.map((list) => [...list].map((itemId) => ({ itemId }))))
+      .map(({ itemId }) => itemId)
+      .join("");
+  assert.equal(choose("abc", "ab", "a"), "cba");
+  assert.equal(choose("ab", "ab", "ab"), "ab");
+});
+
+eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
+  const teach = (name: string, input: JsonObject) =>
+    built().test.must(built().people.instructor.token, name, input);
+  const start = (quizId: string, more: JsonObject = {}) =>
+    outcomeOf(built(), built().people.student.token, "startAttempt", { quizId, ...more });
+
+  test("repeated, late and foreign answers change nothing, and neither does editing the item", async () => {
+    const { save, outcome, review, quizId, itemId } = await sit(built());
+    assert.equal(await save(2, "Mars"), "done");
+    assert.equal(await save(2, "Mars"), "done");
+    assert.equal(await save(2, "Venus"), "answer_outdated");
+    assert.equal(await save(1, "Venus"), "answer_outdated");
+    assert.equal(await save(3, "Venus", { position: 1 }), "not_found");
+    assert.equal(await save(3, "", { response: { optionIds: ["of-another-item"] } }), "invalid_input");
+    assert.equal(await save(3, "Venus", {}, built().people.classmate.token), "not_found");
+    assert.equal(await save(3, "Venus", {}, built().people.admin.token), "forbidden");
+    await teach("items.updateItem", {
+      itemId,
+      version: 1,
+      content: { ...planet, answers: [{ text: "Ares" }] },
+    });
+    assert.deepEqual(await Promise.all([outcome("submitAttempt"), outcome("submitAttempt")]), [
+      "done",
+      "done",
+    ]);
+    assert.equal(await save(3, "Venus"), "attempt_submitted");
+    assert.equal((await review()).points, 3);
+    assert.equal(await start(quizId), "no_attempts_left");
+    const events = await built().test.events();
+    assert.equal(
+      events.filter(({ type, data }) => type === "attempt.submitted" && data.quizId === quizId).length,
+      1,
+    );
+  });
+
+  test("tabs that start together share one attempt, and draws prefer unseen items", async () => {
+    const {
+      test: kernel,
+      people: { student },
+    } = built();
+    const items = [];
+    for (const text of "ABCDEFG")
+      items.push(await buildItem(built(), { ...planet, text }, { tags: ["drawn"] }));
+    const slots = [{ draw: { pool: { tags: ["drawn"] }, count: 3 } }, { itemId: items[0]?.itemId ?? "" }];
+    const quizId = await buildQuiz(built(), slots, { attemptsMax: null });
+    const asked = [];
+    for (const _ of [1, 2]) {
+      const ids = await Promise.all([1, 2, 3].map(() => buildAttempt(built(), quizId, { isOpen: true })));
+      assert.equal(new Set(ids).size, 1);
+      const input = { attemptId: ids[0] ?? "" };
+      const { questions } = await kernel.must<z.output<typeof getAttempt.output>>(
+        student.token,
+        "quizzes.getAttempt",
+        input,
+      );
+      asked.push(...questions.map(({ item }) => item.text));
+      await kernel.must(student.token, "quizzes.submitAttempt", input);
+    }
+    assert.equal(asked.sort().join(""), "AABCDEFG");
+  });
+
+  test("another device needs the password and ends the first one's turn; guessing is limited", async () => {
+    const { save, outcome, quizId } = await sit(built(), { password: "otter" });
+    const phone = JSON.stringify({ ...built().people.student.actor, sessionId: "phone" });
+    assert.equal(await save(1, "Venus", { tab: "second" }), "attempt_elsewhere");
+    assert.equal(await outcomeOf(built(), phone, "startAttempt", { quizId }), "done");
+    assert.equal(await outcome("getAttempt", {}, phone), "attempt_elsewhere");
+    assert.equal(await outcome("resumeAttempt", {}, phone), "wrong_quiz_password");
+    assert.equal(await outcome("resumeAttempt", { password: "otter" }, phone), "done");
+    assert.equal(await save(1, "Mars", {}, phone), "done");
+    assert.equal(await save(9, "Venus"), "attempt_elsewhere");
+    assert.equal(await outcome("submitAttempt"), "attempt_elsewhere");
+    const guesses = await Promise.all(
+      Array.from({ length: 12 }, () => outcome("resumeAttempt", { password: "seal" })),
+    );
+    assert.equal(guesses.filter((code) => code === "wrong_quiz_password").length, 10);
+    assert.equal(await outcome("resumeAttempt", { password: "otter" }), "rate_limited");
+    const classmate = (password: string) =>
+      outcomeOf(built(), built().people.classmate.token, "startAttempt", { quizId, password });
+    assert.deepEqual([await classmate(""), await classmate("otter")], ["wrong_quiz_password", "done"]);
+  });
+
+  test("time given during an attempt counts, and at the deadline it's submitted with no one online", async () => {
+    const {
+      test: { clock, kernel },
+      people: { student },
+      course: { courseId },
+    } = built();
+    const { save, review, quizId } = await sit(built(), { timeLimitMinutes: 1 });
+    const endsAt = clock.now() + 120_000;
+    const limitsTutor = async () => {
+      const [work] = attemptedWork.of([quizzesSlice]);
+      const { value } = await kernel.store.read(async (database) =>
+        work?.open({ database, actor: student.actor, now: clock.now() }, courseId),
+      );
+      return value?.some(({ id }) => id === quizId);
+    };
+    await teach("quizzes.setAccommodation", { courseId, quizId, studentId: student.id, timeFactor: 2 });
+    clock.advance(119_999);
+    await kernel.settle();
+    assert.equal(await save(1, "Mars"), "done");
+    assert.equal(await limitsTutor(), true);
+    clock.advance(1);
+    assert.equal(await save(2, "Venus"), "attempt_time_up");
+    assert.equal(await save(1, "Mars"), "done");
+    assert.equal(await limitsTutor(), false);
+    clock.advance(2_000);
+    await kernel.settle();
+    assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });
+  });
+
+  test("no key or score appears before the rules allow it", async () => {
+    const { save, outcome, paper, review, quizId } = await sit(built(), {
+      attemptsMax: 2,
+      reviewGrade: "on_release",
+    });
+    await save(1, "Venus");
+    assert.equal(await outcome("checkAnswer", { position: 0 }), "no_feedback_yet");
+    assert.doesNotMatch(JSON.stringify([await paper(), await review()]), /Mars|neighbor|seed|fraction/);
+    await outcome("submitAttempt");
+    const hidden = await review();
+    assert.deepEqual([hidden.points, hidden.questions, hidden.answeredCount], [null, [], 1]);
+    await teach("quizzes.updateQuiz", { quizId, version: 1, reviewGrade: "after_submit" });
+    assert.equal((await review()).questions[0]?.result?.points, 0);
+    assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
+    await teach("quizzes.updateQuiz", { quizId, version: 2, reviewSolutions: "after_submit" });
+    assert.equal((await review()).questions[0]?.result?.solution?.response.text, "Mars");
+    await start(quizId);
+    assert.deepEqual((await review()).questions, []);
+  });
+
+  test("each try costs once, and saving alone reveals nothing", async () => {
+    const { save, check, paper, outcome, review } = await sit(built(), {
+      feedback: "interactive",
+      tryPenaltyPercent: 25,
+    });
+    await save(1, "Venus");
+    const wrong = await check();
+    assert.partialDeepStrictEqual(wrong, { triesLeft: 2, hint: planet.hints[0], points: 0, solution: null });
+    assert.deepEqual(await check(), wrong);
+    await save(2, "Mars");
+    assert.deepEqual((await paper()).questions[0]?.result, wrong);
+    assert.equal(await outcome("checkAnswer", { position: 0, sequence: 1 }), "answer_outdated");
+    assert.partialDeepStrictEqual(await check(), { triesLeft: 0, points: 2.25 });
+    await outcome("submitAttempt");
+    assert.equal((await review()).points, 2.25);
+  });
+
+  test("certainty raises the stakes, and can't be withdrawn after the check", async () => {
+    for (const [text, certainty, points] of [
+      ["Mars", 2, 2],
+      ["Venus", 3, -6],
+    ] as const) {
+      const { save, check, outcome, review } = await sit(built(), {
+        feedback: "immediate",
+        asksCertainty: true,
+      });
+      await save(1, text, { certainty });
+      assert.equal((await check()).points, points);
+      assert.equal(await save(2, text, { certainty: 1 }), "answer_checked");
+      assert.equal(await save(2, "Earth", { certainty }), "answer_checked");
+      await outcome("submitAttempt");
+      assert.equal((await review()).points, Math.max(0, points));
+    }
+  });
+
+  test("only files that were uploaded for the question count, and a person grades them", async () => {
+    const { save, must, outcome, paper, review } = await sit(
+      built(),
+      {},
+      { type: "file_upload", text: "Your log", extensions: ["txt"] },
+    );
+    const upload = async (name: string) => ({
+      position: 0,
+      uploadId: await built().test.upload(`person:${built().people.student.id}`, name, Buffer.from(name)),
+    });
+    assert.equal(await outcome("addAnswerFile", await upload("log.md")), "unsupported_type");
+    await must("addAnswerFile", await upload("lost.txt"));
+    const { fileId } = await must<{ fileId: string }>("addAnswerFile", await upload("log.txt"));
+    assert.equal(await save(1, "", { response: { fileIds: ["someone-elses"] } }), "invalid_input");
+    assert.equal(await save(1, "", { response: { fileIds: [fileId] } }), "done");
+    assert.deepEqual(
+      (await paper()).questions[0]?.files.map(({ file }) => file.fileName),
+      ["log.txt"],
+    );
+    await outcome("submitAttempt");
+    assert.partialDeepStrictEqual(await review(), { showsGrade: true, points: null });
+  });
+});
