@@ -123,7 +123,9 @@ export function readAnswer<Name extends ReadName>(
 ): Promise<{ readonly output: ReadOutput<Name>; readonly digest: string | null }> {
   const query = new URLSearchParams();
   for (const [field, value] of Object.entries(input))
-    for (const each of [value].flat()) if (each !== undefined) query.append(field, String(each));
+    for (const each of [value].flat())
+      if (each !== undefined)
+        query.append(field, typeof each === "object" ? JSON.stringify(each) : String(each));
   const path = query.size === 0 ? pathOf(name) : `${pathOf(name)}?${query}`;
   const init = {
     headers: { accept: "application/json", ...sessionHeaders, ...announced },

@@ -3,11 +3,9 @@
  * turns in the two looks. `npm run prove -- pages` checks each in both.
  */
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
-import { fileURLToPath } from "node:url";
-import type { AxeResults } from "axe-core";
 import type { Browser, Page } from "playwright-core";
+import { findings } from "./axe.ts";
 import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo, pagesOf } from "./demo.ts";
 import { visitSettled } from "./settled.ts";
@@ -21,10 +19,8 @@ const concurrency = 3;
 
 let browser: Browser;
 let demo: Demo;
-let axe: string;
 
 before(async () => {
-  axe = await readFile(fileURLToPath(import.meta.resolve("axe-core/axe.min.js")), "utf8");
   browser = await launchBrowser();
   demo = await openDemo(browser);
 });
@@ -63,19 +59,4 @@ async function lookAt(page: Page, path: string): Promise<void> {
   assert.equal(scrolls, false, "the page does not scroll sideways");
   assert.deepEqual(troubles, []);
   page.off("pageerror", onTrouble);
-}
-
-/** What axe finds, as `rule: element`; run through the debugger, which the page's own policy on scripts allows. */
-async function findings(page: Page): Promise<string[]> {
-  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe);
-  const results = await page.evaluate(() =>
-    (globalThis as unknown as { axe: { run(options: object): Promise<AxeResults> } }).axe.run({
-      runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
-      // What passes is not written down.
-      resultTypes: ["violations"],
-    }),
-  );
-  return results.violations.flatMap(({ id, nodes }) =>
-    nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`),
-  );
 }

@@ -1,5 +1,5 @@
 /** A school with one course on three real nodes. Its people are signed in from the start, which saves hashing passwords. */
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -28,6 +28,8 @@ export interface QuizSchool {
   readonly students: readonly BuiltPerson[];
   /** Calls as this person, on any node that answers. */
   as(person: BuiltPerson): Ask;
+  /** Uploads a file of the demo course as the instructor. Returns the upload's id. */
+  upload(fileName: string): Promise<string>;
   leader(): Promise<ChildNode>;
   /** Ends a node without warning. */
   kill(node: ChildNode): Promise<void>;
@@ -68,6 +70,7 @@ export async function withQuizSchool(
       instructor,
       students,
       as,
+      upload: (fileName) => upload(urls[0], instructor, fileName),
       leader: () =>
         until("there is a leader", async () => {
           const { leader } = await teach("cluster.getLeader", {});
@@ -114,6 +117,23 @@ async function buildPeople(data: string, count: number) {
   } finally {
     await node.close();
   }
+}
+
+async function upload(url: string, { token }: BuiltPerson, fileName: string): Promise<string> {
+  const body = await readFile(join(import.meta.dirname, "../../../src/app/demo/content/sky", fileName));
+  const response = await fetch(`${url}/api/v1/uploads`, {
+    method: "POST",
+    body,
+    headers: {
+      authorization: `Bearer ${token}`,
+      "content-type": "application/offset+octet-stream",
+      "tus-resumable": "1.0.0",
+      "upload-length": String(body.length),
+      "upload-metadata": `filename ${btoa(fileName)}`,
+    },
+  });
+  assert(response.ok, await response.text());
+  return response.headers.get("location")?.split("/").at(-1) ?? "";
 }
 
 /** Asks until there is an answer, for up to two minutes. */

@@ -1,4 +1,5 @@
 /** The addresses of the pages in this folder. */
+import { attemptRoutes } from "./attempts/routes.ts";
 import { quizRoutes } from "./quiz/routes.ts";
 
-export const quizzesRoutes = [...quizRoutes] as const;
+export const quizzesRoutes = [...quizRoutes, ...attemptRoutes] as const;

@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { ChosenLevel } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
-import { peopleByIds } from "#slices/identity/api.ts";
+import { namesOf } from "#slices/identity/api.ts";
 import {
   type ItemContent,
   ItemImage,
@@ -21,11 +21,10 @@ import { answeredQuestions, imagesOf, pointsOf, summaryOf } from "./questions.ts
 import { AnsweredQuestion, type AnswerResult, AttemptSummary, attemptIdField, Marking } from "./schema.ts";
 
 const ReviewedQuestion = AnsweredQuestion.extend({
+  answerId: z.string(),
   correction: Correction.nullable(),
   comment: z.string(),
-  levels: z
-    .array(z.object({ criterion: z.string(), level: z.string(), description: z.string() }))
-    .describe("What the grader chose in the rubric."),
+  levels: z.array(ChosenLevel).describe("What the grader chose in the rubric."),
   gradedBy: z.string().nullable().describe("The name of the person who decided. Null if the key did."),
 }).meta({ id: "ReviewedQuestion" });
 
@@ -53,17 +52,17 @@ export const reviewAttempt = operation({
     const corrections = correctionsOf(quiz);
     const all = await answeredQuestions(db, found, (answer, content) => ({
       result: attempt.submitted_at === null ? null : resultOf(answer, content, review),
+      answerId: answer.id,
       correction: corrections.get(answer.item_id) ?? null,
       comment: answer.comment,
-      levels: levelsOf(answer, content),
+      levels: JSON.parse(answer.levels ?? "[]") as ChosenLevel[],
       graderId: answer.manual_hundredths === null ? null : answer.graded_by,
     }));
     const shown = review.answers ? all : [];
-    const people = await peopleByIds(db, [
+    const nameOf = await namesOf(db, [
       attempt.student_id,
       ...shown.flatMap(({ graderId }) => graderId ?? []),
     ]);
-    const nameOf = (id: string) => people.get(id)?.name ?? "";
     return {
       ...summaryOf(quiz, attempt, review.grade),
       title: quiz.title,

@@ -91,7 +91,7 @@ function ReviewedQuestion({
   readonly review: Review;
   readonly question: Review["questions"][number];
 }) {
-  const { response, result, correction, levels, comment, gradedBy: name, proposedBy: proposer } = question;
+  const { response, result, correction, levels, comment, gradedBy: name } = question;
   const text = useText();
   // The key's verdict would contradict a person who overruled it.
   const score = name === null ? (result?.score ?? null) : null;
@@ -116,11 +116,7 @@ function ReviewedQuestion({
         <div className="stack-tight take-feedback">
           {levels.length > 0 && <RubricResult levels={levels} />}
           {comment !== "" && <Markdown source={comment} />}
-          <p className="faint">
-            {proposer === null
-              ? text("take.gradedBy", { name })
-              : text("take.proposedBy", { proposer, name })}
-          </p>
+          <p className="faint">{text("take.gradedBy", { name })}</p>
         </div>
       )}
       {result !== null && <Feedback question={question} result={{ ...result, score }} images={images} />}

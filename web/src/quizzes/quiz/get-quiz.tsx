@@ -12,6 +12,7 @@ import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
+import { MyAttempts } from "../attempts/my-attempts.tsx";
 import { QuizActions } from "./quiz-actions.tsx";
 import { type Quiz, QuizContext, quizPath } from "./quiz-context.ts";
 import { factsText, QuizBadges } from "./quiz-facts.tsx";
@@ -111,6 +112,7 @@ function ForStudent({ quiz }: { readonly quiz: Quiz }) {
         </dl>
         {rules.hasOwnDates && <p className="faint">{text("quiz.ownDates")}</p>}
       </div>
+      {quiz.isPublished && <MyAttempts courseId={courseId} quizId={quizId} />}
       <WorkMode courseId={courseId} workId={quizId} />
     </>
   );
