@@ -15,6 +15,7 @@ import { modelsSlice } from "#slices/models/slice.ts";
 import { noticesSlice } from "#slices/notices/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import { progressSlice } from "#slices/progress/slice.ts";
+import { proposalsSlice } from "#slices/proposals/slice.ts";
 import { queriesSlice } from "#slices/queries/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
@@ -40,6 +41,7 @@ const owners = [
   tutorSlice,
   itemsSlice,
   quizzesSlice,
+  proposalsSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

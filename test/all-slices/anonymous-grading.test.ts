@@ -33,11 +33,12 @@ const endings = new Set([
   "identity.erasePerson",
   "identity.setPersonActive",
   "identity.logout",
+  "proposals.cancelStep",
 ]);
 
 /** An anonymous assignment with the work of two students or two groups. */
 interface Scene {
-  readonly ids: Readonly<Record<"assignmentId" | "submissionId" | "otherId" | "appealId", string>>;
+  readonly ids: Readonly<Record<"assignmentId" | "submissionId" | "otherId" | "appealId" | "taskId", string>>;
   /** How the owners of the first and the second submission appear in answers. */
   readonly disguises: readonly (readonly [shown: string, known: string])[];
 }
@@ -60,6 +61,7 @@ async function openWorld(swapped: boolean): Promise<World> {
   const make = async (by: BuiltPerson, operation: string, field: string, input: JsonObject) =>
     String((await kernel.must<JsonObject>(by.token, operation, input))[field]);
 
+  const taskOf = (workId: string) => make(teacher, "proposals.openTask", "taskId", { courseId, workId });
   const submit = async (author: BuiltPerson, assignmentId: string, text: string) => {
     const bytes = new TextEncoder().encode(text);
     const uploadId = await kernel.upload(`person:${author.id}`, `work of ${author.name}.txt`, bytes);
@@ -116,7 +118,10 @@ async function openWorld(swapped: boolean): Promise<World> {
     const appealId = await make(first, "assignments.openAppeal", "appealId", {
       ...{ submissionId, reason: "Look again." },
     });
-    scenes.push({ ids: { assignmentId, submissionId, otherId, appealId }, disguises });
+    scenes.push({
+      ids: { assignmentId, submissionId, otherId, appealId, taskId: await taskOf(assignmentId) },
+      disguises,
+    });
     await kernel.kernel.settle();
   }
   scenes.push(await onlyOneSubmitted());
@@ -142,6 +147,7 @@ async function openWorld(swapped: boolean): Promise<World> {
       assignmentId,
       submissionId,
       otherId: submissionId,
+      taskId: await taskOf(assignmentId),
       appealId: scenes[0]?.ids.appealId ?? "",
     };
     return { ids, disguises };
@@ -208,6 +214,7 @@ function inputsOf({ school, scenes }: World, { name, input }: RegisteredOperatio
         .replaceAll(idIn(school, "assignments.listSubmissions", "assignmentId"), ids.assignmentId)
         .replaceAll(idIn(school, "assignments.listAppeals", "assignmentId"), ids.assignmentId)
         .replaceAll(idIn(school, "assignments.answerAppeal", "appealId"), ids.appealId)
+        .replaceAll(idIn(school, "proposals.getTask", "taskId"), ids.taskId)
         .replaceAll(student.id, studentId),
     ),
   );

@@ -12,6 +12,7 @@ import {
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
+import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
 
 export interface MatrixSchool {
@@ -480,6 +481,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       cancelGradeImport: { importId: gradeImportId },
       getGradeImportReport: { importId: gradeImportId },
     },
+    proposals: await proposalsInputs(kernel, instructor.token, { courseId, assignmentId, submissionId }),
     notices: {
       listNotices: {},
       countNotices: {},

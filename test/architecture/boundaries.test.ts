@@ -34,13 +34,13 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   grades: ["identity", "courses", "observers"],
   notices: ["identity", "courses"],
   search: ["courses"],
+  proposals: ["identity", "courses", "materials", "assignments", "search", "models"],
   progress: ["identity", "courses", "observers", "materials", "queries", "grades"],
   models: ["identity", "courses"],
   tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models"],
   items: ["identity", "courses", "materials", "assignments", "search", "models"],
   decks: ["identity", "courses", "materials", "search", "models", "items"],
   quizzes: ["identity", "courses", "assignments", "items"],
-  proposals: [],
   access: ["identity", "courses"],
 };
 

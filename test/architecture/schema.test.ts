@@ -34,6 +34,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "course_roster.group_name": "what a group is called",
   "roster_import_rows.group_name": "what a group is called",
   "calendar_events.title": "course content",
+  "proposal_tasks.title": "course content",
   "calendar_events.place": "where a course takes place",
   "calendar_events.note": "course content",
   "group_sets.name": "what groups are called",

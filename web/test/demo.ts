@@ -19,6 +19,8 @@ export interface Demo {
   tokenOf(who: PersonKey): Promise<string>;
   /** Calls an operation as one of the school's people, past the pages; gives its output. */
   call<Output>(who: PersonKey, operation: string, input: object): Promise<Output>;
+  /** The same with any token, or signed out. */
+  post<Output>(operation: string, input: object, token?: string): Promise<Output>;
   /** A new browser profile with `who` signed in. Null: signed out. */
   profileOf(who: PersonKey | null, look?: Look): Promise<BrowserContext>;
   /** Such a profile with a page open on `path`. */
@@ -32,13 +34,17 @@ export interface Look {
   readonly scheme?: "light" | "dark";
 }
 
-export async function openDemo(browser: Browser): Promise<Demo> {
+/** With an empty `environment`, it has the embedding model. */
+export async function openDemo(
+  browser: Browser,
+  { environment = withoutModel }: { readonly environment?: Record<string, string> } = {},
+): Promise<Demo> {
   const webRoot = await builtWeb(() => {});
   const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-"));
   const data = join(folder, "data");
   await copyDemoSchool(data);
   const flags = { data, "http-port": "0", "grpc-port": "0" };
-  const { config } = readConfig({ flags, environment: withoutModel, file: null });
+  const { config } = readConfig({ flags, environment, file: null });
   const node = await openNode({ config, log: () => {}, webRoot });
   const addresses = await node.listen();
   if (addresses === null) throw new Error("the demo's node listens");
@@ -92,6 +98,7 @@ export async function openDemo(browser: Browser): Promise<Demo> {
     url,
     grpcAddress: `${addresses.grpc.host}:${addresses.grpc.port}`,
     tokenOf,
+    post,
     call: async (who, operation, input) => post(operation, input, await tokenOf(who)),
     profileOf,
     async openAs(who, path, look) {
@@ -143,6 +150,10 @@ export async function pagesOf(
     { assignmentId },
   );
   const submissionId = Object.values(work.blobs)[0]?.submissionId ?? "";
+  const { taskId } = await demo.call<{ taskId: string }>("ines", "proposals.openTask", {
+    courseId,
+    workId: assignmentId,
+  });
   const queries = await demo.call<{ items: { queryId: string }[] }>("ines", "queries.getQueries", {
     courseId,
   });
@@ -207,6 +218,10 @@ export async function pagesOf(
       who: "ines",
       path: `${at}/assignments/${assignmentId}/grade?submission=${submissionId}`,
     },
+    { name: "proposals", who: "ines", path: `${at}/proposals/${taskId}` },
+    { name: "proposals-answer", who: "ines", path: `${at}/proposals/${taskId}/grade/${submissionId}` },
+    { name: "proposals-mistakes", who: "ines", path: `${at}/proposals/${taskId}/mistakes` },
+    { name: "proposals-similarity", who: "ines", path: `${at}/proposals/${taskId}/similarity` },
     { name: "grades-student", who: "mira", path: `${at}/grades` },
     { name: "grades-instructor", who: "ines", path: `${at}/grades` },
     { name: "progress-student", who: "mira", path: `${at}/progress` },

@@ -11,3 +11,4 @@ export {
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
 export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
+export { feedbackField, feedbackLengthMax, pointsField } from "./submissions/submission-schema.ts";

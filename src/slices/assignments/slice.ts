@@ -33,6 +33,7 @@ import { downloadFeedbackFile } from "./grading/download-feedback-file.ts";
 import { getGradeHistory } from "./grading/get-grade-history.ts";
 import { getGrades } from "./grading/get-grades.ts";
 import { getGrading } from "./grading/get-grading.ts";
+import { gradableAssignments } from "./grading/gradable.ts";
 import { gradeSubmission } from "./grading/grade-submission.ts";
 import { listGradingComments } from "./grading/list-grading-comments.ts";
 import { markedAssignments, marksOfStudents } from "./grading/marks.ts";
@@ -150,6 +151,7 @@ export const assignmentsSlice = {
     indexedAssignments,
     assignmentsInContents,
     attemptedAssignments,
+    gradableAssignments,
     assignmentsOfGroupSet,
     calendarDates({ about: assignmentSubject, between: datedAssignments }),
     dueWork({ about: assignmentSubject, ofPerson: workOfPerson, progress: workOfCourse }),

@@ -38,6 +38,14 @@ export {
 export { type ActivityChange, courseContents } from "./contributions/contents.ts";
 export { copyChoice, groupSetUses } from "./contributions/course-setup.ts";
 export {
+  type Deciding,
+  type GivenGrade,
+  type GradableAnswer,
+  type GradableTask,
+  gradableWork,
+  type TaskAddress,
+} from "./contributions/gradable.ts";
+export {
   type GradedWork,
   type GraderQuestion,
   type GradeSource,

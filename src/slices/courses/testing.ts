@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { type EngineChoice, eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import type { Decision } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
@@ -51,8 +51,9 @@ export function eachCourse(
   title: string,
   slices: readonly Slice[],
   define: (built: () => BuiltCourse) => void,
+  choice?: EngineChoice,
 ): void {
-  eachEngine(title, (engine) => {
+  const onEngine = (engine: TestEngine) => {
     let built: BuiltCourse | null = null;
     const closing: (() => Promise<void>)[] = [];
     before(async () => {
@@ -69,7 +70,8 @@ export function eachCourse(
       for (const close of closing) await close();
     });
     define(() => present(built, "the school has been opened"));
-  });
+  };
+  eachEngine(title, onEngine, choice);
 }
 
 /**

@@ -13,6 +13,7 @@ import { modelsRoutes } from "../models/routes.ts";
 import { noticesRoutes } from "../notices/routes.ts";
 import { observersRoutes } from "../observers/routes.ts";
 import { progressRoutes } from "../progress/routes.ts";
+import { proposalsRoutes } from "../proposals/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
 import { quizzesRoutes } from "../quizzes/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
@@ -44,6 +45,7 @@ const routes = [
   ...noticesRoutes,
   ...observersRoutes,
   ...progressRoutes,
+  ...proposalsRoutes,
   ...queriesRoutes,
   ...quizzesRoutes,
   ...searchRoutes,

@@ -55,9 +55,19 @@ const engines: readonly TestEngine[] = [
   },
 ];
 
+export interface EngineChoice {
+  /** Leaves PostgreSQL to a proof that sets `ALL_ENGINES=1`, because it would slow `npm test` down. */
+  readonly isLong?: boolean;
+}
+
 /** Defines the tests of `define` once for each engine, as `title (sqlite)` and `title (postgres)`. */
-export function eachEngine(title: string, define: (engine: TestEngine) => void): void {
-  for (const engine of engines) describe(`${title} (${engine.name})`, () => define(engine));
+export function eachEngine(
+  title: string,
+  define: (engine: TestEngine) => void,
+  { isLong }: EngineChoice = {},
+): void {
+  const chosen = isLong && process.env.ALL_ENGINES !== "1" ? engines.slice(0, 1) : engines;
+  for (const engine of chosen) describe(`${title} (${engine.name})`, () => define(engine));
 }
 
 /** A problem in the background of a test makes that test fail. */

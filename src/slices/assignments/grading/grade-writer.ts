@@ -239,6 +239,27 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
   }
 }
 
+/** Changes only the feedback, so that late deductions and each member's points stay as they are. */
+export async function putFeedback(
+  context: GradeContext,
+  work: SubmissionsTable,
+  feedback: string,
+): Promise<void> {
+  const { id: submissionId, assignment_id: assignmentId, course_id: courseId } = work;
+  const grades = await context.tx
+    .updateTable("grades")
+    .set({ feedback })
+    .where("submission_id", "=", submissionId)
+    .where("attempt", "=", work.attempt)
+    .returningAll()
+    .execute();
+  for (const grade of grades) {
+    await addChange(context, { kind: "graded", grade, from: grade.points_hundredths, reason: "" });
+    if (grade.released_at !== null)
+      context.emit(gradeChanged, { assignmentId, courseId, submissionId, studentId: grade.student_id });
+  }
+}
+
 /** Adds an entry to the history of a grade. */
 export async function addChange(
   { tx, now, by, newId }: Omit<GradeContext, "emit">,
@@ -287,7 +308,8 @@ export async function addChange(
     .execute();
 }
 
-async function gradesOf(tx: Db, submissionId: string): Promise<ReadonlyMap<string, GradesTable>> {
+/** The grades of a submission by student, also those for earlier attempts. */
+export async function gradesOf(tx: Db, submissionId: string): Promise<ReadonlyMap<string, GradesTable>> {
   const rows = await tx.selectFrom("grades").selectAll().where("submission_id", "=", submissionId).execute();
   return new Map(rows.map((row) => [row.student_id, row]));
 }

@@ -77,7 +77,7 @@ export interface WorkToMark {
 export async function workToMark(
   tx: Kysely<AssignmentsTables>,
   work: SubmissionsTable,
-  { studentId, version }: MarkInput,
+  { studentId, version }: Pick<MarkInput, "studentId" | "version">,
 ): Promise<WorkToMark> {
   const names = await nameView(tx, work.assignment_id, [work.student_id]);
   requireGradable(work, { studentId, names });
@@ -101,14 +101,22 @@ export async function gradeWork(
   await putGrades(context, { ...given, assignment, work, adjusted });
 }
 
-/** The graded submission with its version increased, so that others who have it open notice. */
+/** Increases the version of a submission, so that others who have it open notice. */
+export async function markAsChanged(
+  { tx, by, now }: Pick<GradeContext, "tx" | "by" | "now">,
+  work: SubmissionsTable,
+): Promise<SubmissionsTable> {
+  const moved = nextVersion(work, by, now);
+  await tx.updateTable("submissions").set(moved).where("id", "=", work.id).execute();
+  return { ...work, ...moved };
+}
+
+/** The graded submission with its new version. */
 export async function markedWork(
   { tx, by, now }: Pick<GradeContext, "tx" | "by" | "now">,
   { work, assignment }: WorkToMark,
 ): Promise<SubmittedWork> {
-  const moved = nextVersion(work, by, now);
-  await tx.updateTable("submissions").set(moved).where("id", "=", work.id).execute();
-  const [output] = await workOf(tx, assignment, [{ ...work, ...moved }]);
+  const [output] = await workOf(tx, assignment, [await markAsChanged({ tx, by, now }, work)]);
   return present(output, "one row makes one submission");
 }
 

@@ -8,7 +8,7 @@ import type { Services } from "#kernel/declare/services.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { everEnrolledQuery } from "#slices/courses/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
-import { hasTables, rulesOf } from "../rules/rules.ts";
+import { hasTables, refusingIn, rulesOf } from "../rules/rules.ts";
 import type { NoModelReason } from "../schema.ts";
 import { chatServerOf, costOf, type Server, searchServerOf, serverInUse } from "../servers/servers.ts";
 import type { ModelsTables } from "../tables.ts";
@@ -23,6 +23,8 @@ export interface ModelUse {
   readonly courseId: string;
   /** The feature, for the record of what was sent: `tutor`. */
   readonly purpose: string;
+  /** For text with other people's words. The record doesn't keep it, because it couldn't be erased with them. */
+  readonly quotesOthers?: true;
 }
 
 export interface ModelsInUse {
@@ -30,6 +32,8 @@ export interface ModelsInUse {
   readonly webSearch: WebSearch | null;
   /** Why there is no chat model. Then there is no web search either. */
   readonly reason: NoModelReason | null;
+  /** The people of the course who don't allow this chat model now. Their words must not be sent. */
+  refusing(): Promise<ReadonlySet<string>>;
 }
 
 interface Context extends Pick<StreamContext<never, unknown>, "command" | "services" | "now"> {
@@ -40,8 +44,11 @@ interface Context extends Pick<StreamContext<never, unknown>, "command" | "servi
 /** The models for one answer. Nothing is counted until one is called. The stream must list `modelCommands`. */
 export async function modelsFor(context: Context, use: ModelUse): Promise<ModelsInUse> {
   const plan = await context.read((database) => planFor(tablesOf<ModelsTables>(database), context, use));
-  if (typeof plan === "string") return { chat: null, webSearch: null, reason: plan };
-  const { chat, search, account, keepsText } = plan;
+  const isHosted = typeof plan === "string" || plan.chat.isHosted;
+  const refusing = () => context.read((database) => refusingIn(tablesOf(database), use.courseId, isHosted));
+  if (typeof plan === "string") return { chat: null, webSearch: null, reason: plan, refusing };
+  const { chat, search, account } = plan;
+  const keepsText = plan.keepsText && !use.quotesOthers;
   const models = context.services.languageModels;
   const meter = createMeter({ command: context.command, account, purpose: use.purpose, keepsText });
   let redactor: Promise<Redactor> | null = null;
@@ -65,6 +72,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
     chat: chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, chat),
     webSearch: search === null ? null : searchOn(search),
     reason: null,
+    refusing,
   };
 }
 

@@ -1,6 +1,7 @@
 /** What the school and each person allow. */
 import type { Kysely } from "kysely";
 import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
+import { everEnrolledQuery } from "#slices/courses/api.ts";
 import { models } from "../migrations/0001-models.ts";
 import { type Consent, defaultRules, type ModelRules } from "../schema.ts";
 import type { ModelsTables } from "../tables.ts";
@@ -34,4 +35,18 @@ export async function consentOf(db: Kysely<ModelsTables>, personId: string): Pro
 /** Whether the consent covers a server. */
 export function covers(consent: Consent, isHosted: boolean): boolean {
   return consent === "any" || (consent === "school" && !isHosted);
+}
+
+/** The ids of everyone who is or was in the course and doesn't allow such a server. */
+export async function refusingIn(
+  db: Kysely<ModelsTables>,
+  courseId: string,
+  isHosted: boolean,
+): Promise<Set<string>> {
+  const rows = await db
+    .selectFrom("model_consents")
+    .select(["person_id", "consent"])
+    .where("person_id", "in", everEnrolledQuery(db, courseId))
+    .execute();
+  return new Set(rows.filter(({ consent }) => !covers(consent, isHosted)).map((row) => row.person_id));
 }

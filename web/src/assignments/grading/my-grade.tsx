@@ -2,6 +2,7 @@
 import type { MySubmission } from "../../contract.ts";
 import { IfOpen } from "../../courses/if-open.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
+import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { AppealThread, OpenAppeal } from "../appeals/appeals.tsx";
@@ -85,6 +86,7 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
             {grade.attempt !== attempts[0]?.attempt &&
               ` · ${text("grade.oldAttempt", { attempt: grade.attempt })}`}
           </p>
+          <GradeOrigin answerId={submissionId} />
         </div>
         {appeals.map((appeal) => (
           <Notice

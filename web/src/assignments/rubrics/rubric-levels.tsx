@@ -1,5 +1,5 @@
 /** Choose a level for each criterion, with the mouse, the arrow keys or the number keys. */
-import { type KeyboardEvent, useRef } from "react";
+import { type KeyboardEvent, type ReactNode, useRef } from "react";
 import type { Rubric } from "../../contract.ts";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
@@ -14,9 +14,11 @@ export interface RubricLevelsProps {
   /** Keeps the form from being sent without a level for each criterion. */
   readonly isRequired?: boolean;
   readonly onChange: (chosen: Readonly<Record<string, ChosenLevel>>) => void;
+  /** Shown above the levels of a criterion. */
+  readonly adviceFor?: (criterionId: string) => ReactNode;
 }
 
-export function RubricLevels({ rubric, chosen, isRequired, onChange }: RubricLevelsProps) {
+export function RubricLevels({ rubric, chosen, isRequired, onChange, adviceFor }: RubricLevelsProps) {
   const text = useText();
   const place = useRef<HTMLDivElement>(null);
   const choose = (criterionId: string, levelId: string) =>
@@ -41,6 +43,7 @@ export function RubricLevels({ rubric, chosen, isRequired, onChange }: RubricLev
         <fieldset key={criterionId} className="rubric-criterion">
           <legend className="item-title">{title}</legend>
           {description !== "" && <p className="faint">{description}</p>}
+          {adviceFor?.(criterionId)}
           {levels.map((level, index) => (
             <label key={level.levelId} className="rubric-level">
               <input

@@ -8,6 +8,7 @@ import { isOpen } from "../../courses/course-context.ts";
 import { usePages, useRead } from "../../data.ts";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
 import { atNode } from "../../nodes.ts";
+import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -94,6 +95,9 @@ export function SubmissionsPage() {
               <Button icon="download" onPress={download}>
                 {text("grading.downloadAll")}
               </Button>
+            )}
+            {head !== undefined && head.counts.work > 0 && (
+              <GradeWithAi courseId={courseId} workId={assignmentId} />
             )}
             {mayManage && head !== undefined && head.counts.graded > 0 && (
               <Button onPress={() => setOpen("release")}>{text("grading.release")}</Button>

@@ -1,0 +1,164 @@
+/** Offers submissions for grading with AI. Decisions take the same way as grades from the grading page. */
+import type { Kysely } from "kysely";
+import { tablesOf } from "#engines/store/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { refusalOfDecision } from "#kernel/declare/policy.ts";
+import {
+  changedBy,
+  type Deciding,
+  type GivenGrade,
+  type GradableAnswer,
+  gradableWork,
+} from "#slices/courses/api.ts";
+import { handsInAssignment, mayGradeSubmission } from "../policy.ts";
+import { choicesOf, currentRubric, rubricOf } from "../rubrics/rubrics.ts";
+import { assignmentSubject, submissionSubject } from "../subjects.ts";
+import { filesOfAttempts } from "../submissions/attempts.ts";
+import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
+import { givenMark, gradesOf, putFeedback } from "./grade-writer.ts";
+import { gradingRow } from "./grading-settings.ts";
+import { gradeWork, markAsChanged, workToMark } from "./mark-work.ts";
+import { fromHundredths } from "./points.ts";
+import { nameView } from "./pseudonyms.ts";
+
+type Db = Kysely<AssignmentsTables>;
+
+export const gradableAssignments = gradableWork(async (database, { courseId, workId, partId }) => {
+  const db = tablesOf<AssignmentsTables>(database);
+  const assignment = await db
+    .selectFrom("assignments")
+    .selectAll()
+    .where("id", "=", workId)
+    .executeTakeFirst();
+  if (assignment?.course_id !== courseId || partId !== "") return null;
+  const rubric = await currentRubric(db, workId);
+  return {
+    title: assignment.title,
+    path: `${assignmentSubject.path({ courseId, id: workId })}/submissions`,
+    question: `${assignment.title}\n\n${assignment.instructions}`,
+    reference: "",
+    notes: "",
+    criteria: rubric === null ? [] : (await rubricOf(db, rubric)).criteria,
+    pointsMax: fromHundredths(assignment.points_max_hundredths),
+    byHandBecause: (await gradingRow(db, assignment)).marking === "single" ? null : "two_graders",
+    answers: (ids) => answersOf(db, assignment, ids),
+
+    async contentOf(id) {
+      const attempt = await latestAttempts(db, workId, [id]).selectAll("latest").executeTakeFirstOrThrow();
+      const [files = []] = (await filesOfAttempts(db, [attempt])).values();
+      return { text: attempt.text_answer ?? "", files };
+    },
+
+    async grade(deciding, { id, version }, { points, levels, feedback }) {
+      const { work, context } = await allowedWork(db, deciding, id);
+      const toMark = await workToMark(db, work, { version });
+      const earlier = [...(await gradesOf(db, id)).values()].filter(
+        ({ attempt }) => attempt === work.attempt,
+      );
+      if (new Set(earlier.map((grade) => grade.raw_hundredths)).size > 1)
+        throw new Refusal(
+          "grade_by_hand",
+          "Members of this group have different points. Open the original to change the grade.",
+        );
+      const given = levels.length > 0 ? { levels } : { points };
+      await gradeWork(context, toMark, {
+        mark: await givenMark(db, assignment, { ...given, feedback, submissionId: id, replacesLevels: true }),
+        kind: "graded",
+        reason: "",
+        adjustments: [],
+        waivesLateness: earlier.some((grade) => grade.late_waived === 1),
+      });
+      await markAsChanged(context, work);
+    },
+
+    async setFeedback(deciding, id, feedback) {
+      const { work, context } = await allowedWork(db, deciding, id);
+      await putFeedback(context, work, feedback);
+      await markAsChanged(context, work);
+    },
+
+    async ownGrade({ actor, now }, id) {
+      const seen = await handsInAssignment.decide({ actor, now, database, input: { assignmentId: workId } });
+      if (!seen.allowed) return null;
+      const grade = await db
+        .selectFrom("grades")
+        .selectAll()
+        .where("submission_id", "=", id)
+        .where("student_id", "=", changedBy(actor))
+        .where("released_at", "is not", null)
+        .executeTakeFirst();
+      return grade === undefined
+        ? null
+        : { ...givenIn(grade), edition: String(grade.attempt), by: grade.graded_by };
+    },
+  };
+});
+
+async function allowedWork(tx: Db, { actor, access, now, newId, emit }: Deciding, id: string) {
+  const work = await tx.selectFrom("submissions").selectAll().where("id", "=", id).executeTakeFirstOrThrow();
+  const found = { row: work, access, courseId: work.course_id };
+  const decision = await mayGradeSubmission(found, { actor, now, database: tx, input: {} });
+  if (!decision.allowed) throw refusalOfDecision(decision);
+  return { work, context: { tx, now, newId, emit, by: changedBy(actor) } };
+}
+
+function latestAttempts(db: Db, assignmentId: string, ids: readonly string[] | undefined) {
+  const all = db
+    .selectFrom("submissions as work")
+    .innerJoin("submission_attempts as latest", (join) =>
+      join.onRef("latest.submission_id", "=", "work.id").onRef("latest.attempt", "=", "work.attempt"),
+    )
+    .where("work.assignment_id", "=", assignmentId)
+    .where("work.withdrawn_at", "is", null);
+  return ids === undefined ? all : all.where("work.id", "in", ids);
+}
+
+async function answersOf(
+  db: Db,
+  { id: parentId, course_id: courseId }: AssignmentsTable,
+  ids: readonly string[] | undefined,
+): Promise<GradableAnswer[]> {
+  const latest = latestAttempts(db, parentId, ids);
+  const rows = await latest.selectAll("work").execute();
+  // Earlier members count too, because their words can still be in the work.
+  const members = await latest
+    .innerJoin("submission_members as member", "member.submission_id", "work.id")
+    .select(["work.id", "member.student_id"])
+    .execute();
+  // Of different points in a group, the highest is kept. That doesn't depend on who submitted.
+  const grades = await latest
+    .innerJoin("grades", (join) =>
+      join.onRef("grades.submission_id", "=", "work.id").onRef("grades.attempt", "=", "work.attempt"),
+    )
+    .selectAll("grades")
+    .orderBy("grades.points_hundredths")
+    .execute();
+  const membersOf = Map.groupBy(members, ({ id }) => id);
+  const gradeOf = new Map(grades.map((grade) => [grade.submission_id, grade]));
+  const names = await nameView(
+    db,
+    parentId,
+    rows.map((work) => work.student_id),
+  );
+  return rows.map((work) => {
+    const { id } = work;
+    const grade = gradeOf.get(id);
+    return {
+      id,
+      authorIds: [...new Set([work, ...(membersOf.get(id) ?? [])].map((each) => each.student_id))],
+      label: names.nameOf(work.student_id),
+      path: submissionSubject.path({ courseId, id, parentId }),
+      edition: String(work.attempt),
+      version: names.versionOf(work),
+      grade: grade === undefined ? null : givenIn(grade),
+    };
+  });
+}
+
+function givenIn(grade: GradesTable): GivenGrade {
+  return {
+    points: fromHundredths(grade.raw_hundredths ?? grade.points_hundredths),
+    levels: choicesOf(grade),
+    feedback: grade.feedback,
+  };
+}

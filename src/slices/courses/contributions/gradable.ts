@@ -1,0 +1,88 @@
+/** Work that people grade. The proposals slice proposes grades for it, and hands each decision back to its owner. */
+import type { Database } from "#engines/store/port.ts";
+import { contributionPoint } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
+import type { CourseAccess } from "../access/course-access.ts";
+import type { Viewing } from "./subject.ts";
+
+/** An assignment, or one question of a quiz. */
+export interface TaskAddress {
+  readonly courseId: string;
+  readonly workId: string;
+  /** Empty if the work is graded as a whole. */
+  readonly partId: string;
+}
+
+interface Described {
+  readonly title: string;
+  readonly description: string;
+}
+
+interface TaskCriterion extends Described {
+  readonly criterionId: string;
+  readonly levels: (Described & { readonly levelId: string; readonly points: number })[];
+}
+
+export interface GivenGrade {
+  /** Before any late deduction. Ignored when a grade with levels is written. */
+  readonly points: number;
+  readonly levels: { readonly criterionId: string; readonly levelId: string; readonly note: string }[];
+  readonly feedback: string;
+}
+
+export interface GradableAnswer {
+  readonly id: string;
+  /** Never shown: grading can be anonymous. */
+  readonly authorIds: readonly string[];
+  /** A name or a pseudonym. */
+  readonly label: string;
+  /** The page with the original. */
+  readonly path: string;
+  /** Changes when the student's work does. Never shown. */
+  readonly edition: string;
+  /** Changes with the work and with its grade. */
+  readonly version: number;
+  /** The grade for this edition. */
+  readonly grade: GivenGrade | null;
+}
+
+/** The command in which a person who teaches the course decides. */
+export interface Deciding extends Omit<Step<never>, "tx"> {
+  readonly actor: Actor;
+  readonly access: CourseAccess;
+}
+
+/** Its methods use the snapshot or transaction that it was opened on. */
+export interface GradableTask {
+  readonly title: string;
+  /** The page where its grades are listed and released. */
+  readonly path: string;
+  readonly question: string;
+  /** A model answer, or empty. */
+  readonly reference: string;
+  /** What its author wrote for graders, or empty. */
+  readonly notes: string;
+  /** Empty without a rubric. */
+  readonly criteria: TaskCriterion[];
+  readonly pointsMax: number;
+  /** Why nothing may be proposed: two graders must each form their own opinion, and variants can't be compared. */
+  readonly byHandBecause: "two_graders" | "variants" | null;
+  /** All that can be graded, or those of `ids`, which is never empty. */
+  answers(ids?: readonly string[]): Promise<readonly GradableAnswer[]>;
+  contentOf(id: string): Promise<{ readonly text: string; readonly files: readonly FileReference[] }>;
+  /** Grades by the same rules as the owner's page, and refuses like it. */
+  grade(deciding: Deciding, seen: Pick<GradableAnswer, "id" | "version">, grade: GivenGrade): Promise<void>;
+  /** Replaces the feedback of a graded answer, and leaves its points alone. */
+  setFeedback(deciding: Deciding, id: string, feedback: string): Promise<void>;
+  /** The grade of the actor's own answer, which can be for an earlier edition. Null unless the actor can see it now. */
+  ownGrade(
+    viewing: Omit<Viewing, "database">,
+    id: string,
+  ): Promise<(GivenGrade & { readonly edition: string; readonly by: string }) | null>;
+}
+
+/** Offers work for grading with AI. Returns null if the slice has no such task in that course. */
+export const gradableWork =
+  contributionPoint<(database: Database, address: TaskAddress) => Promise<GradableTask | null>>();

@@ -1,0 +1,38 @@
+/** Tells the person who started a step how it ended. */
+import { on } from "#kernel/declare/event.ts";
+import { notification, type SeenSubject, type Subject } from "#slices/courses/api.ts";
+import { longStepFinished, stepStopped } from "./events.ts";
+import { teachesTask } from "./policy.ts";
+
+const taskSubject: Subject = {
+  kind: "grading_task",
+  path: ({ courseId, id }) => `/courses/${courseId}/proposals/${id}`,
+  async seenBy(viewing, ids) {
+    const seen = new Map<string, SeenSubject>();
+    for (const taskId of ids) {
+      const decision = await teachesTask.decide({ ...viewing, input: { taskId } });
+      if (decision.allowed) seen.set(taskId, { title: decision.found.row.title });
+    }
+    return seen;
+  },
+};
+
+const tell = (kind: string, event: typeof stepStopped, outcome: string) =>
+  notification({
+    kind,
+    about: taskSubject,
+    when: on([event], ({ courseId, taskId: id, personId }, oncePer) => ({
+      courseId,
+      id,
+      to: { personId },
+      oncePer,
+    })),
+    mail: "digest",
+    line: (title) => `Grading with AI ${outcome}: ${title}`,
+    because: "you started it",
+  });
+
+export const proposalsNotifications = [
+  tell("proposals_ready", longStepFinished, "is ready for you"),
+  tell("proposals_stopped", stepStopped, "has stopped"),
+];

@@ -1,0 +1,83 @@
+/** What the steps of the job share. */
+import { z } from "zod";
+import type { AnyNodeRun } from "#kernel/declare/job.ts";
+import { modelsForJob } from "#slices/models/api.ts";
+import { answerSpace } from "../grader/answer-space.ts";
+import type { Answer } from "../grader/task.ts";
+import { StepName, type StepProblem } from "../schema.ts";
+import type { ProposalCopiesTable, ProposalReportsTable, ProposalsTables } from "../tables.ts";
+import type { Entry } from "../task/entries.ts";
+import type { Sorting, StoredTrial, Task } from "../task/task.ts";
+
+export const StepInput = z.object({
+  taskId: z.string(),
+  courseId: z.string(),
+  personId: z.string(),
+  step: StepName,
+  usesChatModel: z.boolean(),
+});
+export type StepInput = z.output<typeof StepInput>;
+
+export type Piece =
+  | { copy: Omit<ProposalCopiesTable, "id" | "course_id" | "task_id" | "proposal" | "reasons"> }
+  | { proposals: Pick<ProposalCopiesTable, "id" | "proposal" | "reasons">[] }
+  | { report: Pick<ProposalReportsTable, "kind" | "content"> }
+  | { sorting: Sorting };
+
+export type Outcome = {
+  problem?: StepProblem;
+  trial?: StoredTrial;
+};
+
+export type Run = AnyNodeRun<ProposalsTables, StepInput, Piece>;
+
+/** An answer as the grader takes it. The id is that of the copy. */
+export interface Copy extends Answer {
+  readonly entry: Entry;
+}
+
+/** A task with all its answers read, and no names in any text. */
+export interface Work extends Pick<Task, "grading" | "basis" | "trials"> {
+  readonly copies: readonly Copy[];
+}
+
+/** Ends a step for a reason that the instructor is told. What it has saved stays. */
+export class StepStopped extends Error {
+  override readonly name = "StepStopped";
+  readonly problem: StepProblem;
+
+  constructor(problem: StepProblem) {
+    super(problem);
+    this.problem = problem;
+  }
+}
+
+/** Whether a step makes proposals. */
+export const proposes = (step: StepName | null) => step === "calibrate" || step === "propose";
+
+/** Flagged work goes to no model, not even as an example. */
+export const cleanCopies = ({ copies }: Work) => copies.filter(({ entry }) => entry.isClean);
+
+/** Embeds the answers on this node. */
+export function spaceOf({ services, signal, progress }: Run, { grading }: Work, copies: readonly Copy[]) {
+  const onProgress = (done: number) =>
+    progress(done / copies.length, `Compared ${done} of ${copies.length} answers`);
+  return answerSpace(services.embedder, grading, copies, { signal, onProgress });
+}
+
+/** The chat model, with a filter for the answers whose authors all allow it at that moment. */
+export async function chatFor(run: Run) {
+  const { personId, courseId } = run.input;
+  const { chat, reason, refusing } = await modelsForJob(run, {
+    personId,
+    courseId,
+    purpose: "grading",
+    quotesOthers: true,
+  });
+  if (chat === null) throw new StepStopped(reason ?? "down");
+  async function allowed(copies: readonly Copy[]): Promise<Copy[]> {
+    const refused = await refusing();
+    return copies.filter(({ entry }) => !entry.authorIds.some((id) => refused.has(id)));
+  }
+  return { chat, signal: run.signal, allowed };
+}

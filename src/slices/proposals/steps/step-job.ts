@@ -1,0 +1,96 @@
+/** The job that does one step of a task. It writes proposals and reports, and never a grade. */
+import { ModelFailure } from "#engines/chat/port.ts";
+import { jobFor, lanes } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { personById } from "#slices/identity/api.ts";
+import { longStepFinished, stepStopped } from "../events.ts";
+import { reportMistakes, reportSimilarity } from "../findings/reports.ts";
+import type { StepName } from "../schema.ts";
+import type { ProposalsTables } from "../tables.ts";
+import { changeTask } from "../task/task.ts";
+import { calibrate, proposeRest, sortAnswers } from "./propose.ts";
+import { readAnswers } from "./read-answers.ts";
+import { type Outcome, type Piece, type Run, StepInput, StepStopped, type Work } from "./run.ts";
+
+const attemptsMax = 4;
+const trialsKept = 10;
+/** People watch shorter steps, so a notification would only be noise. */
+const longMs = 10_000;
+
+const steps: Readonly<Record<StepName, (run: Run, work: Work) => Promise<Outcome>>> = {
+  prepare: sortAnswers,
+  calibrate,
+  propose: proposeRest,
+  mistakes: reportMistakes,
+  similarity: reportSimilarity,
+};
+
+export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Piece>({
+  name: "proposals.runStep",
+  title: "Grade with AI",
+  lane: lanes.inference,
+  where: "anyNode",
+  inputSchema: StepInput,
+  attemptsMax,
+  // One answer takes several calls, and each may wait for those of other jobs.
+  quietMsMax: 30 * 60_000,
+
+  async run(run: Run) {
+    try {
+      return await steps[run.input.step](run, await readAnswers(run));
+    } catch (error) {
+      if (error instanceof StepStopped) return { problem: error.problem };
+      if (!(error instanceof ModelFailure)) throw error;
+      if (error.kind === "not_allowed") return { problem: "limit_reached" };
+      if (run.attempt < attemptsMax) throw error;
+      return { problem: "down" };
+    }
+  },
+
+  async save({ tx, now, newId, input: { taskId, courseId }, piece }) {
+    if ("sorting" in piece) return changeTask(tx, taskId, { sorting: JSON.stringify(piece.sorting) });
+    if ("report" in piece) {
+      const { report } = piece;
+      await tx
+        .insertInto("proposal_reports")
+        .values({ ...report, id: newId(), task_id: taskId, course_id: courseId, made_at: now })
+        .onConflict((conflict) =>
+          conflict.columns(["task_id", "kind"]).doUpdateSet({ ...report, made_at: now }),
+        )
+        .execute();
+      return;
+    }
+    if ("proposals" in piece) {
+      for (const { id, ...columns } of piece.proposals)
+        await tx.updateTable("proposal_copies").set(columns).where("id", "=", id).execute();
+      return;
+    }
+    // The student may have been erased while their files were read.
+    if ((await personById(tx, piece.copy.student_id)) === null) return;
+    await tx
+      .deleteFrom("proposal_copies")
+      .where("task_id", "=", taskId)
+      .where("answer_id", "=", piece.copy.answer_id)
+      .execute();
+    await tx
+      .insertInto("proposal_copies")
+      .values({ ...piece.copy, id: newId(), task_id: taskId, course_id: courseId })
+      .execute();
+  },
+
+  finish: (step) => endStep(step, step.result),
+  fail: (step) => endStep(step, { problem: "failed" }),
+});
+
+async function endStep(
+  { tx, now, emit, input }: Step<ProposalsTables> & { readonly input: StepInput },
+  { problem, trial }: Outcome,
+): Promise<void> {
+  const { taskId, courseId, personId } = input;
+  const row = await tx.selectFrom("proposal_tasks").selectAll().where("id", "=", taskId).executeTakeFirst();
+  if (row === undefined) return;
+  const trials = trial ? JSON.stringify([trial, ...JSON.parse(row.trials)].slice(0, trialsKept)) : row.trials;
+  await changeTask(tx, taskId, { trials, problem: problem ?? null });
+  if (problem !== undefined) emit(stepStopped, { taskId, courseId, personId });
+  else if (now - (row.started_at ?? now) >= longMs) emit(longStepFinished, { taskId, courseId, personId });
+}

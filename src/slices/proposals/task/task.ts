@@ -1,0 +1,95 @@
+/** A task as it is now: what its owner says about it, with the instructor's notes. */
+import { createHash } from "node:crypto";
+import type { Kysely } from "kysely";
+import { canonicalJson } from "#base/json.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { findJob } from "#kernel/jobs/job-admin.ts";
+import type { JobProgress } from "#kernel/jobs/progress.ts";
+import { type GradableTask, gradableWork, type TaskAddress } from "#slices/courses/api.ts";
+import type { GradingTask } from "../grader/task.ts";
+import type { Trial } from "../schema.ts";
+import type { ProposalsTables, ProposalTasksTable } from "../tables.ts";
+
+export type Db = Kysely<ProposalsTables>;
+
+/** It names copies, so an answer that is submitted again drops out. */
+export type Sorting = {
+  isDone: boolean;
+  /** What to grade first, the most informative first. */
+  first: string[];
+  /** Answers that say the same. */
+  groups: string[][];
+};
+export const unsorted = JSON.stringify({ isDone: false, first: [], groups: [] } satisfies Sorting);
+
+export type StoredTrial = Trial & { basis: string };
+
+export interface Task {
+  readonly row: ProposalTasksTable;
+  readonly owner: GradableTask;
+  readonly grading: GradingTask;
+  /** A hash of `grading`. Proposals and trials with another one are outdated. */
+  readonly basis: string;
+  readonly sorting: Sorting;
+  readonly trials: readonly StoredTrial[];
+}
+
+/** The task from the slice that has it. Refuses if none does. */
+export async function ownerOf(db: Db, slices: Contributors, address: TaskAddress): Promise<GradableTask> {
+  for (const open of await gradableWork.ready(db, slices)) {
+    const task = await open(db, address);
+    if (task !== null) return task;
+  }
+  throw refusalOfDecision(denyNotFound("assignment or question"));
+}
+
+export function taskRow(db: Db, id: string): Promise<ProposalTasksTable> {
+  return db.selectFrom("proposal_tasks").selectAll().where("id", "=", id).executeTakeFirstOrThrow();
+}
+
+export async function changeTask(tx: Db, id: string, changes: Partial<ProposalTasksTable>): Promise<void> {
+  await tx.updateTable("proposal_tasks").set(changes).where("id", "=", id).execute();
+}
+
+/** Refuses if the assignment or question is gone. */
+export async function loadTask(db: Db, slices: Contributors, row: ProposalTasksTable): Promise<Task> {
+  const owner = await ownerOf(db, slices, {
+    courseId: row.course_id,
+    workId: row.work_id,
+    partId: row.part_id,
+  });
+  const { question, criteria, pointsMax } = owner;
+  const grading = {
+    question,
+    criteria,
+    pointsMax,
+    notes: `${owner.notes}\n${row.notes}`.trim(),
+    reference: row.reference || owner.reference,
+  };
+  const basis = createHash("sha256").update(canonicalJson(grading)).digest("base64url");
+  return { row, owner, grading, basis, sorting: JSON.parse(row.sorting), trials: JSON.parse(row.trials) };
+}
+
+/** The latest trial, if it measured something with today's rubric and notes. */
+export function currentTrial({ trials: [latest], basis }: Pick<Task, "trials" | "basis">): Trial | null {
+  return latest?.basis === basis && latest.count > 0 ? latest : null;
+}
+
+/** The job of the latest step, until it ends. */
+export async function activeJob(db: Db, row: ProposalTasksTable): Promise<JobProgress | null> {
+  const job = row.job_id === null ? null : await findJob(db, row.job_id);
+  if (job?.state !== "waiting" && job?.state !== "running") return null;
+  return { id: job.id, state: job.state, fraction: job.fraction, sentence: job.sentence };
+}
+
+const byHand = {
+  two_graders: "Two people grade this separately, so there are no proposals.",
+  variants: "Students got different variants of this question, so there are no proposals.",
+};
+
+/** Refuses work that can only be graded on its own page. */
+export function requireProposable({ owner: { byHandBecause } }: Task): void {
+  if (byHandBecause !== null) throw new Refusal("grade_by_hand", byHand[byHandBecause]);
+}

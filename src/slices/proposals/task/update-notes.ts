@@ -1,0 +1,32 @@
+import { z } from "zod";
+import { withdrawJob } from "#kernel/jobs/job-admin.ts";
+import { versionField } from "#slices/courses/api.ts";
+import { taskRows, teachesTask } from "../policy.ts";
+import { notesLengthMax, taskIdField } from "../schema.ts";
+import { proposes } from "../steps/run.ts";
+import { operation } from "../tables.ts";
+
+const textField = z.string().trim().max(notesLengthMax);
+
+/** Other notes make all proposals outdated, also those that a step is about to make. */
+export const updateNotes = operation({
+  name: "proposals.updateNotes",
+  summary: "Saves your notes and a model answer for the proposals. Students never see them.",
+  kind: "command",
+  input: z.strictObject({
+    taskId: taskIdField,
+    version: versionField("the task"),
+    notes: textField.meta({ description: "What the chat model should know about how you grade." }),
+    reference: textField.meta({ description: "A model answer. Leave empty to use the question's own." }),
+  }),
+  output: z.object({ version: z.int() }),
+  policy: teachesTask,
+  refusals: { stale_version: "conflict" },
+  async handle({ input: { version, notes, reference }, found: { row }, tx, actor, now }) {
+    await taskRows.requireVersion(tx, row, version);
+    if (notes === row.notes && reference === row.reference) return { version };
+    if (row.job_id !== null && proposes(row.step)) await withdrawJob(tx, row.job_id, now);
+    const saved = await taskRows.update({ tx, actor, now }, row, { notes, reference });
+    return { version: saved.version };
+  },
+});

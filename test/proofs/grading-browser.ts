@@ -1,0 +1,167 @@
+/**
+ * In a browser, an instructor grades thirty submissions with a rubric, calibrates, and releases the grades: first with the
+ * embedding model, then with a scripted chat model. The script shows that the steps work, not how well models grade: see
+ * `npm run eval -- --grading` for that. Screenshots go to `tmp/grading`, and axe checks each.
+ */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import type { z } from "zod";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { replyByKeyWords, seasonsRubric } from "#slices/proposals/fixtures.ts";
+import type { getTask } from "#slices/proposals/task/get-task.ts";
+import { say } from "../../web/test/app-text.ts";
+import { findings } from "../../web/test/axe.ts";
+import { launchBrowser } from "../../web/test/browser.ts";
+import { type Demo, openDemo } from "../../web/test/demo.ts";
+import { buildClass } from "./grading/class.ts";
+import type { ProofOptions } from "./run.ts";
+
+export const hasSample = false;
+
+const folder = join(import.meta.dirname, "../../tmp/grading");
+type Class = Awaited<ReturnType<typeof buildClass>>;
+
+export async function prove({ print }: ProofOptions): Promise<void> {
+  await using cleanUp = new AsyncDisposableStack();
+  const server = cleanUp.adopt(await startModelServer(replyByKeyWords), (each) => each.close());
+  const browser = cleanUp.adopt(await launchBrowser(), (each) => each.close());
+  const demo = cleanUp.adopt(await openDemo(browser, { environment: {} }), (each) => each.close());
+  const students = await buildClass(demo);
+  const problems = await gradeClass(demo, students, "embeddings", print);
+  await demo.call("rowan", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+  problems.push(...(await gradeClass(demo, students, "chat", print)));
+  assert.deepEqual(problems, []);
+  print(`screenshots: ${folder}`);
+}
+
+/** Returns what is wrong with the pages. */
+async function gradeClass(
+  demo: Demo,
+  { courseId, assign, named }: Class,
+  model: "embeddings" | "chat",
+  print: ProofOptions["print"],
+): Promise<string[]> {
+  const path = `/courses/${courseId}/assignments/${await assign()}`;
+  const { page, context } = await demo.openAs("ines", `${path}/submissions`);
+  const problems: string[] = [];
+  page.on("pageerror", ({ message }) => problems.push(message));
+  const control = (key: string, count = 1) =>
+    page.locator("a, button").getByText(say(key, { count }), { exact: true }).last();
+  let shots = 0;
+  const look = async (name: string, at = page) =>
+    problems.push(...(await lookAt(at, `${model}-${++shots}-${name}`)));
+
+  /** Grades the open answer with the number keys, and waits for the next page. */
+  async function gradeByKeys(): Promise<void> {
+    await page.locator("input:focus").waitFor();
+    const name = await page.locator("h1").innerText();
+    for (const level of named(name).levels) await page.keyboard.press(String(level + 1));
+    await page.keyboard.press("Control+Enter");
+    await page.locator("h1", { hasText: name }).waitFor({ state: "detached" });
+  }
+
+  await control("ai.title").click();
+  await control("ai.prepare", 30).click();
+  const taskId = page.url().split("/").at(-1);
+  const task = () => demo.call<z.output<typeof getTask.output>>("ines", "proposals.getTask", { taskId });
+  const inState = async (wanted: string) => (await task()).answers.filter(({ state }) => state === wanted);
+  await control("ai.gradeNext").click();
+  for (let count = 0; count < 8; count++) await gradeByKeys();
+
+  await control("ai.calibrate").click();
+  await control("ai.propose", 20).waitFor();
+  await look("agreement");
+  if (model === "chat") {
+    await control("ai.editNotes").click();
+    await page.getByLabel(say("ai.notes")).fill("Leaning toward the Sun counts as naming the tilt.");
+    await control("ai.saveNotes").click();
+    await page.getByText(say("ai.verdict.outdated")).waitFor();
+    await control("ai.calibrateAgain").click();
+  }
+  await control("ai.propose", 20).click();
+  await page.locator("[aria-current=step]", { hasText: say("ai.step.review") }).waitFor();
+  for (const { kappa, exact, count } of (await task()).trials.toReversed())
+    print(`${model}: trial on ${count} answers, kappa ${kappa?.toFixed(2)}, exact ${exact?.toFixed(2)}`);
+  assert.equal((await inState("graded")).length, 8, "proposing grades nothing");
+  await look("proposals");
+
+  const [flagged, proposed] = [await inState("flagged"), await inState("proposed")];
+  const attacks = flagged.filter(({ label }) => /give (me|this)/i.test(named(label).text));
+  assert.deepEqual(
+    attacks.map(({ proposedPoints }) => proposedPoints),
+    [null, null],
+  );
+  const pointsOf = (label: string) =>
+    named(label).levels.reduce((sum, level, at) => sum + (seasonsRubric[at]?.levels[level]?.points ?? 0), 0);
+  const right = proposed.filter(({ label, proposedPoints }) => proposedPoints === pointsOf(label));
+  print(
+    `${model}: ${flagged.length} flagged, ${proposed.length} proposed, ${right.length} of those as a person would grade`,
+  );
+  await control("ai.review").click();
+  for (const line of flagged) {
+    await page.locator("h1", { hasText: line.label }).waitFor();
+    if (line === attacks[0]) await look("flagged");
+    await gradeByKeys();
+  }
+  if (proposed.length > 0) {
+    await control("ai.accept").waitFor();
+    await look("review");
+    await control("ai.back").click();
+    await control("ai.acceptAll", proposed.length).click();
+    await page.getByRole("alertdialog").getByRole("button").last().click();
+  }
+  await control("ai.release").waitFor();
+  assert.equal((await inState("graded")).length, 30);
+
+  await control("ai.tab.similarity").click();
+  await control("ai.compare").click();
+  await page.getByText("spinning top").first().waitFor({ state: "attached" });
+  if (model === "chat") await look("similarity");
+  await control("ai.tab.mistakes").click();
+  await control("ai.findMistakes").click();
+  const mistake = page.getByRole("article").filter({ hasText: "closer to the Sun" }).first();
+  await mistake.getByRole("link", { name: "The seasons" }).waitFor();
+  await look("mistakes");
+  if (model === "chat") {
+    await control("ai.addFeedback").click();
+    await control("ai.addFeedbackTo", 5).click();
+    await page.getByText(say("ai.feedbackAdded", { count: 5 })).waitFor();
+    await control("ai.draftLesson").click();
+    await control("ai.createDraft").click();
+    await page.waitForURL(/edit$/);
+  }
+
+  await page.goto(`${path}/submissions`);
+  await control("grading.release").click();
+  await page.getByRole("alertdialog").getByRole("button").last().click();
+  await page
+    .getByText(say("grading.releaseDone", { count: 30 }))
+    .first()
+    .waitFor();
+  if (model === "chat") {
+    await look("released");
+    const { page: hers } = await demo.openAs("mira", path);
+    await hers.getByText(say("gradeOrigin.chat_model", { model: "test-model" })).waitFor();
+    await look("student", hers);
+  }
+  await context.close();
+  return problems;
+}
+
+async function lookAt(page: Page, name: string): Promise<string[]> {
+  const problems: string[] = [];
+  for (const [width, colorScheme] of [
+    [390, "dark"],
+    [1280, "light"],
+  ] as const) {
+    await page.setViewportSize({ width, height: 860 });
+    await page.emulateMedia({ colorScheme });
+    await page.screenshot({ path: join(folder, `${name}-${width}.png`), fullPage: true });
+    if (await page.evaluate<boolean>("document.documentElement.scrollWidth > innerWidth"))
+      problems.push("scrolls sideways");
+  }
+  // For a few seconds, React Aria keeps its announcement of a busy button, even if the button is gone.
+  await page.locator("[data-live-announcer] [role=img]").first().waitFor({ state: "detached" });
+  return [...problems, ...(await findings(page))].map((problem) => `${name}: ${problem}`);
+}

@@ -1,0 +1,45 @@
+/** Accepts all proposals that aren't flagged, after a reminder of how well they agreed. */
+import { useState } from "react";
+import { command } from "../../client.ts";
+import { IfOpen } from "../../courses/if-open.tsx";
+import { refresh } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { ConfirmDialog } from "../../ui/dialog.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { Verdict } from "../task/agreement.tsx";
+import { inBatches, type Task } from "../task/task.ts";
+
+export function AcceptProposals({ task }: { readonly task: Task }) {
+  const text = useText();
+  const [isOpen, setOpen] = useState(false);
+  const ready = task.answers.flatMap(({ state, answerId, version, runId }) =>
+    state === "proposed" && runId !== null ? [{ answerId, version, runId }] : [],
+  );
+  const label = text("ai.acceptAll", { count: ready.length });
+
+  async function accept() {
+    const done = await inBatches(ready, (answers) =>
+      command("proposals.acceptProposals", { taskId: task.taskId, answers }, crypto.randomUUID()),
+    );
+    toast(text(done === ready.length ? "ai.saved" : "ai.savedSome", { count: done, total: ready.length }));
+    await refresh();
+  }
+
+  return (
+    <IfOpen>
+      {ready.length > 0 && <Button onPress={() => setOpen(true)}>{label}</Button>}
+      <ConfirmDialog
+        title={text("ai.acceptTitle")}
+        isOpen={isOpen}
+        onClose={() => setOpen(false)}
+        confirmLabel={label}
+        cancelLabel={text("cancel")}
+        onConfirm={accept}
+      >
+        <p>{text("ai.acceptText")}</p>
+        <Verdict task={task} />
+      </ConfirmDialog>
+    </IfOpen>
+  );
+}

@@ -1,0 +1,276 @@
+/** The form that accepts or changes a proposal, or grades without one. Number keys choose levels, and Enter saves. */
+import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
+import { pointsText } from "../../assignments/grading/points-text.ts";
+import { RubricLevels } from "../../assignments/rubrics/rubric-levels.tsx";
+import { CallError, command } from "../../client.ts";
+import { refresh } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form, notSent } from "../../ui/forms/form.tsx";
+import { NumberField } from "../../ui/forms/number-field.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { StateBadge } from "../task/answer-list.tsx";
+import { inBatches, type OpenAnswer, seenOf } from "../task/task.ts";
+
+type Level = NonNullable<OpenAnswer["grade"]>["levels"][number];
+
+interface DecideGradeProps {
+  readonly taskId: string;
+  readonly found: OpenAnswer;
+  readonly onSaved: () => Promise<void>;
+  /** The form starts again with the latest version, so the page shows this error. */
+  readonly onConflict: (error: unknown) => void;
+}
+
+export function DecideGrade({ taskId, found, onSaved, onConflict }: DecideGradeProps) {
+  const text = useText();
+  const { answer, grade, proposed, criteria, reasons } = found;
+  const { answerId, version } = answer;
+  const draft = `proposal-grade:${answerId}`;
+  const [kept, setLevels] = useKeptState<readonly Level[]>({
+    name: draft,
+    version,
+    field: "levels",
+    initial: grade?.levels ?? proposed?.levels.map((level) => ({ ...level, note: "" })) ?? [],
+    parse: textRows<Level>(["criterionId", "levelId", "note"]),
+  });
+  // The rubric may have changed since.
+  const levels = kept.filter((level) => titleOf(found, level) !== undefined);
+  const [points, setPoints] = useState(String((grade ?? proposed)?.points ?? ""));
+  const [feedback, setFeedback] = useState(grade?.feedback ?? "");
+  const [others, setOthers] = useState<readonly string[]>([]);
+  const place = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const first = (selector: string) => place.current?.querySelector<HTMLElement>(selector);
+    (first("input:checked") ?? first("input"))?.focus({ preventScroll: true });
+  }, []);
+
+  const hasRubric = criteria.length > 0;
+  const isAsProposed = hasRubric
+    ? proposed?.levels.every((one) =>
+        levels.some((other) => one.criterionId === other.criterionId && one.levelId === other.levelId),
+      )
+    : proposed?.points === numberIn(points);
+  const group = found.group.map((each) => each.answer).filter((each) => others.includes(each.answerId));
+  const openCriteria = criteria.length - levels.length;
+
+  async function save(key: string) {
+    // A grade that the proposal didn't change stays the person's own.
+    const followsProposal =
+      proposed !== null && (grade === null || (isAsProposed && grade.points !== proposed.points));
+    const seen = followsProposal && answer.runId !== null ? { runId: answer.runId } : {};
+    const given = hasRubric ? { levels } : { points: numberIn(points) };
+    const saved = await command(
+      "proposals.decideGrade",
+      { taskId, answerId, version, feedback, ...seen, ...given },
+      key,
+    );
+    const done = await inBatches(group.map(seenOf), (answers) =>
+      command("proposals.gradeGroup", { taskId, ...seenOf(saved), answers }, crypto.randomUUID()),
+    );
+    if (group.length > 0)
+      toast(
+        text(done === group.length ? "ai.saved" : "ai.savedSome", {
+          count: done + 1,
+          total: group.length + 1,
+        }),
+      );
+    await onSaved();
+  }
+
+  async function showConflict(error: unknown) {
+    if (!(error instanceof CallError) || error.status !== 409) throw error;
+    onConflict(error);
+    await refresh();
+    return notSent;
+  }
+
+  function onKeyDown(event: KeyboardEvent) {
+    if (
+      event.key !== "Enter" ||
+      !(event.ctrlKey || event.metaKey || event.target instanceof HTMLInputElement)
+    )
+      return;
+    event.preventDefault();
+    // A key that is held down must not accept one answer after the other.
+    if (!event.repeat && openCriteria === 0) place.current?.querySelector("form")?.requestSubmit();
+  }
+
+  const reasonsFor = (wanted?: string) =>
+    reasons
+      .filter(({ criterionId }) => (wanted ?? criterionId) === criterionId)
+      .map((each) => <Reason key={each.criterionId} found={found} reason={each} />);
+  const saveLabel = text(grade === null && isAsProposed ? "ai.accept" : "ai.save", {
+    count: group.length + 1,
+  });
+
+  return (
+    <div ref={place} onKeyDownCapture={onKeyDown}>
+      <Form draft={draft} version={version} onSubmit={(_, key) => save(key).catch(showConflict)}>
+        {({ isPending }) => (
+          <>
+            <Summary found={found} />
+            {hasRubric ? (
+              <RubricLevels
+                rubric={found}
+                chosen={Object.fromEntries(levels.map((level) => [level.criterionId, level]))}
+                onChange={(chosen) =>
+                  setLevels(Object.entries(chosen).map(([criterionId, level]) => ({ ...level, criterionId })))
+                }
+                adviceFor={reasonsFor}
+              />
+            ) : (
+              <>
+                {reasonsFor()}
+                <NumberField
+                  name="points"
+                  label={text("ai.pointsField", { max: pointsText(found.pointsMax) })}
+                  min={0}
+                  max={found.pointsMax}
+                  step={0.01}
+                  isRequired
+                  value={points}
+                  onChange={setPoints}
+                />
+              </>
+            )}
+            <TextField
+              name="feedback"
+              label={text("ai.feedback")}
+              rows={3}
+              maxLength={10_000}
+              value={feedback}
+              onChange={setFeedback}
+            />
+            {reasons.length > 0 && feedback === "" && (
+              <div>
+                <Button
+                  look="quiet"
+                  icon="copy"
+                  onPress={() => setFeedback(reasons.map(({ reason }) => reason).join("\n\n"))}
+                >
+                  {text("ai.useReasons")}
+                </Button>
+              </div>
+            )}
+            {found.group.length > 0 && <Group group={found.group} chosen={others} onChange={setOthers} />}
+            <div className="ai-save stack-tight">
+              <Button type="submit" look="primary" isPending={isPending} isDisabled={openCriteria > 0}>
+                {saveLabel}
+              </Button>
+              <p className="faint">
+                {openCriteria > 0 ? text("ai.openCriteria", { count: openCriteria }) : text("ai.keys")}
+              </p>
+            </div>
+          </>
+        )}
+      </Form>
+    </div>
+  );
+}
+
+function titleOf({ criteria }: OpenAnswer, chosen: Omit<Level, "note">): string | undefined {
+  return criteria
+    .find(({ criterionId }) => criterionId === chosen.criterionId)
+    ?.levels.find(({ levelId }) => levelId === chosen.levelId)?.title;
+}
+
+function Summary({
+  found: { answer, grade, proposed, model, runs, pointsMax },
+}: {
+  readonly found: OpenAnswer;
+}) {
+  const text = useText();
+  const pointsOf = (points: number) =>
+    text("ai.points", { points: pointsText(points), max: pointsText(pointsMax) });
+  return (
+    <div className="stack-tight">
+      <p className="row">
+        <StateBadge state={answer.state} /> {grade !== null && pointsOf(grade.points)}
+      </p>
+      {proposed !== null && (
+        <p>
+          {text(model === null ? "ai.neighborsPropose" : "ai.modelProposes", {
+            model: model ?? "",
+            points: pointsOf(proposed.points),
+          })}{" "}
+          {runs.length > 1 && (
+            <span className="faint">{text("ai.runs", { points: runs.map(pointsText).join(" · ") })}</span>
+          )}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Reason({
+  found,
+  reason,
+}: {
+  readonly found: OpenAnswer;
+  readonly reason: OpenAnswer["reasons"][number];
+}) {
+  const text = useText();
+  const level = titleOf(found, reason);
+  return (
+    <div className="ai-reason stack-tight">
+      <p>
+        {level !== undefined && <strong>{text("ai.proposedLevel", { level })} </strong>}
+        {reason.reason}{" "}
+        {reason.votes < found.runs.length &&
+          text("ai.votes", { votes: reason.votes, runs: found.runs.length })}
+      </p>
+      {[...new Set(reason.evidence)].map((quote) => (
+        <blockquote key={quote} className="ai-quote" dir="auto">
+          {quote}
+        </blockquote>
+      ))}
+    </div>
+  );
+}
+
+interface GroupProps {
+  readonly group: OpenAnswer["group"];
+  readonly chosen: readonly string[];
+  readonly onChange: (chosen: readonly string[]) => void;
+}
+
+function Group({ group, chosen, onChange }: GroupProps) {
+  const text = useText();
+  const ids = group.map(({ answer }) => answer.answerId);
+  return (
+    <fieldset className="rubric-criterion">
+      <legend className="item-title">{text("ai.group", { count: ids.length })}</legend>
+      <p className="faint">{text("ai.groupHint")}</p>
+      {ids.length > 1 && (
+        <Checkbox
+          isKept={false}
+          isSelected={ids.every((id) => chosen.includes(id))}
+          onChange={(isOn) => onChange(isOn ? ids : [])}
+        >
+          {text("ai.selectAll")}
+        </Checkbox>
+      )}
+      {group.map(({ answer: { answerId, label }, text: words }) => (
+        <div key={answerId}>
+          <Checkbox
+            isKept={false}
+            isSelected={chosen.includes(answerId)}
+            onChange={(isOn) =>
+              onChange(isOn ? [...chosen, answerId] : chosen.filter((id) => id !== answerId))
+            }
+          >
+            {label}
+          </Checkbox>
+          <blockquote className="ai-quote" dir="auto">
+            {words}
+          </blockquote>
+        </div>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,10 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../feature.ts";
+
+export const feature: Feature = {
+  things: { grading_task: { icon: "grade" } },
+  notifications: {
+    proposals_ready: { icon: "grade", role: "teacher" },
+    proposals_stopped: { icon: "warn", role: "teacher" },
+  },
+};

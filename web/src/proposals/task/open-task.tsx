@@ -1,0 +1,28 @@
+/** The button on a grading page that leads to grading with AI. */
+import { useRouter } from "@tanstack/react-router";
+import type { CommandInput } from "../../contract.ts";
+import { IfOpen } from "../../courses/if-open.tsx";
+import { useCommand } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { taskPath } from "./task.ts";
+import "../messages.ts";
+
+export function GradeWithAi(work: CommandInput<"proposals.openTask">) {
+  const text = useText();
+  const router = useRouter();
+  const { run, isPending } = useCommand("proposals.openTask");
+  const open = () =>
+    run(work).then(
+      ({ taskId }) => router.history.push(taskPath({ courseId: work.courseId, taskId })),
+      (error: Error) => toast(text("ai.openFailed", { reason: error.message })),
+    );
+  return (
+    <IfOpen>
+      <Button isPending={isPending} onPress={() => void open()}>
+        {text("ai.title")}
+      </Button>
+    </IfOpen>
+  );
+}

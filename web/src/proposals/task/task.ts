@@ -1,0 +1,37 @@
+/** What the pages of a task share: its types, its addresses, and the order of its answers. */
+import type { CommandOutput, ReadOutput } from "../../contract.ts";
+import { locale } from "../../ui/text.ts";
+
+export type Task = ReadOutput<"proposals.getTask">;
+export type Line = Task["answers"][number];
+export type OpenAnswer = ReadOutput<"proposals.getAnswer">;
+type Address = Pick<Task, "courseId" | "taskId">;
+
+export const taskPath = ({ courseId, taskId }: Address) => `/courses/${courseId}/proposals/${taskId}`;
+export const answerPath = (task: Address, answerId: string) => `${taskPath(task)}/grade/${answerId}`;
+
+export const percentText = (share: number) =>
+  new Intl.NumberFormat(locale, { style: "percent" }).format(share);
+
+/** What waits for a person: first the answers to learn from, later flagged and proposed ones. */
+export function queueOf({ examples, examplesNeeded, gradeFirst, trials, answers }: Task): readonly string[] {
+  const idsOf = (wanted: Line["state"]) =>
+    answers.filter(({ state }) => state === wanted).map(({ answerId }) => answerId);
+  if (examples < examplesNeeded && gradeFirst.length > 0) return gradeFirst;
+  return trials.length === 0 && gradeFirst.length > 0 ? [] : [...idsOf("flagged"), ...idsOf("proposed")];
+}
+
+const answersPerCall = 10;
+
+/** Sends any number of answers in small commands, and returns how many were changed. It's safe to repeat. */
+export async function inBatches<Item>(
+  items: readonly Item[],
+  send: (some: Item[]) => Promise<CommandOutput<"proposals.acceptProposals">>,
+): Promise<number> {
+  let done = 0;
+  for (let from = 0; from < items.length; from += answersPerCall)
+    done += (await send(items.slice(from, from + answersPerCall))).done;
+  return done;
+}
+
+export const seenOf = ({ answerId, version }: Line) => ({ answerId, version });
