@@ -17,7 +17,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const folder = join(import.meta.dirname, "../../.cache/journey-quiz");
   await rm(folder, { recursive: true, force: true });
   await builtWeb(print);
-  await withQuizSchool(15, async (school) => {
+  await withQuizSchool({ studentCount: 15 }, async (school) => {
     const browser = await launchBrowser();
     const stage = stageOf(school, browser, folder);
     try {

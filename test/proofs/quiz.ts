@@ -11,11 +11,14 @@ import { type QuizSchool, until, withQuizSchool } from "./quiz/school.ts";
 import { Student } from "./quiz/student.ts";
 import type { ProofOptions } from "./run.ts";
 
+/** Starting five nodes takes too long for the samples in CI. `prove -- quiz --sample` still runs a small one. */
+export const hasSample = false;
+
 const questionCount = 40;
 const password = "open sesame";
 
 export function prove({ count, seed, print }: ProofOptions): Promise<void> {
-  return withQuizSchool(count, async (school) => {
+  return withQuizSchool({ studentCount: count, shared: { "embedding-model": "off" } }, async (school) => {
     const random = seededRandom(seed);
     const chance = () => (random.bytes(1)[0] ?? 0) / 256;
     // 500 students start within 15 seconds, and each answers every 4 seconds: far faster than people do.
@@ -53,7 +56,7 @@ export function prove({ count, seed, print }: ProofOptions): Promise<void> {
         outages.push({ from, to: performance.now() });
         await school.restart(leader);
       }
-      closesAt = Date.now() + phaseMs;
+      closesAt = Date.now() + 3 * thinkMs;
       await school.as(school.instructor)("quizzes.updateQuiz", { quizId, version: 1, closesAt });
     }
 

@@ -32,6 +32,7 @@ export interface Things {
   readonly documentId: string;
   readonly exportId: string;
   readonly feedToken: string;
+  readonly quiz: Readonly<Record<"imageId" | "itemId" | "quizId" | "attemptId", string>>;
 }
 
 export async function makeThings(school: SchoolBehindDoor): Promise<Things> {
@@ -44,11 +45,38 @@ export async function makeThings(school: SchoolBehindDoor): Promise<Things> {
   const [{ materialId: recordingId }, { materialId: documentId }] = [await add(recording), await add(office)];
   const { exportId } = await school.must<{ exportId: string }>("student", "identity.exportPerson", {});
   const { link } = await school.must<{ link: string }>("student", "calendar.openFeed", {});
-  return { recordingId, documentId, exportId, feedToken: new URL(link).searchParams.get("token") ?? "" };
+  return {
+    quiz: await startQuiz(school, courseId),
+    recordingId,
+    documentId,
+    exportId,
+    feedToken: new URL(link).searchParams.get("token") ?? "",
+  };
+}
+
+/** An open attempt at a question that shows an image and takes a file. */
+async function startQuiz(school: SchoolBehindDoor, courseId: string): Promise<Things["quiz"]> {
+  const make = (by: Asker, name: string, input: JsonObject) => school.must<Things["quiz"]>(by, name, input);
+  const uploadId = await school.upload("teacher", "orion.png", fromDemo("04-orion.png").content);
+  const { imageId } = await make("teacher", "items.addItemImage", { courseId, uploadId });
+  const image = `![Orion](image:${imageId})`;
+  const { itemId } = await make("teacher", "items.createItem", {
+    courseId,
+    content: { type: "file_upload", text: `Draw this: ${image}`, feedback: image },
+  });
+  const { quizId } = await make("teacher", "quizzes.createQuiz", {
+    courseId,
+    title: "Orion",
+    isGraded: false,
+    published: true,
+    sections: [{ slots: [{ itemId }] }],
+  });
+  const { attemptId } = await make("student", "quizzes.startAttempt", { quizId });
+  return { imageId, itemId, quizId, attemptId };
 }
 
 /** By operation. If one is missing here, it is not tested, and the proof says so. */
-export function handsOf({ recordingId }: Things): Readonly<Record<string, Hand>> {
+export function handsOf({ quiz, recordingId }: Things): Readonly<Record<string, Hand>> {
   const people = [
     "name,email,roles",
     "Ada Byron,ada@lindenhof.example,student",
@@ -75,6 +103,7 @@ export function handsOf({ recordingId }: Things): Readonly<Record<string, Hand>>
     "assignments.addDraftFile": { by: "student", file: text("measure.py", ["print(1)"]) },
     "assignments.submitAssignment": { by: "student", file: { ...pdf, fileName: "Größe 🌍.pdf" } },
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
+    "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
     "queries.addAttachment": { by: "student", file: fromDemo("04-orion.png") },
     "items.addItemImage": { by: "teacher", file: fromDemo("04-orion.png") },
     "tutor.attachFile": { by: "student", file: text("my-work.py", ["print(2)"]) },
@@ -125,6 +154,12 @@ export function preferencesOfPeople(
   return {
     "materials.getCaptions": { materialId: things.recordingId, captionId },
     "materials.getMaterialDocument": { materialId: things.documentId },
+    "items.getItemImages": { ...school.inputOf("items.getItemImages"), imageIds: [things.quiz.imageId] },
+    "items.getItem": { itemId: things.quiz.itemId },
+    "quizzes.getAttempt": { attemptId: things.quiz.attemptId },
+    "quizzes.reviewAttempt": { attemptId: things.quiz.attemptId },
+    "quizzes.previewQuiz": { quizId: things.quiz.quizId },
+    "quizzes.checkPreview": { quizId: things.quiz.quizId, position: 0 },
     "identity.getPersonExport": { exportId: things.exportId },
     "calendar.readFeed": { token: things.feedToken },
     "assignments.downloadDraftFile": {

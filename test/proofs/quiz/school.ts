@@ -6,6 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { InputOf, Operations, OutputOf } from "#app/client-types.ts";
 import { type ChildNode, startChildNode } from "#app/cluster/local/child-node.ts";
 import { startLocalCluster } from "#app/cluster/local/local-cluster.ts";
+import type { SharedSettings } from "#app/cluster/local/node-folder.ts";
 import { schoolClient } from "#app/cluster/school-client.ts";
 import { openNode } from "#app/compose.ts";
 import { people } from "#app/demo/school.ts";
@@ -37,7 +38,7 @@ export interface QuizSchool {
 }
 
 export async function withQuizSchool(
-  studentCount: number,
+  { studentCount, shared = {} }: { readonly studentCount: number; readonly shared?: SharedSettings },
   work: (school: QuizSchool) => Promise<void>,
 ): Promise<void> {
   const parent = await mkdtemp(join(tmpdir(), "lyceum-quiz-"));
@@ -47,7 +48,7 @@ export async function withQuizSchool(
     const { nodes } = await startLocalCluster({
       parent,
       count: 3,
-      shared: {},
+      shared,
       demoPassword: null,
       signal: new AbortController().signal,
       say: () => {},

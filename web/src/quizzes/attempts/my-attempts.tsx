@@ -13,6 +13,7 @@ import { DateTime, dateTimeText } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
 import { timeLimitText } from "../accommodations/rules-text.ts";
 import { tab } from "./this-tab.ts";
+import "./messages.ts";
 
 type Mine = ReadOutput<"quizzes.getMyAttempts">;
 type Place = Readonly<Record<"courseId" | "quizId", string>>;

@@ -1,10 +1,10 @@
 /** The receipt for an attempt, with as much of its grade, answers and feedback as the quiz shows. */
 import { useParams } from "@tanstack/react-router";
-import { useEffect } from "react";
+import { useEffect, useState } from "react";
 import { RubricResult } from "../../assignments/rubrics/rubric-result.tsx";
 import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
-import { forgetDraft } from "../../drafts.ts";
+import { draftOf, forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
@@ -24,6 +24,11 @@ export function ReviewPage() {
   const text = useText();
   const found = useRead("quizzes.reviewAttempt", { attemptId });
   const isSubmitted = found.data?.submittedAt != null;
+  const [numbers] = useState(() =>
+    Object.keys(draftOf(draftNameOf(attemptId)))
+      .map((position) => Number(position) + 1)
+      .join(", "),
+  );
   useEffect(() => {
     if (isSubmitted) forgetDraft(draftNameOf(attemptId));
   }, [isSubmitted, attemptId]);
@@ -41,6 +46,9 @@ export function ReviewPage() {
             }
           />
           <div className="stack take-column">
+            {isSubmitted && numbers !== "" && (
+              <Notice tone="warm" title={text("take.unconfirmed", { numbers })} />
+            )}
             <Receipt review={review} />
             {review.questions.map((question) => (
               <ReviewedQuestion key={question.position} review={review} question={question} />

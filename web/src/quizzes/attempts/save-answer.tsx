@@ -34,14 +34,20 @@ export const OpenQuestion = memo(function OpenQuestion(props: OpenQuestionProps)
   const { position, item, result, isGradedByHand } = question;
   const text = useText();
   const isFinal = result?.triesLeft === 0;
-  const isChecked = result !== null && hashKey([answer.response]) === hashKey([result.response]);
+  // People can type while the last check is on its way, but only the checked answer counts.
+  const response = isFinal ? result.response : answer.response;
+  const isChecked = result !== null && hashKey([response]) === hashKey([result.response]);
   function change(fields: Partial<Answer>, wishedMs = 0) {
     const at = clock.now();
     // Near the deadline, nothing is held back for long.
-    queue.change(position, fields, {
-      at,
-      delayMs: Math.min(wishedMs, Math.max(0, (clock.endsAt ?? Infinity) - at) / 10),
-    });
+    queue.change(
+      position,
+      { response, ...fields },
+      {
+        at,
+        delayMs: Math.min(wishedMs, Math.max(0, (clock.endsAt ?? Infinity) - at) / 10),
+      },
+    );
   }
   const corner = (
     <>
@@ -65,9 +71,9 @@ export const OpenQuestion = memo(function OpenQuestion(props: OpenQuestionProps)
       <ItemInput
         item={item}
         images={images}
-        response={answer.response}
+        response={response}
         score={isChecked ? result.score : null}
-        onChange={isFinal ? undefined : (response) => change({ response }, gatherMs[item.type])}
+        onChange={isFinal ? undefined : (next) => change({ response: next }, gatherMs[item.type])}
       />
       {item.type === "file_upload" && <FilesField {...props} />}
       {marking.asksCertainty && !isGradedByHand && (

@@ -3,10 +3,7 @@ import { CallError, commandOnce } from "../../client.ts";
 import { queryClient } from "../../data.ts";
 import { draftOf, keepField } from "../../drafts.ts";
 import { askIfSignedOut } from "../../session.ts";
-import { text } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
 import { type Answer, AnswerQueue } from "./answer-queue.ts";
-import "./messages.ts";
 
 const tabKey = "lyceum-tab";
 const queues = new Map<string, AnswerQueue>();
@@ -33,11 +30,8 @@ function createQueue(attemptId: string): AnswerQueue {
       await commandOnce("quizzes.saveAnswer", { ...answer, attemptId, tab });
     } catch (error) {
       askIfSignedOut(error);
-      const code = error instanceof CallError ? error.code : "";
-      if (code.startsWith("attempt_"))
+      if (error instanceof CallError && error.code.startsWith("attempt_"))
         void queryClient.invalidateQueries({ queryKey: ["quizzes.getAttemptStatus"] });
-      if (code === "attempt_time_up" || code === "attempt_submitted")
-        toast(text("take.tooLate"), undefined, { stays: true });
       throw error;
     }
   }
