@@ -12,12 +12,14 @@ import type { Document } from "./course.ts";
 import type { Report } from "./figures.ts";
 import { evaluateGrading } from "./grading.ts";
 import { BadInput, readEntries, readFolder } from "./inputs.ts";
+import { evaluateItems } from "./items.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
 import { asShipped, variants } from "./variants.ts";
 import { withVectorCache } from "./vector-cache.ts";
 
 const root = resolve(import.meta.dirname, "..");
+const book = resolve(root, "../shared/data/openstax-python");
 /** npm runs scripts in the project's folder, but paths are meant from where it was called. */
 const path = (typed: string) =>
   resolve((process.env.npm_lifecycle_event === "eval" && process.env.INIT_CWD) || "", typed);
@@ -29,6 +31,7 @@ const options = new Command("npm run eval --")
   .option("--questions <file>", "JSON lines with question, kind and files, for --course", path)
   .option("--squad <file>", "a reading test in SQuAD's format", path)
   .option("--grading <file>", "a CSV file with the columns question, reference, answer and score", path)
+  .option("--items [dir]", "generate questions from a folder of course files", path)
   .option("--json", "print one JSON object instead of tables")
   .addOption(new Option("--half <half>", "only one half of the questions").choices(halves))
   .addOption(new Option("--show", "print the answers to the questions too").conflicts("json"))
@@ -43,7 +46,7 @@ const options = new Command("npm run eval --")
   .option("--count <number>", "questions for each chat stage", Number, 20)
   .addOption(new Option("--stage <names...>", "only these chat stages").choices(Object.keys(stageTrials)))
   .option("--runs <number>", "how often a chat model grades each answer (default: 3)", Number)
-  .option("--limit <number>", "measure grading on only this many answers of each question", Number)
+  .option("--limit <number>", "answers of each question for --grading, or questions for --items", Number)
   .parse()
   .opts<
     ChatOptions & {
@@ -52,6 +55,7 @@ const options = new Command("npm run eval --")
       questions?: string;
       squad?: string;
       grading?: string;
+      items?: string | true;
       runs?: number;
       limit?: number;
       json?: true;
@@ -79,7 +83,7 @@ try {
 }
 
 async function* reports(): AsyncGenerator<Report> {
-  const { collection, course, questions, squad, grading } = options;
+  const { collection, course, questions, squad, grading, items } = options;
   if (Boolean(course) !== Boolean(questions)) throw new BadInput("Use --course and --questions together.");
   if (process.stderr.isTTY) console.error("New texts are embedded first. A book takes a few minutes.");
   if (collection) yield evaluateCollection(collection, embedder, rows);
@@ -87,7 +91,8 @@ async function* reports(): AsyncGenerator<Report> {
     yield evaluateCourse(basename(course), await readFolder(course, questions), questions);
   if (squad) yield evaluateSquad(squad, embedder, rows);
   if (grading) yield evaluateGrades(grading);
-  if (collection || course || squad || grading) return;
+  if (items) yield evaluateGenerated(items);
+  if (collection || course || squad || grading || items) return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 
@@ -106,12 +111,18 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
     if (options.modelUrl) return;
   }
   yield ["grading", await evaluateGrades(join(root, "eval/sets/graded-answers.csv"))];
-  const book = resolve(root, "../shared/data/openstax-python");
   const file = setOf("python-book");
   if (existsSync(book))
     yield ["python-book", await evaluateCourse(basename(book), await readFolder(book, file), file)];
   const cranfield = resolve(root, "../shared/data/cranfield");
   if (existsSync(cranfield)) yield ["cranfield", await evaluateCollection(cranfield, embedder, rows)];
+}
+
+async function evaluateGenerated(folder: string | true): Promise<Report> {
+  const own = existsSync(book) ? book : join(root, "src/app/demo/content/data");
+  const chat = options.modelUrl === undefined ? null : chatOf(options);
+  const documents = await readFolder(folder === true ? own : folder, "");
+  return evaluateItems(documents, embedder, { chat, limit: options.limit, show: options.show === true });
 }
 
 function evaluateGrades(file: string): Promise<Report> {

@@ -12,6 +12,7 @@ import {
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
+import { generationInputs } from "./matrix-generation.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
 
@@ -602,6 +603,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listCourseAnswers: { courseId },
     },
     items: {
+      ...(await generationInputs(kernel, instructor.token, { courseId, materialId })),
       ...(await bankInputs(kernel, instructor.token, courseId)),
     },
     quizzes: await quizInputs(kernel, school, courseId),

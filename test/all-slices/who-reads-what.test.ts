@@ -17,6 +17,7 @@ import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildPerson, buildSchool, fixturePassword } from "#slices/identity/fixtures.ts";
 import { inputsOf, type Values } from "./every-read.ts";
+import { generationInputs } from "./matrix-generation.ts";
 
 const roles = [
   ...["admin", "teacher", "assistant", "student", "classmate", "observer", "parent"],
@@ -77,6 +78,26 @@ before(async () => {
   markers = [
     ...markers,
     { noun: "conversation", state: "personal", field: "question", word, readers: ["student"] },
+  ];
+
+  const [page] = (
+    await kernel.must<{ items: [{ materialId: string }] }>(
+      people.teacher.token,
+      "materials.getCourseContents",
+      { courseId },
+    )
+  ).items;
+  const drafted = "zqgeneratedx";
+  await generationInputs(kernel, people.teacher.token, { courseId, materialId: page.materialId }, drafted);
+  markers = [
+    ...markers,
+    {
+      noun: "generated question",
+      state: "draft",
+      field: "text",
+      word: drafted,
+      readers: ["admin", "teacher", "assistant"],
+    },
   ];
 
   const students = [people.student.id, people.classmate.id];

@@ -42,6 +42,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "course_groups.name": "what a group is called",
   "course_groups.name_key": "what a group is called",
   "materials.title": "course content",
+  "item_generations.title": "course content",
   "materials.place": "its place in the contents",
   "materials.file_name": "course content",
   "materials.revision_note": "course content",

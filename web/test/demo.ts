@@ -257,6 +257,7 @@ export async function pagesOf(
     { name: "groups-instructor", who: "ines", path: `${at}/groups` },
     { name: "groups-student", who: "mira", path: `${at}/groups` },
     { name: "enrol", who: null, path: "/enrol#spent" },
+    { name: "generate", who: "ines", path: `${at}/items/generate` },
     { name: "bank", who: "ines", path: `/courses/${courseId}/items` },
     { name: "bank-new", who: "ines", path: `/courses/${courseId}/items/new` },
     { name: "observer-home", who: "kofi", path: "/" },

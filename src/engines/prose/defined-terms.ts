@@ -27,7 +27,7 @@ const naming = new RegExp(
   "g",
 );
 const codeSubject = new RegExp(
-  `${lead}(?:built-in )?(\`[^\`]{1,40}\` (?:statement|clause|loop)|\`[^\`]{1,40}\`(?= (?:function|method|operator|keyword|module|command))) (?:[a-z]+ )?(?:[a-z]{2,}s|(?:is|can be) used) `,
+  `${lead}(?:built-in )?(\`[^\`]{1,40}\` (?:statement|clause|loop)|\`[^\`]{1,40}\`(?= (?:function|method|operator|operation|keyword|module|command))) (?:[a-z]+ )?(?:called on|[a-z]{2,}s|(?:is|can be) used) `,
 );
 /** Words that describe or point instead of naming. */
 const vague = new RegExp(
@@ -35,7 +35,7 @@ const vague = new RegExp(
     final main only important common good best better key major simple easiest typical possible different similar certain
     example result reason way problem answer question goal purpose idea point thing fact difference advantage benefit exception
     note tip hint warning ex step figure table source today often usually now still never always however upon out up over under among
-    through without within after before during once until since although like following above below`)}s?$`,
+    through without within after before during once until since although like directly exactly entirely following above below`)}s?$`,
   "i",
 );
 
@@ -55,7 +55,11 @@ export function definedTermsIn(markdown: string): DefinedTerm[] {
   for (const pattern of [glossary, copula]) {
     const [, term = "", meaning = ""] = pattern.exec(sentence) ?? [];
     const isMarked = marked.has(term) || (pattern === glossary && /^`[^`]+`$/.test(term));
-    if (!isMarked && (marked.size > 0 || !isTerm(term) || /^the (?:one|\w+est,) /.test(meaning))) continue;
+    if (
+      !isMarked &&
+      (marked.size > 0 || !isTerm(term) || /^(?:the one|the \w+est,|an example) /.test(meaning))
+    )
+      continue;
     return [
       { term, isMarked, meaning: meaning.replace(/\.$/, "") },
       ...found.filter((each) => each.term !== term),

@@ -43,7 +43,7 @@ const leansBack = new RegExp(
   "i",
 );
 const pointsAway =
-  /\b(?:this|these|here|the (?:following|former|latter|previous|example|figure|table|animation)|as follows|(?:figure|table|section|lines?) \d\w*|chapters?|the code (?:on|prints)|(?:discussed|mentioned|shown|described) (?:in|earlier|later)|let(?:['’]s| us)|we will|(?:above|below)(?! (?:the|an?|that|its|zero|\d)))\b/i;
+  /\b(?:this|these|here|the (?:following|former|latter|previous|example|figure|table|animation)|our example|as follows|(?:figure|table|section|lines?) \d\w*|chapters?|the code (?:on|prints)|(?:noted|discussed|mentioned|shown|described) (?:in|earlier|later)|let(?:['’]s| us)|we will|(?:above|below)(?! (?:the|an?|that|its|zero|\d)))\b/i;
 /** "Sort the list." Other words before an article are mostly prepositions and conjunctions. */
 const imperative = new RegExp(
   `^(?!${anyOf(`In On At For From With Without Within By To As If When Whenever Where What While Once After Before Because Since Although Though
@@ -128,5 +128,5 @@ function isWhole(markdown: string, { kind }: Part): boolean {
 
 /** With a capital at the start, unless that is code or a word such as "pH". */
 export function capitalized(markdown: string): string {
-  return markdown.replace(/^\**\p{Ll}(?![\p{Lu}-])/u, (start) => start.toUpperCase());
+  return markdown.replace(/^\**\p{Ll}(?![\p{Lu}-]|[\w.]*\()/u, (start) => start.toUpperCase());
 }

@@ -47,7 +47,7 @@ export const itemsLife = courseLifeFor<ItemsTables>()({
   parts: [items, images],
   async purge(step, courseId) {
     if ((await itemImages.drop(step, { course_id: courseId })) > 0) return true;
-    return dropRowsOfCourse(step.tx, ["item_versions", "items"], courseId);
+    return dropRowsOfCourse(step.tx, ["item_generations", "item_drafts", "item_versions", "items"], courseId);
   },
   async bytes(db, courseIds) {
     const rows = await db

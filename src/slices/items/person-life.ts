@@ -7,5 +7,7 @@ export const itemsPerson = personLifeFor<ItemsTables>()({
     items: { key: ["id"], authored: ["updated_by"] },
     item_versions: { key: ["id"], authored: ["created_by"] },
     item_images: "nobody",
+    item_generations: "nobody",
+    item_drafts: "nobody",
   },
 });

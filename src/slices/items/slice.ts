@@ -15,7 +15,17 @@ import { restoreItemVersion } from "./bank/restore-item-version.ts";
 import { tryItem } from "./bank/try-item.ts";
 import { updateItem } from "./bank/update-item.ts";
 import { itemsLife } from "./course-life.ts";
+import { deleteGeneration } from "./generation/delete-generation.ts";
+import { generateItems } from "./generation/generate-items.ts";
+import { dropOldDrafts } from "./generation/generations.ts";
+import { getGeneration } from "./generation/get-generation.ts";
+import { listGenerations } from "./generation/list-generations.ts";
+import { draftsReady } from "./generation/notifications.ts";
+import { reviewDraft } from "./generation/review-draft.ts";
+import { stopGeneration } from "./generation/stop-generation.ts";
+import { writeDrafts } from "./generation/write-drafts.ts";
 import { bank } from "./migrations/0001-bank.ts";
+import { generation } from "./migrations/0003-generation.ts";
 import { itemsPerson } from "./person-life.ts";
 import { itemsTables } from "./tables.ts";
 
@@ -36,11 +46,18 @@ export const itemsSlice = {
     addItemImage,
     getItemImages,
     tryItem,
+    generateItems,
+    getGeneration,
+    listGenerations,
+    reviewDraft,
+    stopGeneration,
+    deleteGeneration,
   ],
-  migrations: [bank],
+  migrations: [bank, generation],
   tables: itemsTables,
-  schedules: [dropUnusedImages],
+  jobs: [writeDrafts],
+  schedules: [dropUnusedImages, dropOldDrafts],
   course: itemsLife,
   person: itemsPerson,
-  contributes: [copyChoice({ name: "items", isDefault: true })],
+  contributes: [copyChoice({ name: "items", isDefault: true }), draftsReady],
 } as const satisfies Slice;

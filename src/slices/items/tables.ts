@@ -3,6 +3,7 @@ import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
+import type { ItemDraftsTable, ItemGenerationsTable } from "./generation/tables.ts";
 import type { ItemType } from "./item/content.ts";
 import type { Difficulty } from "./schema.ts";
 
@@ -54,6 +55,8 @@ export interface ItemsTables {
   items: ItemsTable;
   item_versions: ItemVersionsTable;
   item_images: ItemImagesTable;
+  item_generations: ItemGenerationsTable;
+  item_drafts: ItemDraftsTable;
 }
 
 /** All tables, with the columns that contain personal data. */
@@ -61,6 +64,8 @@ export const itemsTables: Readonly<Record<keyof ItemsTables, TableFacts>> = {
   items: { personal: ["updated_by"] },
   item_versions: { personal: ["created_by"] },
   item_images: { personal: [] },
+  item_generations: { personal: [] },
+  item_drafts: { personal: [] },
 };
 
 /** Declares an operation with these tables. */

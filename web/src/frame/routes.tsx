@@ -8,6 +8,7 @@ import { coursesRoutes } from "../courses/routes.ts";
 import { gradesRoutes } from "../grades/routes.ts";
 import { identityRoutes } from "../identity/routes.ts";
 import { bankRoutes } from "../items/bank/routes.ts";
+import { generationRoutes } from "../items/generation/routes.ts";
 import { materialsRoutes } from "../materials/routes.ts";
 import { modelsRoutes } from "../models/routes.ts";
 import { noticesRoutes } from "../notices/routes.ts";
@@ -40,6 +41,7 @@ const routes = [
   ...gradesRoutes,
   ...identityRoutes,
   ...bankRoutes,
+  ...generationRoutes,
   ...materialsRoutes,
   ...modelsRoutes,
   ...noticesRoutes,

@@ -38,6 +38,9 @@ export function BankPage() {
           bank.data && (
             <IfOpen>
               <Button onPress={() => setCopying(true)}>{text("bank.copyFrom")}</Button>
+              <PlaceLink href={`/courses/${courseId}/items/generate`} look="plain">
+                {text("bank.generate")}
+              </PlaceLink>
               <PlaceLink href={`/courses/${courseId}/items/new`} look="primary" icon="plus">
                 {text("bank.new")}
               </PlaceLink>

@@ -5,6 +5,7 @@
 import { type RefObject, useEffect } from "react";
 import type { Destination } from "./destination.ts";
 import { findQuote, wordsOf } from "./find-quote.ts";
+import "./cited.css";
 
 /** After one of these, people decide where the page scrolls. */
 export const moves = ["wheel", "touchstart", "pointerdown", "keydown"] as const;
@@ -59,6 +60,14 @@ export function useShownDestination(reader: RefObject<HTMLElement | null>, desti
       highlight(null);
     };
   }, [reader, destination]);
+}
+
+/** Highlights a quote in a short text that is shown whole. */
+export function useHighlightedQuote(passage: RefObject<HTMLElement | null>, quote: string): void {
+  useEffect(() => {
+    highlight(passage.current && rangeOf(quote, passage.current));
+    return () => highlight(null);
+  }, [passage, quote]);
 }
 
 /** Scrolls to the highlighted quote if it is inside `element` and can't be seen. */

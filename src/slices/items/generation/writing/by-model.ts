@@ -24,7 +24,7 @@ const Solved = z.object({ correct: z.array(z.enum(letters)).max(letters.length) 
 const needsSource =
   /\b(?:(?:according to|based on) the (?:given |provided )?(?:text|source)|th(?:e|is) (?:passage|excerpt))\b/i;
 /** A poisoned material could make the model send students somewhere. */
-const address = /\]\([^)]*\)|(?:https?:\/\/|www\.)[\w./-]+\w/g;
+const address = /\]\([^()]{0,200}|(?:https?:\/\/|www\.)[\w./-]+\w/g;
 
 function request(name: string, parts: readonly string[], signal: AbortSignal) {
   const prompt = loadPrompt(new URL(`prompts/${name}.md`, import.meta.url));

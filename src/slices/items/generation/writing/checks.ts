@@ -45,7 +45,9 @@ export async function repeatsAmong(asked: readonly Asked[]) {
   const wordingOf = ({ text, key }: Asked) => ({
     // "Which term matches this description?" is the same in many.
     all: termsOf(`${text.replace(/^.*\?\n\n>/, "").slice(0, 1_000)} ${key}`),
-    key: plainText(key).toLowerCase(),
+    key: plainText(key)
+      .toLowerCase()
+      .replace(/s$|\([^()]*\)$/, ""),
   });
   const known: ReturnType<typeof wordingOf>[] = [];
   const add = (question: Asked) => known.push(wordingOf(question));
@@ -56,7 +58,7 @@ export async function repeatsAmong(asked: readonly Asked[]) {
       const { all, key } = wordingOf(question);
       return known.some((other) => {
         const shared = sharedCount(all, other.all);
-        return shared / (all.size + other.all.size - shared) >= (key === other.key ? 0.4 : 0.7);
+        return shared / (all.size + other.all.size - shared) >= (key === other.key ? 0.3 : 0.7);
       });
     },
   };

@@ -38,8 +38,8 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
       shared === Math.min(a.size, b.size) ||
       (one.kind === "person" && lastWordOf(one) === lastWordOf(other)) ||
       (shared === 0 && nearness(one, other) >= synonymCosine) ||
-      initialsOf(one) === other.answer ||
-      initialsOf(other) === one.answer ||
+      isShortFor(one, other) ||
+      isShortFor(other, one) ||
       vocabulary.areAliases(one.answer, other.answer)
     );
   }
@@ -50,7 +50,11 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
     const near = (byKind.get(fact.kind) ?? [])
       .toSorted((a, b) => distance(a) - distance(b))
       .slice(0, comparedMax)
-      .filter(({ answer }) => !isInSentence(answer) && !isInSentence(`${answer}s`));
+      .filter(({ answer }) => !isInSentence(answer) && !isInSentence(`${answer}s`))
+      .filter(
+        ({ answer }) =>
+          !vocabulary.isKindOf(fact.answer, answer) && !vocabulary.isKindOf(answer, fact.answer),
+      );
     const missing = [fact, ...near].map(({ answer }) => answer).filter((answer) => !vectors.has(answer));
     const embedded = missing.length === 0 ? [] : await embedder.embed(missing.map(plainText), "index");
     for (const [at, answer] of missing.entries()) vectors.set(answer, embedded?.[at]);
@@ -82,8 +86,11 @@ export function numbersAround({ answer, kind }: Fact, below: number): string[] {
 }
 
 const stemsOf = ({ answer }: Fact) => termsOf(answer);
-const calledIn = ({ answer }: Fact) => /(\w+)\(/.exec(answer)?.[1];
+const calledIn = ({ answer }: Fact) => /\b(\w+)\(/.exec(answer)?.[1];
 const lastWordOf = ({ answer }: Fact) => wordsOf(answer).at(-1)?.replace(/s$/, "");
+/** "OOP" or "dict". */
+const isShortFor = ({ answer }: Fact, long: Fact) =>
+  answer === initialsOf(long) || long.answer.startsWith(answer);
 const initialsOf = ({ answer }: Fact) =>
   wordsOf(answer)
     .map((word) => word.charAt(0).toUpperCase())

@@ -67,7 +67,7 @@ export async function factsOf(
     const found = [
       ...definitionsIn(statement, vocabulary),
       ...namesIn(statement, vocabulary),
-      ...numbersIn(statement),
+      ...numbersIn(statement, vocabulary),
     ];
     facts.push(...found.map((each) => ({ ...sentence, ...each })));
   }
@@ -87,31 +87,41 @@ export async function factsOf(
       ...subjectOf(sentence.statement, isKnown, vocabulary).map((each) => ({ ...sentence, ...each })),
     );
   }
+  const byMeaning = Map.groupBy(facts, ({ meaning }) => meaning);
+  const isAmbiguous = ({ meaning, answer }: Fact) =>
+    meaning !== null && byMeaning.get(meaning)?.some((other) => other.answer !== answer);
   return {
-    facts: facts.map((fact) => (fact.statement.standsAlone ? fact : { ...fact, worth: 0 })),
+    facts: facts.map((fact) =>
+      fact.statement.standsAlone && !isAmbiguous(fact) ? fact : { ...fact, worth: 0 },
+    ),
     vocabulary,
   };
 }
 
-function definitionsIn({ markdown }: Statement, vocabulary: Vocabulary): Found[] {
+function definitionsIn({ markdown, isRow }: Statement, vocabulary: Vocabulary): Found[] {
   return definedTermsIn(markdown).flatMap(({ term, isMarked, meaning }) => {
     // A real term is used again. A short text has no room for that.
     if (!isMarked && vocabulary.count(term) < (vocabulary.isShort ? 1 : 3)) return [];
     const answer = vocabulary.inSentence(term);
-    const worth = isMarked ? worths[meaning === null ? "marked" : "definition"] : worths.unmarked;
+    // "The election was a …" tells of one event.
+    if (!isMarked && answer === answer.toLowerCase() && markdown.includes(`he ${term} was `)) return [];
+    const worth = isMarked
+      ? worths[meaning === null || isRow || term.startsWith("`") ? "marked" : "definition"]
+      : worths.unmarked;
     return [{ answer, kind: kindOfTerm(answer, markdown, vocabulary), meaning, worth }];
   });
 }
 
 function kindOfTerm(term: string, sentence: string, vocabulary: Vocabulary): string {
-  if (/\w\(.*\)/.test(term)) return "call";
+  if (/\w\(/.test(term)) return "call";
   if (!/\p{L}/u.test(term)) return "symbol";
   if (/^`[^`]+`$/.test(term)) return "code";
   if (term.match(name)?.[0] === term && /\p{Ll}/u.test(term) && !sentence.includes("**"))
     return kindOfName(term, vocabulary) ?? "name";
   if (sentence.includes(`can **${term}**`)) return "verb";
+  if (["is", "are"].some((be) => withoutBold(sentence).includes(`${term} ${be} `))) return "term";
   const isPredicate = ["is", "are", "be"].some((be) => withoutBold(sentence).includes(` ${be} ${term}`));
-  return isPredicate || /(?:[^l]ic|ous|[^i][ai]ble|[^e]ed|icant)$/.test(term) ? "adjective" : "term";
+  return isPredicate || /(?:[^l]ic|ous|[^i][ai]ble|[^eh]ed|icant)$/.test(term) ? "adjective" : "term";
 }
 
 function namesIn({ markdown, text }: Statement, vocabulary: Vocabulary): Found[] {
@@ -132,7 +142,7 @@ function namesIn({ markdown, text }: Statement, vocabulary: Vocabulary): Found[]
     const isCentral =
       vocabulary.isShort ||
       vocabulary.count(kind === "person" ? (answer.split(" ").at(-1) ?? "") : answer) >= 3;
-    return [{ answer, kind, meaning: null, worth: acts && isCentral ? worths.name : 0 }];
+    return [{ answer, kind, meaning: null, worth: acts && isCentral && kind !== "place" ? worths.name : 0 }];
   });
 }
 
@@ -150,13 +160,14 @@ function kindOfName(found: string, vocabulary: Vocabulary): string | null {
   return isLong && !isPeople && vocabulary.after(found).some((rest) => pastVerb.test(rest)) ? "person" : null;
 }
 
-function numbersIn({ markdown, text }: Statement): Found[] {
-  if (/[`$]/.test(markdown)) return [];
+function numbersIn({ markdown, text }: Statement, { isShort }: Vocabulary): Found[] {
+  // In a long text, several numbers in one sentence are statistics that no one has to remember.
+  if (/[`$]/.test(markdown) || (!isShort && text.split(/ \d/).length > 2)) return [];
   // Without a name or a general rule, the number probably belongs to a made-up example.
   const worth = /(?<=\S )\p{Lu}\p{Ll}|^(?:An?|One) [a-z ]+ (?:is|has) \d/u.test(text) ? worths.number : 0;
   const years = [...text.matchAll(year)].map(([answer]) => ({ answer, kind: "year" }));
   const amounts = [...text.matchAll(amount)].map(([, answer = ""]) => ({ answer, kind: "amount" }));
-  return [...years, ...amounts].map((each) => ({ ...each, meaning: null, worth }));
+  return [...years, ...(isShort ? amounts : [])].map((each) => ({ ...each, meaning: null, worth }));
 }
 
 /** A further statement about a term. */

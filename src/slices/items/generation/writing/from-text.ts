@@ -18,7 +18,7 @@ const sentenceLettersMax = 260;
 const cluesMin = { definition: 3, other: 5 };
 /** Opinions and hedged claims are true of many things. */
 const loose =
-  /\b(?:also|may|might|often|sometimes|important|useful|common|many|various|several|examples?|another|other|similar\w*|I|my|of them)\b/;
+  /\b(?:can be used|does not|also|may|might|often|sometimes|important|useful|common|many|various|several|examples?|another|other|similar\w*|I|my|of them)\b/;
 
 /** The best questions first, from all over the text, until it has no more. */
 export async function* questionsFromText(writing: Writing): AsyncGenerator<Question, void> {
@@ -70,8 +70,9 @@ export async function* questionsFromText(writing: Writing): AsyncGenerator<Quest
       waiting.push({ ...next, rank: Math.max(worths.number, next.rank - 1.5), isPutOff: true });
       continue;
     }
-    // A second question about the same term or sentence would be answered by the first.
-    waiting = waiting.filter((each) => each.topic !== topic && each.fact.statement !== fact.statement);
+    waiting = waiting.filter((each) => each.fact.statement !== fact.statement);
+    // Another statement about the same term only comes when there is nothing else.
+    for (const each of waiting) if (each.topic === topic) each.rank = Math.min(each.rank, worths.number);
     if (quotes.has(question.quote) || asked.has(question)) continue;
     for (const each of waiting)
       if (Math.abs(each.fact.position - fact.position) < 0.1) each.rank -= 0.1 * (each.rank - worths.number);
@@ -111,7 +112,10 @@ function gapIn(fact: Fact, wrong: readonly string[]): Form {
   const clues = termsOf(`${before.replace(/\b(?:called|known as) /, "")} ${after}`);
   if (clues.size < cluesMin[worth >= worths.unmarked || fact.kind === "amount" ? "definition" : "other"])
     return null;
-  if (shareIn(termsOf(answer), clues) === 1 || (/^(?::|,? (?:and|or) )/.test(after) && wrong.length > 0))
+  if (
+    shareIn(termsOf(answer), clues) === 1 ||
+    (/^(?::| [–—] |,? (?:and|or) )/.test(after) && wrong.length > 0)
+  )
     return null;
   const [key = "", ...distractors] = [answer, ...wrong].map((option) =>
     plainText(before === "" ? capitalized(option) : option),
@@ -152,6 +156,7 @@ function hasOwnWords(fact: Fact): fact is Fact & { meaning: string } {
 /** Whether only the correct option repeats a word of the question. */
 function echoes({ text, key, distractors }: Question): boolean {
   const asked = termsOf(text);
-  const repeats = (option: string) => sharedCount(termsOf(option), asked) > 0;
+  const repeats = (option: string) =>
+    sharedCount(termsOf(option.replace(/(?<=\w)\([^()]*\)/, "")), asked) > 0;
   return distractors.length > 0 && repeats(key) && !distractors.some(repeats);
 }

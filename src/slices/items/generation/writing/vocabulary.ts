@@ -8,6 +8,8 @@ const shortLettersMax = 9_000;
 const placesMax = 50;
 const otherName =
   /^s?,? ?(?:\(|or |(?:is |are )?(?:also|sometimes|often) )(?:or |also |called |known as |referred to as |simply |the |an? )*/;
+const kindOf =
+  /^(?:s?(?: \([^()]*\))?,? (?:is an?|are|such as|includes?|acts? as)|[^\n]{0,80}?\b(?:also|sometimes) (?:called|known as))((?: [^\s]+){1,5})/;
 
 /** Looks words up in these sentences. */
 export function vocabularyOf(sentences: readonly string[]) {
@@ -39,6 +41,9 @@ export function vocabularyOf(sentences: readonly string[]) {
     after,
     /** Whether the text gives them as two names for one thing. */
     areAliases: (one: string, other: string) => isFollowedBy(one, other) || isFollowedBy(other, one),
+    /** Whether a sentence says that `one` is an `other`, is also called that, or includes it. */
+    isKindOf: (one: string, other: string) =>
+      after(one).some((rest) => kindOf.exec(rest)?.[1]?.includes(bare(other).replace(/s$/, ""))),
     /** A phrase with its capital only if it's a name. */
     inSentence(phrase: string): string {
       const small = phrase.charAt(0).toLowerCase() + phrase.slice(1);

@@ -1,0 +1,34 @@
+/** The passage that a draft was made from, with the words that support its key highlighted. */
+import { useRef } from "react";
+import type { ReadOutput } from "../../contract.ts";
+import { Markdown } from "../../materials/pages/markdown.tsx";
+import { placeLabel } from "../../materials/places/place-label.ts";
+import { useHighlightedQuote } from "../../materials/places/show-destination.ts";
+import { useText } from "../../ui/text.ts";
+
+type Source = ReadOutput<"items.getGeneration">["drafts"][number]["source"];
+
+export function DraftSource({
+  source: { title, heading, place, path, markdown, quote },
+}: {
+  readonly source: Source;
+}) {
+  const text = useText();
+  const passage = useRef<HTMLDivElement>(null);
+  useHighlightedQuote(passage, quote);
+  const where = new Set([title, heading.split(" › ").at(-1), placeLabel(place)]);
+  return (
+    <div className="card stack-tight generation-source">
+      <div className="row-apart">
+        <h2>{text("generation.source")}</h2>
+        <a href={path} target="_blank" rel="noreferrer">
+          {text("generation.openSource")}
+        </a>
+      </div>
+      <p className="soft">{[...where].filter(Boolean).join(" · ")}</p>
+      <div ref={passage} dir="auto">
+        <Markdown source={markdown} />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,139 @@
+/** A set of drafts: its progress, its review, and the step from there to a quiz. */
+import { useParams, useRouter } from "@tanstack/react-router";
+import { IfOpen } from "../../courses/if-open.tsx";
+import { useCommand } from "../../data.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { JobProgress, useJob } from "../../job.tsx";
+import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { NoModelReason } from "../../models/get-course-model.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { BankPath } from "../bank/bank-path.tsx";
+import { type Generation, Review } from "./review-draft.tsx";
+import "./messages.ts";
+
+export function GenerationPage() {
+  const { courseId = "", generationId = "" } = useParams({ strict: false });
+  const text = useText();
+  const { history } = useRouter();
+  const found = useJob("items.getGeneration", { generationId });
+  const create = useCommand("quizzes.createQuiz");
+  const { title = "", drafts = [], job = null } = found.data ?? {};
+  const slots = drafts.flatMap(({ itemId, item }) =>
+    itemId === null ? [] : { itemId, points: item.points },
+  );
+  const isDone = job === null && slots.length > 0 && drafts.every(({ state }) => state !== "waiting");
+
+  async function createQuiz() {
+    const quiz = await create.run({ courseId, title, sections: [{ slots }] }).catch(() => null);
+    if (quiz === null) return;
+    toast(text("generation.quizCreated"));
+    history.push(`/courses/${courseId}/quizzes/${quiz.quizId}`);
+  }
+
+  const quizButton = slots.length > 0 && (
+    <IfOpen>
+      <Button
+        look={isDone ? "primary" : "plain"}
+        autoFocus={isDone}
+        isPending={create.isPending}
+        onPress={() => void createQuiz()}
+      >
+        {text("generation.createQuiz", { count: slots.length })}
+      </Button>
+    </IfOpen>
+  );
+  return (
+    <>
+      <PageHead
+        title={text("generation.review")}
+        path={<BankPath courseId={courseId} />}
+        lead={<p className="soft">{title}</p>}
+        actions={
+          drafts.length > 0 && (
+            <IfOpen>
+              <PlaceLink href={`/courses/${courseId}/items/generate`} look="plain">
+                {text("generation.more")}
+              </PlaceLink>
+              {!isDone && quizButton}
+            </IfOpen>
+          )
+        }
+      />
+      <Loaded of={found}>
+        {(generation) => (
+          <div className="stack">
+            <ErrorNotice error={create.error} />
+            {isDone && (
+              <Notice tone="good" title={text("generation.done")}>
+                <p>{text("generation.doneHint")}</p>
+                <div>{quizButton}</div>
+              </Notice>
+            )}
+            <Status generation={generation} />
+            <Review key={generationId} generation={generation} />
+          </div>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+/** How far the job is, and why there are fewer or other questions than expected. */
+function Status({ generation }: { readonly generation: Generation }) {
+  const { generationId, courseId, job, drafts, wanted, topic, dropped, noModelReason } = generation;
+  const text = useText();
+  const stop = useCommand("items.stopGeneration");
+  const flaws = dropped
+    .map(({ flaw, count }) => text(`generation.flaw.${flaw}`, { number: count }))
+    .join(", ");
+  return (
+    <>
+      {job !== null && (
+        <div className="row">
+          <div className="grow">
+            <JobProgress job={job} label={text("generation.running")} />
+          </div>
+          <IfOpen>
+            <Button
+              isPending={stop.isPending}
+              onPress={() => void stop.run({ generationId }).catch(() => null)}
+            >
+              {text("generation.stop")}
+            </Button>
+          </IfOpen>
+        </div>
+      )}
+      <ErrorNotice error={stop.error} />
+      {noModelReason !== null && noModelReason !== "not_set_up" && (
+        <Notice tone="warm">
+          <p>
+            <NoModelReason reason={noModelReason} /> {text("generation.fellBack")}
+          </p>
+        </Notice>
+      )}
+      {flaws !== "" && <p className="soft">{text("generation.dropped", { flaws })}</p>}
+      {job === null && drafts.length > 0 && drafts.length < wanted && (
+        <Notice>
+          <p>{text("generation.fewer", { count: drafts.length })}</p>
+        </Notice>
+      )}
+      {job === null && drafts.length === 0 && (
+        <EmptyState
+          icon="task"
+          title={text(wanted === 0 ? "generation.stopped" : "generation.none")}
+          {...(wanted > 0 && {
+            hint: text(topic === "" ? "generation.noneHint" : "generation.noneTopic", { topic }),
+          })}
+        >
+          <PlaceLink href={`/courses/${courseId}/items/generate`} look="primary">
+            {text("generation.chooseAgain")}
+          </PlaceLink>
+        </EmptyState>
+      )}
+    </>
+  );
+}

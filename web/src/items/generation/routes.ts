@@ -1,0 +1,16 @@
+/** The addresses of the pages in this folder. */
+import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
+import { column } from "../../frame/layouts.tsx";
+
+export const generationRoutes = [
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/items/generate",
+    component: lazyRouteComponent(() => import("./generate-items.tsx"), "GeneratePage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/items/generate/$generationId",
+    component: lazyRouteComponent(() => import("./get-generation.tsx"), "GenerationPage"),
+  }),
+] as const;
