@@ -106,6 +106,9 @@ before(async () => {
   values = {
     sourceId: ["material", "assignment", "courseAnswer"].flatMap((kind) => sources.get(kind) ?? []),
     period: ["year"],
+    // Without these filters, a list has all items.
+    type: [undefined],
+    difficulty: [undefined],
     ...{ studentId: students, personId: students, asPersonId: [undefined, ...students] },
     ...{ text: [commonWord], from: [now - 50 * dayMs], to: [now + 49 * dayMs] },
     ...{ revision: [undefined, 1, 2], version: [undefined, 1], courseId: [undefined, courseId] },

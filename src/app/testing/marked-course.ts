@@ -305,6 +305,15 @@ export async function makeMarkedCourse(
     const { eventId } = present(event.items[0], "one week makes one event");
     if (state === "removed") await must("teacher", "calendar.removeEvent", { eventId });
   }
+  await must("teacher", "items.createItem", {
+    courseId,
+    category: [mark("item", "unused", "category", staff)],
+    content: {
+      type: "short_text",
+      text: mark("item", "unused", "text", staff),
+      answers: [{ text: mark("item", "unused", "key", staff) }],
+    },
+  });
   await must("teacher", "tutor.createCourseAnswer", {
     courseId,
     question: mark("course answer", "published", "question", everyone),

@@ -4,6 +4,7 @@ import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
 import { Markdown } from "../materials/pages/markdown.tsx";
 import { imageUrlOf } from "../materials/pages/markdown-image.tsx";
+import { Icon } from "../ui/icon.tsx";
 import { Badge } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import type { Gap } from "./editor/blanks.ts";
@@ -81,7 +82,9 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
         line(
           at,
           <div className="row">
-            {markdown(each.text)}→{markdown(options.find(({ id }) => id === each.optionId)?.text ?? "")}
+            {markdown(each.text)}
+            <Icon name="next" />
+            {markdown(options.find(({ id }) => id === each.optionId)?.text ?? "")}
           </div>,
           each,
         ),

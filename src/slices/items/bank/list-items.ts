@@ -8,6 +8,9 @@ import { operation } from "../tables.ts";
 import { has, poolQuery } from "./look-ups.ts";
 import { listedItemOf } from "./rows.ts";
 
+/** Each word is another pass over the texts. */
+const wordsMax = 8;
+
 /** Newest first. It searches the table, because keys must stay out of the search index. */
 export const listItems = operation({
   name: "items.listItems",
@@ -24,7 +27,7 @@ export const listItems = operation({
   policy: editsBank,
   async handle({ input, db }) {
     let select = poolQuery(db, input.courseId, input, input.isArchived);
-    for (const word of input.search.match(/[^\s\p{Cc}]+/gu) ?? [])
+    for (const word of input.search.match(/[^\s\p{Cc}]+/gu)?.slice(0, wordsMax) ?? [])
       select = select.where((each) =>
         each.or([has("search_key", foldText(word)), has("tags", word.toLowerCase())]),
       );

@@ -21,8 +21,9 @@ const lineOf = (text: string) => cleanLine(text.replaceAll(/\p{Cc}/gu, " ")).toW
 
 /** The columns that follow from what the author wrote. */
 export function columnsOf({ content, title, category, tags, difficulty, points }: NewItem) {
-  const blanked = content.gaps.reduce((text, { id }) => text.replace(`[[${id}]]`, "…"), content.text);
-  const text = lineOf(plainText(blanked.slice(0, searchedLengthMax)));
+  // Plain underscores would be read as Markdown.
+  const blanked = content.gaps.reduce((text, { id }) => text.replace(`[[${id}]]`, "‗"), content.text);
+  const text = lineOf(plainText(blanked.slice(0, searchedLengthMax)).replaceAll("‗", "___"));
   const excerpt =
     text.length > excerptLengthMax ? `${lineOf(text.slice(0, excerptLengthMax))}…` : text || "Untitled";
   const parts = [

@@ -51,7 +51,7 @@ export const tryItem = operation({
         score: score(variant, input.response ?? null),
         solution: solutionOf(variant),
         hints: variant.hints,
-        samples: samplesOf(content),
+        samples: await samplesOf(content),
       },
     };
   },

@@ -7,7 +7,7 @@ import type { ItemParameter } from "./parts.ts";
 import { sampleSeeds, valuesOf, withMarkers } from "./variant.ts";
 
 /** Of all formulas of an item together, where even the shortest counts as 20. Keeps twenty variants quick. */
-const formulaLettersMax = 6_000;
+const formulaLettersMax = 3_000;
 
 function parameterProblem(
   { name, kind, min, max, values }: ItemParameter,

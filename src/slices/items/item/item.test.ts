@@ -204,11 +204,11 @@ test("formulas follow the rules of arithmetic, and run nothing else", () => {
     assert.notEqual(calculate(bad, values).problem, null, bad);
 });
 
-test("variants: values survive a corrected key, and clashes are found", () => {
+test("variants: values survive a corrected key, and clashes are found", async () => {
   const corrected = item("numeric", { numbers: [{ value: "v + t" }] });
   assert.deepEqual(
-    samplesOf(corrected).map(({ values }) => values),
-    samplesOf(item("numeric")).map(({ values }) => values),
+    (await samplesOf(corrected)).map(({ values }) => values),
+    (await samplesOf(item("numeric"))).map(({ values }) => values),
   );
   const options = [
     { id: "a", text: "{{=a*a}}", credit: 1 },
@@ -221,7 +221,7 @@ test("variants: values survive a corrected key, and clashes are found", () => {
   });
   assert.match(variantOf(content, 1).text, /^\\frac\{[123]\}\{2\} \{\{other\}\}$/);
   assert.deepEqual(
-    new Set(samplesOf(content).map(({ answer, hasClash }) => `${answer} ${hasClash}`)),
+    new Set((await samplesOf(content)).map(({ answer, hasClash }) => `${answer} ${hasClash}`)),
     new Set(["1 false", "4 true", "9 false"]),
   );
   const broken = item("numeric", { numbers: [{ value: "1 / (t - t)" }] });

@@ -5,21 +5,29 @@ import type * as Re2 from "re2js";
 const load = createRequire(import.meta.url);
 
 /** Instructions of all patterns of one item. Matching can take this many steps for each letter. */
-export const patternSizeMax = 2_000;
+export const patternSizeMax = 1_000;
+/** The same for compiling them. */
+export const patternCostMax = 8_000;
+
+/**
+ * An estimate of the work to compile it, which can be long before there is a program to measure. Repetitions become
+ * copies, and ignoring case visits each letter of a range.
+ */
+export function costOf(pattern: string, isCaseSensitive: boolean): number {
+  let [size, copies] = [pattern.length, 1];
+  for (const [, group, count] of pattern.matchAll(/(\)?)(?<!\\x)\{(?:\d+,)?(\d+)/g))
+    if (group) copies *= Math.max(1, Number(count));
+    else size += Number(count);
+  const wide =
+    isCaseSensitive && !/\(\?\w*i/.test(pattern) ? null : pattern.match(/-(?:\\x\{|\\?[\u1000-\uffff])/g);
+  const classes = pattern.match(/\\p/gi);
+  return size * Math.min(copies, 1_000) + 2_000 * (wide?.length ?? 0) + 400 * (classes?.length ?? 0);
+}
 
 /** The compiled pattern, or what is wrong with it. */
 export function compilePattern(pattern: string, isCaseSensitive: boolean): Re2.RE2JS | string {
-  // A repetition is compiled as copies, so a large one would take long before we could measure it.
-  const counts = [...pattern.matchAll(/\)\{(?:\d+,)?(\d+)/g)].map(([, count]) => Math.max(1, Number(count)));
-  if (
-    pattern.length *
-      Math.min(
-        1_000,
-        counts.reduce((all, each) => all * each, 1),
-      ) >
-    10 * patternSizeMax
-  )
-    return "This pattern repeats too much. Use * or + instead of large counts.";
+  if (costOf(pattern, isCaseSensitive) > patternCostMax)
+    return "This pattern is too large. Use smaller counts and ranges.";
   const { RE2JS, RE2JSException } = load("re2js") as typeof Re2;
   try {
     return RE2JS.compile(pattern, isCaseSensitive ? 0 : RE2JS.CASE_INSENSITIVE);

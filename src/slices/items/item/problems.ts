@@ -4,7 +4,7 @@ import { type ItemContent, tidied } from "./content.ts";
 import { formulaProblems } from "./formula-problems.ts";
 import { imageIdsIn, imageIn } from "./image-ids.ts";
 import type { AcceptedText, ItemGap, ItemOption } from "./parts.ts";
-import { compilePattern, patternSizeMax } from "./patterns.ts";
+import { compilePattern, costOf, patternCostMax, patternSizeMax } from "./patterns.ts";
 import { pointIn } from "./regions.ts";
 
 const itemBytesMax = 128 * 1024;
@@ -199,15 +199,19 @@ function hotspotProblems({ image, regions }: ItemContent): Problem[] {
 
 /** Stops at the first one, so that a hostile item can't make us compile hundreds. */
 function patternProblems(content: ItemContent): Problem[] {
-  let size = 0;
+  let [size, cost] = [0, 0];
   for (const [place, { answers, isCaseSensitive }] of [content, ...content.gaps].entries())
     for (const [at, { text, match }] of answers.entries()) {
       if (match !== "pattern") continue;
       const field = `${place === 0 ? "" : `gaps.${place - 1}.`}answers.${at}.text`;
+      // A variable could become a count, and make the pattern larger than we measured.
+      if (content.parameters.length > 0 && text.includes("{{"))
+        return [{ field, message: "A pattern can't use variables." }];
       const pattern = compilePattern(text, isCaseSensitive);
       if (typeof pattern === "string") return [{ field, message: pattern }];
-      size += Math.max(pattern.programSize(), text.length);
-      if (size > patternSizeMax)
+      size += pattern.programSize();
+      cost += costOf(text, isCaseSensitive);
+      if (size > patternSizeMax || cost > patternCostMax)
         return [{ field, message: "The patterns of this question are too large. Simplify them." }];
     }
   return [];

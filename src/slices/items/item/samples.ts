@@ -1,9 +1,11 @@
 /** Twenty variants of an item, for its author to check. */
+
+import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
 import type { ItemContent } from "./content.ts";
 import { calculate } from "./formula.ts";
 import { matchNumber } from "./match-number.ts";
-import { matchText } from "./match-text.ts";
+import { score } from "./score.ts";
 import { solutionOf } from "./solution.ts";
 import { sampleSeeds, type Variant, variantOf } from "./variant.ts";
 
@@ -18,9 +20,11 @@ export const SampleVariant = z
 
 function hasClash(variant: Variant): boolean {
   const { values } = variant;
+  if (variant.type === "hotspot") return score(variant, solutionOf(variant).response).fraction !== 1;
   return [variant, ...variant.gaps].some((key) => {
     const { options, numbers } = key;
-    const answers = key.answers.filter(({ match, credit }) => match === "exact" && credit === 1);
+    const fold = (text: string) => (key.isCaseSensitive ? text : text.toLowerCase()).trim();
+    const accepted = new Set(key.answers.filter(({ credit }) => credit === 1).map(({ text }) => fold(text)));
     const correct = numbers.filter(({ credit }) => credit === 1);
     const isHidden = (value: string) =>
       matchNumber(numbers, [calculate(value, values).value], values)?.credit !== 1;
@@ -33,9 +37,7 @@ function hasClash(variant: Variant): boolean {
         ({ credit, match, value }) =>
           match !== "any" && (credit === 1 ? isHidden(value) : credit <= 0 && passes(value)),
       ) ||
-      key.answers.some(
-        ({ credit, text }) => credit <= 0 && matchText({ ...key, answers, typos: 0 }, text) !== undefined,
-      )
+      key.answers.some(({ credit, text }) => credit <= 0 && accepted.has(fold(text)))
     );
   });
 }
@@ -52,10 +54,14 @@ function answerOf(variant: Variant): string {
 }
 
 /** The samples of an item without problems. Without parameters there is only one. */
-export function samplesOf(content: ItemContent): z.output<typeof SampleVariant>[] {
-  return (content.parameters.length > 0 ? sampleSeeds : [1]).map((seed) => {
+export async function samplesOf(content: ItemContent): Promise<z.output<typeof SampleVariant>[]> {
+  const samples = [];
+  for (const seed of content.parameters.length > 0 ? sampleSeeds : [1]) {
+    // Twenty variants of a large item would hold up other requests.
+    await setImmediate();
     const variant = variantOf(content, seed);
     const values = [...variant.values].map(([name, value]) => ({ name, value: String(value) }));
-    return { seed, values, answer: answerOf(variant), hasClash: hasClash(variant) };
-  });
+    samples.push({ seed, values, answer: answerOf(variant), hasClash: hasClash(variant) });
+  }
+  return samples;
 }

@@ -116,6 +116,7 @@ export function GradingFields({ slot, rubric }: Props & { readonly rubric: Slot<
   return (
     <>
       <MarkdownField label={text("bank.field.modelAnswer")} slot={field(slot, "modelAnswer")} isTall />
+      <p className="field-hint">{text("bank.modelHint")}</p>
       <MarkdownField label={text("bank.field.graderNotes")} slot={field(slot, "graderNotes")} />
       <Fold title={text("rubric.title")} isUsed={rubric.value.length > 0}>
         <p className="field-hint">{text("bank.rubricHint")}</p>

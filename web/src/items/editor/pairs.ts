@@ -17,7 +17,9 @@ export function splitPairs(content: ItemContent): ItemContent {
 
 /** Merges equal options. An id stays with its text, so that old answers mean the same after two matches are swapped. */
 export function joinPairs(content: ItemContent, saved: ItemContent): ItemContent {
-  if (content.type !== "matching") return content;
+  // The options of other types can be swapped too, but are never merged.
+  const hasTwins = new Set(content.options.map(({ text }) => text)).size < content.options.length;
+  if (content.type === "true_false" || (content.type !== "matching" && hasTwins)) return content;
   const surviving = saved.options.filter(
     ({ text }) => text !== "" && content.options.some((each) => each.text === text),
   );
