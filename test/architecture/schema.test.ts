@@ -43,6 +43,8 @@ const notPersonal: Readonly<Record<string, string>> = {
   "course_groups.name_key": "what a group is called",
   "materials.title": "course content",
   "item_generations.title": "course content",
+  "items.title": "course content",
+  "item_images.file_name": "always image, and its ending",
   "materials.place": "its place in the contents",
   "materials.file_name": "course content",
   "materials.revision_note": "course content",

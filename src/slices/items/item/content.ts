@@ -1,13 +1,34 @@
 /** What an item asks, and its key. All types share one flat object, which JSON and proto both carry as it is. */
 import { z } from "zod";
 import { CriterionInput, criteriaMax } from "#slices/assignments/api.ts";
-import { ItemGap, ItemParameter, ItemPrompt, ItemRegion, ItemUnit, keyFields, listOf, partTextLengthMax } from "./parts.ts";
+import {
+  ItemGap,
+  ItemParameter,
+  ItemPrompt,
+  ItemRegion,
+  ItemUnit,
+  keyFields,
+  listOf,
+  partTextLengthMax,
+} from "./parts.ts";
 
 export const itemTextLengthMax = 20_000;
 export const responseFilesMax = 10;
 
 export const ItemType = z
-  .enum(["single_choice", "multiple_choice", "true_false", "short_text", "numeric", "matching", "ordering", "gap_text", "hotspot", "essay", "file_upload"])
+  .enum([
+    "single_choice",
+    "multiple_choice",
+    "true_false",
+    "short_text",
+    "numeric",
+    "matching",
+    "ordering",
+    "gap_text",
+    "hotspot",
+    "essay",
+    "file_upload",
+  ])
   .meta({ id: "ItemType" });
 export type ItemType = z.output<typeof ItemType>;
 
@@ -17,7 +38,9 @@ const short = z.string().max(partTextLengthMax);
 export const ItemContent = z
   .strictObject({
     type: ItemType,
-    text: long.describe("Markdown, with ![description](image:ID), gaps as [[1]], and parameters as {{a}} or {{=a*b}}."),
+    text: long.describe(
+      "Markdown, with ![description](image:ID), gaps as [[1]], and parameters as {{a}} or {{=a*b}}.",
+    ),
     feedback: long.default("").describe("For everyone, whatever they answered."),
     feedbackIfCorrect: short.default(""),
     feedbackIfPartial: short.default(""),
@@ -28,21 +51,30 @@ export const ItemContent = z
     scoring: z
       .enum(["partial", "all_or_nothing", "position"])
       .default("partial")
-      .describe("In an ordering, `partial` counts the longest run in order, and `position` the exact places."),
+      .describe(
+        "In an ordering, `partial` counts the longest run in order, and `position` the exact places.",
+      ),
     units: listOf(ItemUnit, 20),
-    unitPenalty: z.number().min(0).max(1).default(0).describe("The share lost without a unit. 0 makes it optional."),
+    unitPenalty: z
+      .number()
+      .min(0)
+      .max(1)
+      .default(0)
+      .describe("The share lost without a unit. 0 makes it optional."),
     prompts: listOf(ItemPrompt),
     gaps: listOf(ItemGap),
     image: short.default("").describe("The image to point at, as ![description](image:ID)."),
     regions: listOf(ItemRegion).describe("Where they overlap, the first counts."),
     modelAnswer: long.default(""),
     graderNotes: long.default("").describe("Never shown to students."),
-    rubric: listOf(CriterionInput, criteriaMax).describe("Its best levels together stand for full points."),
+    rubric: listOf(CriterionInput, criteriaMax).describe("Its best levels together earn full points."),
     template: long.default("").describe("The text that an essay starts with."),
     wordsMin: z.int().min(0).max(10_000).default(0),
     wordsMax: z.int().min(0).max(10_000).default(0).describe("0 for no limit."),
     filesMax: z.int().min(1).max(responseFilesMax).default(1),
-    extensions: listOf(z.string().regex(/^[a-z0-9]{1,12}$/, "Write it like pdf or docx."), 30).describe("Empty for any file."),
+    extensions: listOf(z.string().regex(/^[a-z0-9]{1,12}$/, "Write it like pdf or docx."), 30).describe(
+      "Empty for any file.",
+    ),
   })
   .meta({ id: "ItemContent" });
 export type ItemContent = z.output<typeof ItemContent>;
@@ -74,7 +106,10 @@ const blank = ItemContent.parse({ type: "essay", text: "" });
 
 /** The content without what its type doesn't use. */
 export function tidied(content: ItemContent): ItemContent {
-  const used: ItemContent = { ...blank, ...Object.fromEntries(fieldsOfType[content.type].map((name) => [name, content[name]])) };
+  const used: ItemContent = {
+    ...blank,
+    ...Object.fromEntries(fieldsOfType[content.type].map((name) => [name, content[name]])),
+  };
   const gaps = used.gaps.map((gap) => ({
     ...gap,
     options: gap.kind === "dropdown" ? gap.options : [],
