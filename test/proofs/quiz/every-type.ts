@@ -43,11 +43,11 @@ const contentsWith = (imageId: string): ItemContentInput[] => [
   },
   {
     type: "matching",
-    text: "Match each number with its power of ten.",
-    options: optionsOf(["$10^3$", "$10^6$", "$10^9$"]),
+    text: "Match each number with its name.",
+    options: optionsOf(["A thousand", "A million", "A billion"]),
     prompts: [
-      { id: "a", text: "A thousand", optionId: "o0" },
-      { id: "b", text: "A million", optionId: "o1" },
+      { id: "a", text: "$10^3$", optionId: "o0" },
+      { id: "b", text: "$10^6$", optionId: "o1" },
     ],
   },
   {
@@ -107,7 +107,7 @@ export async function everyType({ school, teach, signIn, shoot, keyOf }: Stage):
 
   const instructor = await signIn(school.instructor, "laptop");
   await instructor.goto(`${path}/preview`);
-  await cardAt(instructor, 8).locator(".answer-image").click();
+  await cardAt(instructor, 8).locator(".answer-picture").click();
   await button(cardAt(instructor, 8), "take.check").click();
   await shows(instructor, "input.wrong");
   await shoot(instructor, "preview", { fullPage: true });
@@ -130,7 +130,8 @@ export async function everyType({ school, teach, signIn, shoot, keyOf }: Stage):
   for (const question of key) await enter(page, question);
   await shows(page, "take.waiting", { count: 11 });
   await page.reload();
-  await shows(page, "take.waiting", { count: 11 });
+  await shows(page, "take.progress", { answered: 11, total: 11 });
+  await shows(page, "take.state.waiting");
   await page.unrouteAll();
   for (const { position } of key) await shows(cardAt(page, position), "take.state.saved");
   await button(first, "take.check").click();

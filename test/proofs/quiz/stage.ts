@@ -51,6 +51,10 @@ export function stageOf(school: QuizSchool, browser: Browser, folder: string) {
         fullPage,
       });
       await page.evaluate("scrollTo(0, 0)");
+      // What React Aria has announced stays for seconds, and can name a button that is gone.
+      await page.evaluate(
+        "document.querySelectorAll('[data-live-announcer] [role=img]').forEach((old) => old.remove())",
+      );
       problems.push(...(await findings(page)).map((finding) => `${name}: ${finding}`));
       if (await page.evaluate("document.documentElement.scrollWidth > innerWidth"))
         problems.push(`${name}: too wide`);

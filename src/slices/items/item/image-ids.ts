@@ -3,9 +3,9 @@
 /** The id in `![description](image:ID)`. */
 export const imageIdOf = (sha256: string): string => sha256.slice(0, 20);
 
-/** The images that any text in this JSON value shows. */
+/** The images that any text or shown hotspot in this JSON value names. */
 export function imageIdsIn(value: unknown): string[] {
-  return [...new Set(JSON.stringify(value ?? null).match(/(?<=\]\(image:)[0-9a-f]{20}\b/g))];
+  return [...new Set(JSON.stringify(value ?? null).match(/(?<=\]\(image:|"imageId":")[0-9a-f]{20}\b/g))];
 }
 
 /** The image of a hotspot, or null if the text is anything but one image. */

@@ -1,9 +1,8 @@
 /** Radio buttons or checkboxes, each in a box that is easy to tap. */
 import { useId, useRef } from "react";
-import { Markdown } from "../../materials/pages/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
-import { type ControlProps, PartScore } from "./control.tsx";
+import { type ControlProps, LabelText, PartScore } from "./control.tsx";
 
 export function Choices(props: ControlProps) {
   const { item, response, answer, imageUrl, questionId } = props;
@@ -41,7 +40,7 @@ export function Choices(props: ControlProps) {
               aria-disabled={answer === null}
               onChange={({ target }) => choose(option.id, target.checked)}
             />
-            <Markdown source={option.text} imageUrl={imageUrl} />
+            <LabelText source={option.text} imageUrl={imageUrl} />
           </label>
           <PartScore of={props} id={option.id} />
         </div>

@@ -1,4 +1,5 @@
 /** What the controls of all item types share. */
+import { formulaPattern } from "../../../../src/base/plain-text.ts";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
@@ -38,6 +39,20 @@ export function partOf({ response, answer }: ControlProps, id: string) {
     onChange:
       answer && ((value: string) => answer({ parts: value === "" ? others : [...others, { id, value }] })),
   };
+}
+
+/** Text that names a control. Browsers leave MathML out of names, so formulas are repeated as typed. */
+export function LabelText({
+  source,
+  imageUrl,
+}: { readonly source: string } & Pick<ControlProps, "imageUrl">) {
+  const formulas = source.match(new RegExp(formulaPattern, "g"));
+  return (
+    <>
+      <Markdown source={source} imageUrl={imageUrl} />
+      {formulas && <span className="visually-hidden">{formulas.join(", ").replaceAll("$", "")}</span>}
+    </>
+  );
 }
 
 /** Says in words and color how good an answer is. */

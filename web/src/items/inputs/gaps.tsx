@@ -2,13 +2,14 @@
 import { useMemo } from "react";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { tokensOf } from "../../materials/pages/markdown-tokens.ts";
-import { useText } from "../../ui/text.ts";
+import { text, useText } from "../../ui/text.ts";
 import type { ShownItem } from "../item-types.ts";
 import { type ControlProps, PartScore, partOf, typedLengthMax, unaided } from "./control.tsx";
 import { OptionSelect } from "./option-select.tsx";
 
 /** Private-use characters, because Markdown would read brackets as links. */
 const markerOf = (at: number) => `\uE000${at}\uE001`;
+const boxOf = (at: number) => `\\boxed{\\text{${text("input.gap", { number: at + 1 })}}}`;
 const marker = /\uE000(\d+)\uE001/;
 
 export function Gaps(props: ControlProps) {
@@ -36,7 +37,7 @@ function layoutOf({ text, gaps }: ShownItem) {
   const marked = gaps.reduce((source, { id }, at) => source.replace(`[[${id}]]`, markerOf(at)), text);
   const plain = plainRunsOf(tokensOf(marked));
   const below = [...gaps.keys()].filter((at) => !plain.includes(markerOf(at)));
-  return { below, source: below.reduce((source, at) => source.replace(markerOf(at), `⟦${at + 1}⟧`), marked) };
+  return { below, source: below.reduce((source, at) => source.replace(markerOf(at), boxOf(at)), marked) };
 }
 
 /** All text in these tokens that can hold a field. */

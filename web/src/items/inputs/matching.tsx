@@ -1,6 +1,5 @@
 /** A dropdown for each thing to match. */
-import { Markdown } from "../../materials/pages/markdown.tsx";
-import { type ControlProps, PartScore } from "./control.tsx";
+import { type ControlProps, LabelText, PartScore } from "./control.tsx";
 import { OptionSelect } from "./option-select.tsx";
 
 export function Matching(props: ControlProps) {
@@ -11,7 +10,7 @@ export function Matching(props: ControlProps) {
         <div key={id} className="answer-box">
           <div className="answer-pair">
             <div id={`${questionId}-${id}`} dir="auto">
-              <Markdown source={text} imageUrl={imageUrl} />
+              <LabelText source={text} imageUrl={imageUrl} />
             </div>
             <OptionSelect
               of={props}

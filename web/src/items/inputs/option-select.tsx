@@ -3,11 +3,10 @@ import { Button } from "react-aria-components/Button";
 import { ListBox, ListBoxItem } from "react-aria-components/ListBox";
 import { Popover } from "react-aria-components/Popover";
 import { Select, SelectValue } from "react-aria-components/Select";
-import { Markdown } from "../../materials/pages/markdown.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { useText } from "../../ui/text.ts";
 import type { ShownItem } from "../item-types.ts";
-import { type ControlProps, partOf } from "./control.tsx";
+import { type ControlProps, LabelText, partOf } from "./control.tsx";
 
 interface OptionSelectProps {
   readonly of: ControlProps;
@@ -28,7 +27,7 @@ export function OptionSelect({ of, partId, options, ...label }: OptionSelectProp
   if (onChange === null)
     return (
       <span className="answer-given">
-        {chosen ? <Markdown source={chosen.text} imageUrl={of.imageUrl} /> : nothing}
+        {chosen ? <LabelText source={chosen.text} imageUrl={of.imageUrl} /> : nothing}
       </span>
     );
   return (
@@ -46,7 +45,7 @@ export function OptionSelect({ of, partId, options, ...label }: OptionSelectProp
         <ListBox className="options">
           {options.map((option) => (
             <ListBoxItem key={option.id} className="option" id={option.id} textValue={option.text}>
-              <Markdown source={option.text} imageUrl={of.imageUrl} />
+              <LabelText source={option.text} imageUrl={of.imageUrl} />
             </ListBoxItem>
           ))}
           {chosen && (

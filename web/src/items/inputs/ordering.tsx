@@ -1,9 +1,8 @@
 /** A list to put in order. Dragging is optional: buttons do the same (WCAG 2.2, 2.5.7). */
 import { useRef, useState } from "react";
-import { Markdown } from "../../materials/pages/markdown.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
-import { type ControlProps, PartScore } from "./control.tsx";
+import { type ControlProps, LabelText, PartScore } from "./control.tsx";
 
 export function Ordering(props: ControlProps) {
   const { item, response, answer, imageUrl, questionId } = props;
@@ -45,7 +44,7 @@ export function Ordering(props: ControlProps) {
                 {at + 1}.
               </span>
               <div id={`${questionId}-${id}`} className="grow" dir="auto">
-                <Markdown source={source} imageUrl={imageUrl} />
+                <LabelText source={source} imageUrl={imageUrl} />
               </div>
               {answer &&
                 (["up", "down"] as const).map((way) => (

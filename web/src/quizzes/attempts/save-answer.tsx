@@ -67,7 +67,7 @@ export const OpenQuestion = memo(function OpenQuestion(props: OpenQuestionProps)
     </>
   );
   return (
-    <QuestionCard question={question} points={result?.points} corner={corner}>
+    <QuestionCard question={question} points={isFinal ? result.points : null} corner={corner}>
       <ItemInput
         item={item}
         images={images}
