@@ -159,6 +159,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     publicUrl,
     cluster,
     admission: group?.admission ?? null,
+    replicateFile: group === null ? null : (file) => group.blobs.ensure(file),
     hasOnlyCopies:
       group === null ? null : (nodeId) => hasOnlyCopies({ store, replicas: group.blobs }, nodeId),
     lastUse,

@@ -1,4 +1,5 @@
 /** The school for the authorization matrix: one course with everything in it, and everyone around it. */
+
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { type Actor, anonymous } from "#kernel/declare/actor.ts";
@@ -13,6 +14,7 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
 import { generationInputs } from "./matrix-generation.ts";
+import { itemFileInputs } from "./matrix-item-files.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
 
@@ -604,6 +606,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     },
     items: {
       ...(await generationInputs(kernel, instructor.token, { courseId, materialId })),
+      ...(await itemFileInputs(kernel, instructor, courseId)),
       ...(await bankInputs(kernel, instructor.token, courseId)),
     },
     quizzes: await quizInputs(kernel, school, courseId),

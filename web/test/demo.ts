@@ -259,6 +259,8 @@ export async function pagesOf(
     { name: "enrol", who: null, path: "/enrol#spent" },
     { name: "generate", who: "ines", path: `${at}/items/generate` },
     { name: "bank", who: "ines", path: `/courses/${courseId}/items` },
+    { name: "bank-import", who: "ines", path: `/courses/${courseId}/items/imports` },
+    { name: "bank-export", who: "ines", path: `/courses/${courseId}/items/export` },
     { name: "bank-new", who: "ines", path: `/courses/${courseId}/items/new` },
     { name: "observer-home", who: "kofi", path: "/" },
     { name: "observed-student", who: "kofi", path: `/students/${personId}` },

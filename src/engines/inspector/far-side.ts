@@ -1,5 +1,7 @@
 /** What all inspector processes share: where the file is, how they send passages, and that they always end. */
+
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import type { Block } from "./passages/blocks.ts";
@@ -35,10 +37,31 @@ export type Read = { readonly kind: "read" } & ReadOutcome;
 
 /** Sends passages, and waits until the parent wants more. */
 export async function handOver(passages: readonly IndexEntry[]): Promise<boolean> {
-  const wantsMore = once(process, "message");
-  process.send?.({ kind: "passages", passages } satisfies SomePassages);
-  await wantsMore;
+  await sendAndWait({ kind: "passages", passages });
   return true;
+}
+
+async function sendAndWait(message: SomePassages | OnePiece): Promise<void> {
+  const wantsMore = once(process, "message");
+  process.send?.(message);
+  await wantsMore;
+}
+
+/** What a slice's own program has found. */
+export interface OnePiece {
+  readonly kind: "piece";
+  readonly piece: unknown;
+}
+
+/** All that a program for `readWith` has to call. It gets the whole file, so limit its size first. */
+export async function serveReader(read: (bytes: Buffer) => AsyncIterable<unknown>): Promise<void> {
+  endInTime();
+  try {
+    for await (const piece of read(readFileSync(fileDescriptor))) await sendAndWait({ kind: "piece", piece });
+    process.send?.({ kind: "read", hasScans: false, isCut: false } satisfies Read);
+  } catch (error) {
+    process.send?.({ kind: "broken", reason: String(error) });
+  }
 }
 
 export async function sendPassages(blocks: Iterable<Block>, { hasScans, isCut }: ReadOutcome): Promise<Read> {

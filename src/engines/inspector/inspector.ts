@@ -63,6 +63,7 @@ export function createFileInspector(
     pdfMsMax,
   });
   const lanes = {
+    own: lane(processesMax, limits.readMsMax),
     text: lane(1, limits.readMsMax),
     scans: lane(1, limits.scanMsMax),
     attachment: lane(processesMax, limits.documentMsMax),
@@ -117,6 +118,12 @@ export function createFileInspector(
       if (outcome.kind !== "read") throw problemOf(outcome, type);
       return { hasScans: outcome.hasScans, isCut: outcome.isCut };
     },
+    async readWith(localPath, reader, signal) {
+      const task: Task = { does: "read", type: "", durationMsMax: limits.readMsMax, reader, signal };
+      const outcome = await lanes.own.turns.take("", () => run(localPath, task));
+      signal.throwIfAborted();
+      if (outcome.kind !== "read") throw problemOf(outcome, task.type);
+    },
     async readDocument(localPath, format, signal) {
       const task: Task = {
         does: "show",
@@ -143,7 +150,7 @@ export function createFileInspector(
 }
 
 function problemOf(outcome: Outcome, type: string): Error {
-  const kind = readableKindOf(type);
+  const kind = readableKindOf(type) ?? "file";
   switch (outcome.kind) {
     case "locked":
       return new UnreadableFile(

@@ -24,6 +24,11 @@ export interface FileInspector {
    * don't wait for this. Throws like `inspectPdf`.
    */
   readPassages(localPath: string, type: string, options: ReadOptions): Promise<ReadOutcome>;
+  /**
+   * Reads a file with a slice's own program, under the same limits. The program calls `serveReader` in `far-side.ts`.
+   * Waits and throws like `readPassages`.
+   */
+  readWith<Piece>(localPath: string, reader: OwnReader<Piece>, signal: AbortSignal): Promise<void>;
   /** Reads an Office document of at most `documentBytesMax`. Waits and throws like `readPassages`. */
   readDocument(localPath: string, format: DocumentFormat, signal?: AbortSignal): Promise<ReadDocument>;
   /** Reads a file as a person sees it, scans too. Its kind must have text. Waits and throws like `readPassages`. */
@@ -36,6 +41,12 @@ export interface VisibleText {
   readonly hiddenText: string;
   /** What can be seen but is missing from `text`, such as "page 3". */
   readonly unreadable: string[];
+}
+
+export interface OwnReader<Piece> {
+  readonly program: URL;
+  /** Gets what the program yields. The program waits until this is done. */
+  onPiece(piece: Piece): Promise<void>;
 }
 
 export interface ReadDocument {

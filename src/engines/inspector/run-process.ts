@@ -9,10 +9,10 @@ import { fileURLToPath } from "node:url";
 import type { Clock } from "#base/clock.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { DocumentFinding } from "./document-process.ts";
-import type { SomePassages } from "./far-side.ts";
+import type { OnePiece, SomePassages } from "./far-side.ts";
 import type { InspectorLimits } from "./inspector.ts";
 import type { Finding as PdfFinding } from "./pdf-process.ts";
-import type { ReadOptions } from "./port.ts";
+import type { OwnReader, ReadOptions } from "./port.ts";
 
 const watchEveryMs = 50;
 const programOf = {
@@ -29,6 +29,9 @@ const readable = [
   fileURLToPath(import.meta.resolve("../../../bin")),
 ];
 
+/** A slice's own program can import from anywhere in here. */
+const sourceFolder = fileURLToPath(import.meta.resolve("../../../src"));
+
 /** The `node_modules` folder that contains this file. */
 function librariesAround(file: string): string {
   const folder = join("/", "node_modules", "/");
@@ -43,6 +46,8 @@ export interface Task extends Partial<Pick<ReadOptions, "onPassages" | "signal">
   readonly does: "look" | "show" | "read" | "scan" | "see";
   readonly type: string;
   readonly durationMsMax: number;
+  /** Runs instead of the program for this type. */
+  readonly reader?: OwnReader<unknown>;
 }
 
 type Finding = PdfFinding | DocumentFinding;
@@ -59,16 +64,18 @@ export async function runProcess(
   const file = await open(localPath, "r");
   try {
     const program = task.type === "application/pdf" ? programOf.pdf : programOf.document;
-    const child = fork(program, [String(task.durationMsMax), task.does, task.type], {
+    const child = fork(task.reader?.program ?? program, [String(task.durationMsMax), task.does, task.type], {
       // The process gets the open file, so it needs no right to open it.
       stdio: ["ignore", "ignore", "ignore", "ipc", file.fd],
       env: {},
+      // Pieces can contain bytes.
+      serialization: task.reader ? "advanced" : "json",
       execArgv: [
         ...process.execArgv.filter((each) => each.startsWith("--import=")),
         `--max-old-space-size=${limits.heapMebibytesMax}`,
         "--permission",
         "--allow-worker",
-        ...readable.map((path) => `--allow-fs-read=${path}`),
+        ...[...readable, ...(task.reader ? [sourceFolder] : [])].map((path) => `--allow-fs-read=${path}`),
       ],
     });
     return await outcomeOf(child, task, limits, clock);
@@ -97,16 +104,18 @@ function outcomeOf(child: ChildProcess, task: Task, limits: InspectorLimits, clo
         unwatch = clock.after(watchEveryMs, () => void watch());
     };
     unwatch = clock.after(watchEveryMs, () => void watch());
-    const handOver = async ({ passages }: SomePassages) => {
+    const handOver = async (message: SomePassages | OnePiece) => {
+      if (message.kind === "piece") await task.reader?.onPiece(message.piece);
       // If the process was stopped in the meantime, its exit says why.
-      if (await task.onPassages?.(passages)) child.send("more", () => {});
+      if (message.kind === "piece" || (await task.onPassages?.(message.passages)))
+        child.send("more", () => {});
       else {
         found({ kind: "read", hasScans: false, isCut: true });
         child.kill("SIGKILL");
       }
     };
-    child.on("message", (message: Finding | SomePassages) => {
-      if (message.kind === "passages") {
+    child.on("message", (message: Finding | SomePassages | OnePiece) => {
+      if (message.kind === "passages" || message.kind === "piece") {
         handOver(message).catch((error: unknown) => {
           reject(error);
           child.kill("SIGKILL");

@@ -62,6 +62,8 @@ export interface ReadPrepareContext<Tables, Input, Found = unknown> extends Comm
   /** This node's search index. */
   readonly textIndex: TextIndex;
   readonly embedder: Embedder;
+  /** Stored files, for answers that contain them. */
+  readonly files: Pick<BlobStore, "open">;
   /** Uploads that aren't finished. */
   readonly uploads: Pick<BlobStore, "unfinishedUploads">;
   /** The name of the chat model in this node's settings, or null. */

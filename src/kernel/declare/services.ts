@@ -1,7 +1,7 @@
 /** Slow or secret services that `prepare` and secret fields can use. */
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
-import type { BlobStore } from "#engines/blobs/port.ts";
+import type { BlobStat, BlobStore } from "#engines/blobs/port.ts";
 import type { Models } from "#engines/chat/models.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { FileInspector } from "#engines/inspector/port.ts";
@@ -81,6 +81,8 @@ export interface Services {
   readonly cluster: Cluster | null;
   /** Adds nodes to the cluster. Null for a single node without a peer port. */
   readonly admission: ClusterAdmission | null;
+  /** Copies a file that a job has stored to a majority of the nodes. Null for a single node. */
+  readonly replicateFile: ((file: BlobStat) => Promise<void>) | null;
   /** Whether a node has the only known copy of a file in use. Null for a single node. */
   readonly hasOnlyCopies: ((nodeId: string) => Promise<boolean>) | null;
   /** When sessions were last used, from all nodes. */

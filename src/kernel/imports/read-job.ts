@@ -51,8 +51,11 @@ export function readJobOf<Tables, Row extends ImportColumns, Line extends Import
       now: run.now,
       slices: run.services.slices,
       read: run.read,
+      write: run.write,
+      services: run.services,
+      signal: run.signal,
       open: () => run.services.blobs.open(row.sha256),
-      async *inChunks<Entry>(entries: AsyncIterable<Entry>) {
+      async *inChunks<Entry>(entries: AsyncIterable<Entry> | Iterable<Entry>) {
         const chunk: Entry[] = [];
         for await (const entry of entries) {
           run.signal.throwIfAborted();

@@ -1,10 +1,12 @@
 /** What a slice says about one kind of import. The file can have any format: only `preview` reads it. */
+
 import type { Readable } from "node:stream";
 import type { Kysely, SelectQueryBuilder } from "kysely";
 import type { Contributors } from "../contributions/point.ts";
 import type { Actor } from "../declare/actor.ts";
 import type { TablesWith } from "../declare/drop-rows.ts";
-import type { Step, Steps } from "../declare/step.ts";
+import type { JobRun } from "../declare/job.ts";
+import type { Step } from "../declare/step.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
 
 /** A file that can't be imported. The message is for the person who uploaded it. */
@@ -21,14 +23,14 @@ export type NewLine<Line extends ImportLineColumns> = Omit<Line, keyof ImportLin
 
 /** What `preview` works with. */
 export interface PreviewContext<Tables, Row, Line extends ImportLineColumns>
-  extends Pick<Steps<Tables>, "read"> {
+  extends Pick<JobRun<Tables, unknown>, "read" | "write" | "services" | "signal"> {
   readonly row: Row;
   readonly now: number;
   readonly slices: Contributors;
   /** Opens the file, as often as needed. */
   open(): Promise<Readable>;
   /** Counts the file's entries, refuses too many, and groups them so that few queries can compare them. */
-  inChunks<Entry>(entries: AsyncIterable<Entry>): AsyncIterable<Entry[]>;
+  inChunks<Entry>(entries: AsyncIterable<Entry> | Iterable<Entry>): AsyncIterable<Entry[]>;
   /** Saves the next lines of the preview, and what else was found so far. */
   save(lines: readonly NewLine<Line>[], found?: Partial<OwnColumns<Row>>): Promise<void>;
 }

@@ -51,7 +51,7 @@ export interface ReadParts {
   /** Missing in a separate process. */
   readonly textIndex?: TextIndex | null;
   readonly embedder?: Embedder | undefined;
-  readonly blobs?: Pick<BlobStore, "unfinishedUploads"> | null;
+  readonly blobs?: Pick<BlobStore, "unfinishedUploads" | "open"> | null;
   readonly slices: readonly Slice[];
   readonly languageModels?: Pick<Models, "defaultName">;
   /** Missing in a separate process, which sends nothing. */
@@ -111,6 +111,7 @@ async function factsOf(
     slices: parts.slices,
     textIndex: present(textIndex ?? null, `${operation.name} runs where there is an index`),
     embedder: parts.embedder ?? noEmbedder,
+    files: present(blobs ?? null, `${operation.name} runs where there are files`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
     defaultModel: parts.languageModels?.defaultName ?? null,
     read: async (work) => (await store.read((database) => work(tablesOf<never>(database)), options)).value,

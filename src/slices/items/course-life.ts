@@ -1,9 +1,11 @@
 /** Copies the newest version of each item with a course, and deletes the bank with it. */
+
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { itemImages } from "./bank/images.ts";
 import { itemVersions } from "./bank/look-ups.ts";
 import { insertVersion } from "./bank/rows.ts";
+import { itemImporter } from "./imports/importer.ts";
 import type { ItemsTables } from "./tables.ts";
 
 const part = coursePartFor<ItemsTables>();
@@ -46,6 +48,7 @@ const images = part({
 export const itemsLife = courseLifeFor<ItemsTables>()({
   parts: [items, images],
   async purge(step, courseId) {
+    if (await itemImporter.purge(step, courseId)) return true;
     if ((await itemImages.drop(step, { course_id: courseId })) > 0) return true;
     return dropRowsOfCourse(step.tx, ["item_generations", "item_drafts", "item_versions", "items"], courseId);
   },

@@ -9,5 +9,7 @@ export const itemsPerson = personLifeFor<ItemsTables>()({
     item_images: "nobody",
     item_generations: "nobody",
     item_drafts: "nobody",
+    item_imports: { key: ["id"], authored: ["made_by", "applied_by"] },
+    item_import_lines: "nobody",
   },
 });

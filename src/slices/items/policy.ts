@@ -24,3 +24,10 @@ export const editsBothBanks: Policy<{ readonly courseId: string; readonly fromCo
     return both(target, source.allowed ? { ...source, closed: target.closed } : source);
   },
 };
+
+const importRows = courseRow<ItemsTables>()({ table: "item_imports", noun: "import", idField: "importId" });
+
+/** Everyone who teaches the course, no matter who uploaded the file. */
+export const editsBankOfImport = importRows.policy("teaches the import's course", ({ access }) =>
+  teaches(access) ? allow : denyNotFound("import"),
+);

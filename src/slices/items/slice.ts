@@ -1,4 +1,5 @@
 /** Everything that belongs to the items slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { copyChoice } from "#slices/courses/api.ts";
 import { addItemImage } from "./bank/add-item-image.ts";
@@ -15,6 +16,9 @@ import { restoreItemVersion } from "./bank/restore-item-version.ts";
 import { tryItem } from "./bank/try-item.ts";
 import { updateItem } from "./bank/update-item.ts";
 import { itemsLife } from "./course-life.ts";
+import { checkItemExport } from "./exports/check-item-export.ts";
+import { exportItemPackage } from "./exports/export-item-package.ts";
+import { exportItems } from "./exports/export-items.ts";
 import { deleteGeneration } from "./generation/delete-generation.ts";
 import { generateItems } from "./generation/generate-items.ts";
 import { dropOldDrafts } from "./generation/generations.ts";
@@ -24,7 +28,17 @@ import { draftsReady } from "./generation/notifications.ts";
 import { reviewDraft } from "./generation/review-draft.ts";
 import { stopGeneration } from "./generation/stop-generation.ts";
 import { writeDrafts } from "./generation/write-drafts.ts";
+import { applyItemImport } from "./imports/apply-item-import.ts";
+import { cancelItemImport } from "./imports/cancel-item-import.ts";
+import { getItemImport } from "./imports/get-item-import.ts";
+import { getItemImportReport } from "./imports/get-item-import-report.ts";
+import { getItemImportTemplate } from "./imports/get-item-import-template.ts";
+import { itemImporter } from "./imports/importer.ts";
+import { listItemImportLines } from "./imports/list-item-import-lines.ts";
+import { listItemImports } from "./imports/list-item-imports.ts";
+import { uploadItemImport } from "./imports/upload-item-import.ts";
 import { bank } from "./migrations/0001-bank.ts";
+import { imports } from "./migrations/0002-imports.ts";
 import { generation } from "./migrations/0003-generation.ts";
 import { itemsPerson } from "./person-life.ts";
 import { itemsTables } from "./tables.ts";
@@ -52,11 +66,22 @@ export const itemsSlice = {
     reviewDraft,
     stopGeneration,
     deleteGeneration,
+    uploadItemImport,
+    getItemImport,
+    listItemImports,
+    listItemImportLines,
+    getItemImportReport,
+    applyItemImport,
+    cancelItemImport,
+    getItemImportTemplate,
+    checkItemExport,
+    exportItems,
+    exportItemPackage,
   ],
-  migrations: [bank, generation],
+  migrations: [bank, imports, generation],
   tables: itemsTables,
-  jobs: [writeDrafts],
-  schedules: [dropUnusedImages, dropOldDrafts],
+  jobs: [...itemImporter.jobs, writeDrafts],
+  schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],
   course: itemsLife,
   person: itemsPerson,
   contributes: [copyChoice({ name: "items", isDefault: true }), draftsReady],

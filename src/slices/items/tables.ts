@@ -1,9 +1,11 @@
 /** The tables of the items slice. */
+
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 import type { ItemDraftsTable, ItemGenerationsTable } from "./generation/tables.ts";
+import type { ItemImportLinesTable, ItemImportsTable } from "./imports/tables.ts";
 import type { ItemType } from "./item/content.ts";
 import type { Difficulty } from "./schema.ts";
 
@@ -57,6 +59,8 @@ export interface ItemsTables {
   item_images: ItemImagesTable;
   item_generations: ItemGenerationsTable;
   item_drafts: ItemDraftsTable;
+  item_imports: ItemImportsTable;
+  item_import_lines: ItemImportLinesTable;
 }
 
 /** All tables, with the columns that contain personal data. */
@@ -66,6 +70,8 @@ export const itemsTables: Readonly<Record<keyof ItemsTables, TableFacts>> = {
   item_images: { personal: [] },
   item_generations: { personal: [] },
   item_drafts: { personal: [] },
+  item_imports: { personal: ["made_by", "applied_by"] },
+  item_import_lines: { personal: [] },
 };
 
 /** Declares an operation with these tables. */

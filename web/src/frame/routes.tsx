@@ -8,6 +8,7 @@ import { coursesRoutes } from "../courses/routes.ts";
 import { gradesRoutes } from "../grades/routes.ts";
 import { identityRoutes } from "../identity/routes.ts";
 import { bankRoutes } from "../items/bank/routes.ts";
+import { itemFileRoutes } from "../items/files/routes.ts";
 import { generationRoutes } from "../items/generation/routes.ts";
 import { materialsRoutes } from "../materials/routes.ts";
 import { modelsRoutes } from "../models/routes.ts";
@@ -42,6 +43,7 @@ const routes = [
   ...identityRoutes,
   ...bankRoutes,
   ...generationRoutes,
+  ...itemFileRoutes,
   ...materialsRoutes,
   ...modelsRoutes,
   ...noticesRoutes,

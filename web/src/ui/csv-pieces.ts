@@ -18,7 +18,15 @@ export async function gatherCsv(piece: (cursor: { cursor?: string }) => Promise<
 }
 
 export function saveCsv(fileName: string, csv: string): void {
-  const address = URL.createObjectURL(new Blob([csv], { type: "text/csv;charset=utf-8" }));
+  saveText({ fileName, mediaType: "text/csv;charset=utf-8", text: csv });
+}
+
+export function saveText({
+  fileName,
+  mediaType,
+  text,
+}: Readonly<Record<"fileName" | "mediaType" | "text", string>>): void {
+  const address = URL.createObjectURL(new Blob([text], { type: mediaType }));
   const link = document.createElement("a");
   link.href = address;
   link.download = fileName;

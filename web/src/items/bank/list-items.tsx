@@ -36,15 +36,23 @@ export function BankPage() {
         path={<BankPath courseId={courseId} isBank />}
         actions={
           bank.data && (
-            <IfOpen>
-              <Button onPress={() => setCopying(true)}>{text("bank.copyFrom")}</Button>
-              <PlaceLink href={`/courses/${courseId}/items/generate`} look="plain">
-                {text("bank.generate")}
+            <>
+              <PlaceLink href={`/courses/${courseId}/items/export`} look="plain">
+                {text("bank.export")}
               </PlaceLink>
-              <PlaceLink href={`/courses/${courseId}/items/new`} look="primary" icon="plus">
-                {text("bank.new")}
-              </PlaceLink>
-            </IfOpen>
+              <IfOpen>
+                <PlaceLink href={`/courses/${courseId}/items/imports`} look="plain">
+                  {text("bank.import")}
+                </PlaceLink>
+                <Button onPress={() => setCopying(true)}>{text("bank.copyFrom")}</Button>
+                <PlaceLink href={`/courses/${courseId}/items/generate`} look="plain">
+                  {text("bank.generate")}
+                </PlaceLink>
+                <PlaceLink href={`/courses/${courseId}/items/new`} look="primary" icon="plus">
+                  {text("bank.new")}
+                </PlaceLink>
+              </IfOpen>
+            </>
           )
         }
       />

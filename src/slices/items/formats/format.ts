@@ -1,0 +1,28 @@
+/** The formats, and what a report says about each question. Everything else in this folder is loaded when it's needed. */
+import { z } from "zod";
+
+export const ItemFormat = z.enum(["moodle_xml", "gift", "aiken", "qti_1", "qti_2", "qti_3", "csv"]).meta({
+  id: "ItemFormat",
+  description: "`qti_1` is QTI 1.2 as Canvas uses it. `qti_2` reads 2.0 to 2.2, and writes 2.2.",
+});
+export type ItemFormat = z.output<typeof ItemFormat>;
+
+export const ItemFidelity = z.enum(["exact", "degraded", "refused"]).meta({
+  id: "ItemFidelity",
+  description: "The notes say what changed in a degraded question, or why it's refused.",
+});
+export type ItemFidelity = z.output<typeof ItemFidelity>;
+
+/** Questions in one file, imported or exported. */
+export const fileItemsMax = 5_000;
+
+/** A question or a whole file that can't be converted. The message is for the instructor. */
+export class Refused extends Error {
+  override readonly name = "Refused";
+}
+
+/** The start of a text, on one line. */
+export function excerpt(text: string, lengthMax = 60): string {
+  const line = text.replaceAll(/[\s\p{Cc}]+/gu, " ").trim();
+  return (line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line).toWellFormed();
+}

@@ -1,0 +1,164 @@
+/** The report in docs/ is the expected result of reading and writing every fixture. `REWRITE=1` writes it again. */
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { test } from "node:test";
+import { parse } from "csv-parse/sync";
+import type { ItemContent } from "../item/content.ts";
+import { NewItem } from "../schema.ts";
+import { checkExport } from "./check-export.ts";
+import { writeCsv } from "./csv.ts";
+import { hostileFiles, sampleFile, sampleFiles } from "./fixtures.ts";
+import { ItemFormat, Refused } from "./format.ts";
+import type { Keyed } from "./qti/trials.ts";
+import { readFile } from "./read-file.ts";
+import type { ReadItem } from "./read-item.ts";
+import { pairsOf } from "./writing.ts";
+
+const reportFile = new URL("../../../../docs/reports/question-formats.md", import.meta.url);
+const marker = "<!-- The test writes everything below. -->\n";
+
+function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
+  const cell = (text: string) => text.replaceAll(/[\\|<`*$]|(?<=\])\(/g, "\\$&").replaceAll("\n", "↵");
+  return [titles, titles.map(() => "---"), ...rows]
+    .map((row) => `| ${row.map(cell).join(" | ")} |`)
+    .join("\n");
+}
+
+function keyOf(content: ItemContent): string {
+  const part = (text: string, { credit, feedback }: { credit: number; feedback: string }) =>
+    `${text}${credit === 0 ? "" : ` ${Math.round(credit * 100)}%`}${feedback && ` "${feedback}"`}`;
+  const listed = ({ options, answers, numbers, isCaseSensitive }: Keyed) =>
+    [
+      ...[...options, ...answers].map((each) => part(each.text, each)),
+      ...numbers.map((each) => part(`${each.value} (${each.match} ${each.upTo || each.tolerance})`, each)),
+      ...(isCaseSensitive ? ["case matters"] : []),
+    ].join(", ");
+  return [
+    content.type === "matching"
+      ? pairsOf(content)
+          .map((pair) => pair.join(" → "))
+          .join(", ")
+      : listed(content),
+    ...content.gaps.map((gap) => `${gap.kind} × ${gap.weight}: ${listed(gap)}`),
+    ...content.regions.map((each) =>
+      part(`${each.shape} ${each.points.map(({ x, y }) => `(${x}, ${y})`).join(" ")}`, each),
+    ),
+    ...content.parameters.map(({ name, values }) => `${name} = ${values.join(" or ")}`),
+    ...content.units.map(({ name, multiplier }) => `${multiplier} ${name}`),
+    content.scoring === "partial" ? "" : content.scoring,
+    ...[
+      content.feedback,
+      content.feedbackIfCorrect,
+      content.graderNotes,
+      content.modelAnswer,
+      ...content.hints,
+    ].map((text) => text && `"${text}"`),
+  ]
+    .filter(Boolean)
+    .join("; ");
+}
+
+const resultOf = ({ fidelity, notes }: Pick<ReadItem, "fidelity" | "notes">) =>
+  [fidelity, notes.join(" ")].filter(Boolean).join(": ");
+
+test("the report on every fixture and question is true", async () => {
+  const sections = ["## Imports"];
+  const imported: { title: string; item: NewItem }[] = [];
+  for (const [name, bytes] of await sampleFiles()) {
+    const { format, items, ignored } = await readFile(bytes);
+    imported.push(...items.flatMap(({ title, item }) => (item ? { title, item } : [])));
+    const rows = items.map(({ item, ...read }) => [
+      read.place,
+      item?.content.text ?? read.title,
+      item ? `${item.content.type}, ${item.points}` : "",
+      item ? keyOf(item.content) : "",
+      resultOf(read),
+    ]);
+    const categories = [...new Set(items.map(({ item }) => item?.category.join(" › ")))].filter(Boolean);
+    sections.push(
+      `### ${name}`,
+      `Read as ${format}. Categories: ${categories.join(", ") || "none"}. Other parts that aren't imported: ${ignored.join(", ") || "none"}.`,
+      table(["Place", "Question", "Type, points", "Key and feedback", "Result"], rows),
+    );
+  }
+  const hostile = await Array.fromAsync(Object.entries(await hostileFiles()), async ([name, content]) => [
+    name,
+    await readFile(Buffer.from(content)).then(
+      ({ items }) =>
+        items
+          .map((read) => `${read.item ? `"${read.item.content.text}"` : "The question"} is ${resultOf(read)}`)
+          .join(" "),
+      (error) => (error instanceof Refused ? error.message : Promise.reject(error)),
+    ),
+  ]);
+  sections.push("## Damaged and hostile files", table(["File", "Result"], hostile), "## Round trips");
+  for (const format of ItemFormat.options) {
+    const checks = await Array.fromAsync(imported, async ({ title, item }) => ({
+      title,
+      result: resultOf(await checkExport(format, item)),
+    }));
+    const rows = [...Map.groupBy(checks, ({ result }) => result)].sort(
+      ([, one], [, other]) => other.length - one.length,
+    );
+    sections.push(
+      `### ${format}`,
+      table(
+        ["Result", "Questions", "For example"],
+        rows.map(([result, group]) => [result, String(group.length), group[0]?.title ?? ""]),
+      ),
+    );
+  }
+  const report = `${readFileSync(reportFile, "utf8").split(marker)[0]}${marker}\n${sections.join("\n\n")}\n`;
+  if (process.env.REWRITE) writeFileSync(reportFile, report);
+  assert.equal(report, readFileSync(reportFile, "utf8"));
+});
+
+test("an unknown element is reported, wherever it is", async () => {
+  const firstOnly = /(?<=<\/tags>\s*<\/question>).*(?=<\/quiz>)|(?<=<\/item>).*(?=<\/section>)/s;
+  for (const name of ["moodle.xml", "canvas/quiz/weather.xml", "qti-2.1-item.xml", "qti-3/number.xml"]) {
+    const xml = String(await sampleFile(name)).replace(firstOnly, "");
+    const reportOn = async (text: string) => {
+      const { items, ignored } = await readFile(Buffer.from(text));
+      return String([items.map(resultOf), ignored]);
+    };
+    const before = await reportOn(xml);
+    // The report already says that the random draw is left out.
+    for (const { index, 0: end } of xml.matchAll(/<\/(?!selection)[\w-]+>/g))
+      assert.notEqual(
+        await reportOn(`${xml.slice(0, index)}<novel>7</novel>${xml.slice(index)}`),
+        before,
+        `${name}, before ${end}`,
+      );
+  }
+});
+
+test("a spreadsheet runs no cell of an export, and an import gets the same texts back", async () => {
+  const options = [
+    { id: "a", text: "+1", credit: 1 },
+    { id: "b", text: "@SUM(A1)" },
+  ];
+  const item = NewItem.parse({
+    title: "-2+3",
+    content: { type: "single_choice", text: '=HYPERLINK("x")', options },
+  });
+  assert.deepEqual(
+    parse(writeCsv(item))
+      .flat()
+      .filter((cell) => /^[=+@-]/.test(cell)),
+    [],
+  );
+  assert.deepEqual(await checkExport("csv", item), { fidelity: "exact", notes: [] });
+});
+
+test("no format drops a tolerance for typos or a pattern silently", async () => {
+  const pattern = { text: "colou?r", match: "pattern" };
+  const item = (...answers: object[]) =>
+    NewItem.parse({ content: { type: "short_text", text: "Hue?", typos: 1, answers } });
+  for (const format of ItemFormat.exclude(["aiken"]).options) {
+    assert.deepEqual((await checkExport(format, item({ text: "tint" }, pattern))).notes, [
+      "Left out: tolerance for typos.",
+      "Changed: accepted answers.",
+    ]);
+    assert.equal((await checkExport(format, item(pattern))).fidelity, "refused");
+  }
+});

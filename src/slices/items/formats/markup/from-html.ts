@@ -1,0 +1,227 @@
+/**
+ * Turns HTML into Markdown. Turndown only gets the elements that it converts faithfully. We convert images, formulas and
+ * tables first, and report everything else.
+ */
+import { DomUtils, parseDocument } from "htmlparser2";
+import { MathMLToLaTeX } from "mathml-to-latex";
+import Turndown from "turndown";
+import type { Xml as Element } from "#engines/inspector/documents/xml.ts";
+import { excerpt, Refused } from "../format.ts";
+import type { Reading } from "../reading.ts";
+import { escapeMarkdown, texOf, texPattern } from "./markdown.ts";
+import { depthMax, escaped, tag } from "./tags.ts";
+
+type Node = Element["children"][number];
+
+const turndown = new Turndown({
+  headingStyle: "atx",
+  codeBlockStyle: "fenced",
+  bulletListMarker: "-",
+  emDelimiter: "*",
+});
+turndown.escape = escapeMarkdown;
+turndown.addRule("struck", {
+  filter: (node) => /^(DEL|S|STRIKE)$/.test(node.nodeName),
+  replacement: (text) => `~~${text}~~`,
+});
+
+const converted =
+  /^(p|div|span|font|h[1-6]|b|strong|i|em|del|s|strike|ul|li|blockquote|center|section|article|header|footer|figure|figcaption|dl|dt|dd|address|label|small|big|bdi|nobr|wbr|html|body|o:p)$/;
+const embedded =
+  /^(script|style|iframe|object|embed|applet|audio|video|svg|canvas|input|select|textarea|button|include|link|template)$/;
+/** Styles that can carry meaning, as in "the red word". Fonts, sizes and spacing don't. */
+const meaningfulStyle =
+  /(?:^|;)\s*((?:background-)?color(?=\s*:(?!\s*(?:inherit|initial|transparent|black|white|#000|#fff)))|text-decoration(?=[^;]*(?:under|through))|font-weight(?=\s*:\s*(?:bold|[6-9]00))|font-style(?=\s*:\s*italic)|list-style-type|vertical-align(?=\s*:\s*su))/gi;
+const scriptSigns = { plain: "0123456789+-=()", sup: "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾", sub: "₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎" };
+
+/** Markdown for HTML. What it can't hold goes into the notes of `reading`. */
+export function fromHtml(html: string, reading: Reading): string {
+  const { children } = parseDocument(html);
+  requireShallow(children, 0);
+  return reading.restore(markdownOf(children, reading));
+}
+
+function requireShallow(nodes: readonly Node[], depth: number): void {
+  if (depth > depthMax) throw new Refused(`The HTML is nested more than ${depthMax} levels deep.`);
+  for (const node of nodes) if ("attribs" in node) requireShallow(node.children, depth + 1);
+}
+
+/** Markdown for plain text, with its line breaks and TeX. */
+export function fromPlain(text: string, reading: Reading): string {
+  const lines = keepTex(text, reading).trim().split("\n");
+  return reading.restore(
+    lines
+      .map((line) => escapeMarkdown(line.trim()))
+      .join("\n")
+      .replaceAll(/(?<=.)\n(?=.)/g, "  \n"),
+  );
+}
+
+/** Whether a text of unknown format is HTML. A question about `<b>` or `List<T>` isn't. */
+export const looksLikeHtml = (text: string): boolean =>
+  /<\/\w+>|<br ?\/?>|<img\s|&(?:[a-z]+|#\d+);/i.test(text);
+
+function keepTex(text: string, reading: Reading): string {
+  return text.replaceAll(new RegExp(texPattern, "g"), (typed) => reading.formula(texOf(typed)));
+}
+
+function markdownOf(nodes: readonly Node[], reading: Reading): string {
+  const html = simplified(nodes, reading);
+  // Most options are only a few words, and Turndown builds a whole document each time.
+  const words = /^(?:<p>)?([^<&]*)(?:<\/p>)?$/.exec(html)?.[1];
+  if (words !== undefined) return escapeMarkdown(words.replaceAll(/[ \t\r\n]+/g, " ").trim());
+  return turndown
+    .turndown(html)
+    .replaceAll(/\n\s*\n/g, "\n\n")
+    .trim();
+}
+
+function simplified(nodes: readonly Node[], reading: Reading): string {
+  const htmlOf = (node: Node) =>
+    "attribs" in node
+      ? simplifiedElement(node, reading)
+      : escaped(keepTex(DomUtils.textContent(node), reading));
+  return nodes.map(htmlOf).join("");
+}
+
+function simplifiedElement(element: Element, reading: Reading): string {
+  const { name, attribs, children } = element;
+  const inner = () => simplified(children, reading);
+  const { style = "", href = "" } = attribs;
+  if ("hidden" in attribs || /display\s*:\s*none|visibility\s*:\s*hidden/i.test(style)) {
+    reading.note(`Hidden text is left out: "${excerpt(textOf(element))}"`);
+    return "";
+  }
+  // Canvas repeats each formula for screen readers.
+  if (attribs.class === "hidden-readable") return "";
+  for (const [, property] of style.matchAll(meaningfulStyle))
+    reading.note(`Formatting is removed: ${property}.`);
+  if (attribs.color ?? attribs.bgcolor) reading.note("Formatting is removed: color.");
+  if (attribs.class === "multilang") reading.note("The text is shown in all of its languages.");
+  if (converted.test(name)) return tag(name, {}, inner());
+  if (name === "object" && attribs.type?.startsWith("image/"))
+    return reading.image(attribs.data ?? "", textOf(element));
+  switch (name) {
+    case "br":
+    case "hr":
+      return `<${name}>`;
+    case "ol":
+      if ((attribs.type ?? "1") !== "1") reading.note("A list has numbers instead of letters.");
+      return tag(name, { start: attribs.start }, inner());
+    case "q":
+      return `“${inner()}”`;
+    case "cite":
+    case "dfn":
+    case "var":
+      return tag("em", {}, inner());
+    case "code":
+    case "kbd":
+    case "samp":
+    case "tt":
+    case "pre":
+      return codeOf(element, reading);
+    case "a":
+      if (/^(https?|mailto):/i.test(href)) return tag("a", { href }, inner());
+      if (href !== "") reading.note(`The link to ${excerpt(href)} is removed.`);
+      return inner();
+    case "img": {
+      const tex =
+        attribs["data-equation-content"] ??
+        (attribs.class?.includes("equation_image") ? attribs.title : undefined);
+      return tex
+        ? reading.formula({ tex, isBlock: false })
+        : reading.image(attribs.src ?? "", attribs.alt ?? "");
+    }
+    case "sub":
+    case "sup": {
+      const text = textOf(element).trim().replaceAll("−", "-");
+      const signs = [...text].map((sign) => scriptSigns[name][scriptSigns.plain.indexOf(sign)]);
+      if (!signs.includes(undefined)) return signs.join("");
+      return reading.formula({
+        tex: `{}${name === "sup" ? "^" : "_"}\\text{${text.replaceAll(/[{}%&#_]/g, "\\$&")}}`,
+        isBlock: false,
+      });
+    }
+    case "math":
+      return reading.formula({ tex: texOfMath(element, reading), isBlock: attribs.display === "block" });
+    case "table":
+      return tableOf(element, reading);
+    case "u":
+    case "mark":
+      reading.note("Underlined or highlighted text is shown in italics.");
+      return tag("em", {}, inner());
+  }
+  if (!embedded.test(name)) {
+    reading.note(`The element <${name}> is removed. Its text is kept.`);
+    return inner();
+  }
+  const source = attribs.src ?? attribs.data ?? attribs.href ?? named(children, /^source$/)[0]?.attribs.src;
+  reading.note(`Embedded content is left out: <${name}>${source ? ` ${excerpt(source, 100)}` : ""}`);
+  return "";
+}
+
+function textOf(node: Node): string {
+  if (!("attribs" in node)) return DomUtils.textContent(node);
+  return node.children.map(textOf).join("") + (/^(br|div|p)$/.test(node.name) ? "\n" : "");
+}
+
+const named = (nodes: Node[], names: RegExp) => DomUtils.findAll(({ name }) => names.test(name), nodes);
+
+function codeOf(element: Element, reading: Reading): string {
+  for (const { name } of named(element.children, /^(?!(code|span|br|div|p)$)/))
+    reading.note(`The element <${name}> is removed from code.`);
+  const code = textOf(element).replaceAll("\u00a0", " ").replace(/^\n/, "");
+  if (element.name !== "pre" && !code.trim().includes("\n")) return tag("code", {}, escaped(code));
+  const language = named(element.children, /^code$/)[0]?.attribs.class ?? element.attribs.class;
+  // Empty lines are protected from the cleanup of empty paragraphs.
+  return tag(
+    "pre",
+    {},
+    tag("code", { class: language }, escaped(code.trimEnd().replaceAll(/^ *$/gm, () => reading.keep("")))),
+  );
+}
+
+function texOfMath(math: Element, reading: Reading): string {
+  const original = named(math.children, /^annotation$/).find(({ attribs }) =>
+    /tex$/i.test(attribs.encoding ?? ""),
+  );
+  if (original !== undefined) return textOf(original);
+  if (
+    named(math.children, /^(?!(m(i|n|o|row|text|frac|sqrt|root|sub|sup|subsup|space)|semantics)$)/).length > 0
+  )
+    reading.note("A complex formula is converted from MathML. Check how it looks.");
+  return MathMLToLaTeX.convert(DomUtils.getOuterHTML(math, { encodeEntities: "utf8" }));
+}
+
+function tableOf(table: Element, reading: Reading): string {
+  const rows: Element[][] = [];
+  const captions: Node[] = [];
+  const visit = (node: Node): void => {
+    if (!("attribs" in node)) captions.push(node);
+    else if (/^t[dh]$/.test(node.name) && rows.length > 0) rows.at(-1)?.push(node);
+    else if (!/^(tr|thead|tbody|tfoot|caption|col|colgroup)$/.test(node.name)) captions.push(node);
+    else {
+      if (node.name === "tr") rows.push([]);
+      node.children.forEach(visit);
+    }
+  };
+  table.children.forEach(visit);
+  const cellOf = (cell: Element) => {
+    if (Number(cell.attribs.colspan) > 1 || Number(cell.attribs.rowspan) > 1)
+      reading.note("Merged cells of a table are split. Check its columns.");
+    cell.name = "div";
+    const text = reading.restore(markdownOf([cell], reading));
+    if (text.includes("\n")) reading.note("The lines in a table cell are joined.");
+    return text.replaceAll(/\s+/g, " ").replaceAll("|", "\\|");
+  };
+  const width = Math.max(1, ...rows.map((cells) => cells.length));
+  const lineOf = (cells: readonly string[]) =>
+    `| ${Array.from({ length: width }, (_, at) => cells[at] ?? "").join(" | ")} |`;
+  const lines = rows
+    .map((cells) => lineOf(cells.map(cellOf)))
+    .toSpliced(1, 0, lineOf(Array(width).fill("---")));
+  return (
+    tag("div", {}, simplified(captions, reading)) +
+    (rows.length > 0 ? tag("p", {}, reading.keep(lines.join("\n"))) : "")
+  );
+}

@@ -1,0 +1,45 @@
+/** Turns Markdown into XHTML that every version of QTI allows. */
+import { Marked } from "marked";
+import { mathJaxOf, ownTexPattern, type Tex, texOf } from "./markdown.ts";
+import { escaped, tag } from "./tags.ts";
+
+const formula = new RegExp(`^(?:${ownTexPattern.source})`);
+/** On our pages, HTML in Markdown appears as typed. */
+const notRecognized = () => undefined;
+
+/** Creates a converter. By default, formulas are written for MathJax. */
+export function htmlWriter(
+  addressOf: (imageId: string) => string,
+  formulaOf: (formula: Tex) => string = (found) => escaped(mathJaxOf(found)),
+): (markdown: string) => string {
+  const marked = new Marked({
+    tokenizer: { html: notRecognized, tag: notRecognized },
+    renderer: {
+      br: () => "<br/>",
+      hr: () => "<hr/>",
+      checkbox: ({ raw }) => raw,
+      text: (token) => ("tokens" in token && token.tokens ? false : escaped(token.text)),
+      del({ tokens }) {
+        return tag("span", { class: "struck" }, this.parser.parseInline(tokens));
+      },
+      image: ({ href, text }) =>
+        href.startsWith("image:")
+          ? `<img src="${escaped(addressOf(href.slice(6)))}" alt="${escaped(text)}"/>`
+          : escaped(text),
+      link: ({ href, raw }) => (/^(https?|mailto):/i.test(href) ? false : escaped(raw)),
+    },
+    extensions: [
+      {
+        name: "formula",
+        level: "inline",
+        start: (source) => source.indexOf("$"),
+        tokenizer(source) {
+          const raw = formula.exec(source)?.[0];
+          return raw === undefined ? undefined : { type: "formula", raw };
+        },
+        renderer: ({ raw }) => formulaOf(texOf(raw)),
+      },
+    ],
+  });
+  return (markdown) => marked.parse(markdown, { async: false }).trim();
+}

@@ -1,0 +1,102 @@
+/** The wildcards of Moodle's calculated questions, `{a}` and `{={a}*2}`, and their values. */
+import type { z } from "zod";
+import type { ItemContent } from "../../item/content.ts";
+import type { ItemParameter } from "../../item/parts.ts";
+import { valuesOf } from "../../item/variant.ts";
+import { escaped, fieldTags, tag } from "../markup/tags.ts";
+import type { Xml } from "../markup/xml.ts";
+import { numberOf, type Reading } from "../reading.ts";
+
+/** Moodle's own limit. */
+const rowsMax = 100;
+
+/** The parameters of a question, and functions that rewrite its formulas and texts. */
+export function readDatasets(question: Xml, reading: Reading) {
+  const names = new Map<string, string>();
+  const parameters = question.all("dataset_definition").map((definition): z.input<typeof ItemParameter> => {
+    const field = (name: string) => definition.child(name)?.value("text");
+    const name = (field("name") ?? "").replaceAll(/\W/g, "_");
+    names.set(field("name") ?? "", name);
+    const values = definition
+      .all("dataset_item")
+      .toSorted((one, other) => numberOf(one.value("number"), 0) - numberOf(other.value("number"), 0))
+      .map((each) => numberOf(each.value("value")));
+    // Moodle only draws from the values. The rest says how they were made.
+    definition.dismiss();
+    if (values.length > 0) return { name, kind: "column", values };
+    if (field("distribution") === "loguniform")
+      reading.note(`The values of ${name} are drawn evenly, not logarithmically.`);
+    return {
+      name,
+      min: numberOf(field("minimum")),
+      max: numberOf(field("maximum")),
+      step: Number(`1e${-numberOf(field("decimals"), 0)}`),
+    };
+  });
+  // Moodle only uses the rows that every wildcard has.
+  const rows = Math.min(...parameters.flatMap(({ values }) => values?.length ?? []));
+  for (const { values } of parameters) values?.splice(rows);
+  const formula = (typed: string) =>
+    typed.replaceAll(/\{([^{}]+)\}/g, (_, name: string) => names.get(name) ?? name);
+  const text = (typed: string) =>
+    typed.replaceAll(
+      /\{=((?:[^{}]|\{[^{}]+\})+)\}|\{([^{}]+)\}/g,
+      (whole, calculated?: string, name = "") => {
+        if (calculated !== undefined && names.size > 0) return reading.keep(`{{=${formula(calculated)}}}`);
+        return names.has(name) ? reading.keep(`{{${names.get(name)}}}`) : whole;
+      },
+    );
+  return { parameters, formula, text };
+}
+
+/** The other direction. Moodle has only tables of values, so other parameters are drawn now. */
+export function writeDatasets(content: ItemContent) {
+  const names = content.parameters.map(({ name }) => name);
+  const formula = (typed: string) =>
+    typed
+      .replaceAll("^", "**")
+      .replaceAll(/\b[A-Za-z_]\w*\b(?!\s*\()/g, (name) => {
+        if (names.includes(name)) return `{${name}}`;
+        return name === "e" ? "exp(1)" : `${name}()`;
+      })
+      .replaceAll(/\bln\(/g, "log(");
+  const text = (typed: string) =>
+    typed.replaceAll(/\{\{(=?)([^{}]+)\}\}/g, (whole, isFormula: string, inside: string) => {
+      if (isFormula && names.length > 0) return `{=${formula(inside)}}`;
+      return names.includes(inside.trim()) ? `{${inside.trim()}}` : whole;
+    });
+  const isTable = content.parameters.every(({ kind }) => kind === "column");
+  const drawn = isTable
+    ? []
+    : Array.from({ length: rowsMax }, (_, seed) => valuesOf(content.parameters, seed));
+  const definitions = content.parameters.map(({ name, values: column }) => {
+    const values = isTable ? column.slice(0, rowsMax) : drawn.map((row) => row.get(name) ?? 0);
+    const settings = {
+      status: "private",
+      name,
+      distribution: "uniform",
+      minimum: Math.min(...values),
+      maximum: Math.max(...values),
+      decimals: Math.max(...values.map((value) => String(value).split(".")[1]?.length ?? 0)),
+    };
+    return tag(
+      "dataset_definition",
+      {},
+      Object.entries(settings).map(([key, value]) => tag(key, {}, tag("text", {}, escaped(String(value))))),
+      fieldTags({ type: "calculated", itemcount: values.length, number_of_items: values.length }),
+      tag(
+        "dataset_items",
+        {},
+        values.map((value, at) => tag("dataset_item", {}, fieldTags({ number: at + 1, value }))),
+      ),
+    );
+  });
+  return {
+    formula,
+    text,
+    definitions: names.length > 0 && [
+      fieldTags({ synchronize: 0 }),
+      tag("dataset_definitions", {}, definitions),
+    ],
+  };
+}

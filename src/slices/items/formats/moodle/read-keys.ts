@@ -1,0 +1,208 @@
+/** Reads what each type of question in Moodle XML adds. */
+
+import { responseFilesMax } from "../../item/content.ts";
+import { tidyNumber } from "../../item/formula.ts";
+import { near, numberRuleOf, textRuleOf } from "../answers.ts";
+import { Refused } from "../format.ts";
+import type { Xml } from "../markup/xml.ts";
+import { type Key, matchingOf, trueFalse } from "../read-item.ts";
+import { numberOf, type Reading, shareOf } from "../reading.ts";
+import { readCloze } from "./cloze.ts";
+import { fromMoodle } from "./text.ts";
+
+interface Context {
+  readonly question: Xml;
+  readonly reading: Reading;
+  /** The question's text as it is in the file. */
+  readonly stem: string;
+  /** Markdown for an element with a text. */
+  rich(element: Xml | undefined): string;
+  /** Markdown for a piece of the question's text. */
+  inStem(typed: string): string;
+  formula(typed: string): string;
+}
+
+const cloze = ({ stem, inStem, reading }: Context) => readCloze(stem, inStem, reading);
+
+export const keyReaders: ReadonlyMap<string, (context: Context) => Key> = new Map(
+  Object.entries({
+    multichoice: choice,
+    multichoiceset: (context: Context): Key => ({
+      ...choice(context),
+      type: "multiple_choice",
+      scoring: "all_or_nothing",
+    }),
+    calculatedmulti: choice,
+    truefalse: truth,
+    shortanswer: shortText,
+    numerical: numeric,
+    calculated: numeric,
+    calculatedsimple: numeric,
+    matching,
+    match: matching,
+    ordering,
+    cloze,
+    multianswer: cloze,
+    gapselect: missingWords,
+    ddwtos: missingWords,
+    essay,
+  }),
+);
+
+const isOn = (question: Xml, name: string, missing: boolean) =>
+  /^(1|true)$/i.test(question.value(name) ?? String(missing));
+const plainIn = (answer: Xml | undefined) => answer?.value("text") ?? answer?.text() ?? "";
+
+function answersOf<Own>({ question, rich }: Context, own: (answer: Xml) => Own) {
+  return question.children("answer").map((answer) => ({
+    ...own(answer),
+    credit: shareOf(numberOf(answer.attribute("fraction"), 0)),
+    feedback: rich(answer.child("feedback")),
+  }));
+}
+
+function choice(context: Context): Key {
+  const { question, rich } = context;
+  return {
+    type: isOn(question, "single", true) ? "single_choice" : "multiple_choice",
+    shuffle: isOn(question, "shuffleanswers", true),
+    options: answersOf(context, (answer) => ({ id: "", text: rich(answer) })),
+  };
+}
+
+function truth(context: Context): Key {
+  const answers = answersOf(context, (answer) => ({ text: plainIn(answer).toLowerCase() }));
+  const [yes, no] = answers[0]?.text === "false" ? [answers[1], answers[0]] : answers;
+  if (answers.length > 2 || (yes?.credit === 1) === (no?.credit === 1))
+    throw new Refused("Either true or false must be correct.");
+  if (answers.some(({ text }) => text !== "true" && text !== "false"))
+    context.reading.note(`"${yes?.text}" is taken to mean true.`);
+  const key = trueFalse(yes?.credit === 1, yes?.feedback, no?.feedback);
+  return {
+    ...key,
+    options: key.options.map((option, at) => ({ ...option, credit: [yes, no][at]?.credit ?? 0 })),
+  };
+}
+
+function shortText(context: Context): Key {
+  return {
+    type: "short_text",
+    isCaseSensitive: isOn(context.question, "usecase", false),
+    answers: answersOf(context, (answer) => textRuleOf(plainIn(answer))),
+  };
+}
+
+function numeric(context: Context): Key {
+  const { question, reading, formula } = context;
+  const numbers = answersOf(context, (answer) => {
+    const typed = plainIn(answer);
+    const tolerance = Math.abs(numberOf(answer.value("tolerance"), 0));
+    const kind = answer.value("tolerancetype");
+    if (typed === "*") return numberRuleOf(typed);
+    if (question.attribute("type") === "numerical") return near(numberOf(typed), tolerance);
+    if (kind === "2") return { value: formula(typed), tolerance };
+    if (kind === "3") reading.note("The geometric tolerance becomes a percentage.");
+    return { value: formula(typed), match: "relative" as const, tolerance: tidyNumber(tolerance * 100) };
+  });
+  const units = question
+    .all("unit")
+    .map((unit) => ({
+      name: unit.value("unit_name") ?? "",
+      multiplier: numberOf(unit.value("multiplier"), 1),
+    }))
+    .filter(({ name }) => name !== "");
+  const penalty = numberOf(question.value("unitpenalty"), 0);
+  const isGraded = numberOf(question.value("unitgradingtype"), 0) > 0 && units.length > 0;
+  if (/^[12]$/.test(question.value("showunits") ?? "") && units.length > 0)
+    reading.note("Students type the unit instead of choosing it.");
+  return { type: "numeric", numbers, units, unitPenalty: isGraded ? penalty : 0 };
+}
+
+function matching({ question, rich, reading }: Context): Key {
+  const pairs = question
+    .children("subquestion")
+    .map((pair) => [rich(pair), fromMoodle(plainIn(pair.child("answer")), "moodle", reading)] as const);
+  return { ...matchingOf(pairs), shuffle: isOn(question, "shuffleanswers", true) };
+}
+
+/** Moodle's names for the ways to score an ordering. */
+export const gradingTypes = {
+  all_or_nothing: "ALL_OR_NOTHING",
+  position: "ABSOLUTE_POSITION",
+  partial: "LONGEST_ORDERED_SUBSET",
+} as const;
+const gradingNumbers = { all_or_nothing: "-1", position: "0", partial: "5" };
+
+function ordering(context: Context): Key {
+  const { question, rich, reading } = context;
+  // The fractions only number the answers.
+  const options = answersOf(context, (answer) => ({ id: "", text: rich(answer) })).map((each) => ({
+    ...each,
+    credit: 0,
+  }));
+  const grading = question.value("gradingtype") ?? gradingTypes.position;
+  const scoring = (["all_or_nothing", "position", "partial"] as const).find(
+    (each) => gradingTypes[each] === grading || gradingNumbers[each] === grading,
+  );
+  if (scoring === undefined)
+    reading.note(`Partial credit counts the longest run in order, instead of the grading type ${grading}.`);
+  const count = numberOf(question.value("selectcount"), 0);
+  if (!/^(ALL|0)$/.test(question.value("selecttype") ?? "ALL") && count > 0 && count < options.length)
+    reading.note(`Students order all ${options.length} options, not just ${count}.`);
+  return { type: "ordering", options, scoring };
+}
+
+function missingWords({ question, reading, stem, inStem }: Context): Key {
+  const choices = question
+    .children("selectoption", "dragbox")
+    .map((each) => ({ text: fromMoodle(plainIn(each), "moodle", reading), group: each.value("group") }));
+  if (question.attribute("type") === "ddwtos")
+    reading.note("Students choose from drop-down lists instead of dragging words.");
+  const gaps: NonNullable<Key["gaps"]> = [];
+  const text = stem.replaceAll(/\[\[(\d+)\]\]/g, (typed, number: string) => {
+    const right = choices[Number(number) - 1];
+    if (right === undefined) throw new Refused(`The gap ${typed} has no choice with this number.`);
+    const offered = new Set(choices.filter(({ group }) => group === right.group).map((each) => each.text));
+    const options = [...offered].map((each) => ({ id: "", text: each, credit: each === right.text ? 1 : 0 }));
+    gaps.push({
+      id: String(gaps.length + 1),
+      kind: "dropdown",
+      options,
+      shuffle: isOn(question, "shuffleanswers", true),
+    });
+    return reading.keep(`[[${gaps.length}]]`);
+  });
+  return { type: "gap_text", text: inStem(text), gaps };
+}
+
+function essay({ question, reading, rich }: Context): Key {
+  const graderNotes = rich(question.child("graderinfo"));
+  const attachments = numberOf(question.value("attachments"), 0);
+  const required = numberOf(question.value("attachmentsrequired"), 0);
+  if (question.value("responseformat") !== "noinline") {
+    if (attachments !== 0)
+      reading.note("Students can't attach files to an essay. Add a file upload question for them.");
+    return {
+      type: "essay",
+      graderNotes,
+      template: rich(question.child("responsetemplate")),
+      wordsMin: numberOf(question.value("minwordlimit"), 0),
+      wordsMax: numberOf(question.value("maxwordlimit"), 0),
+    };
+  }
+  const filesMax = attachments > 0 ? Math.min(attachments, responseFilesMax) : responseFilesMax;
+  if (filesMax !== attachments || required > 1) reading.note(`Students can upload 1 to ${filesMax} files.`);
+  const types =
+    question
+      .value("filetypeslist")
+      ?.toLowerCase()
+      .split(/[\s,;]+/) ?? [];
+  const areExtensions = types.every((type) => /^\.[a-z\d]+$/.test(type));
+  if (!areExtensions) reading.note(`Any file is accepted, not just ${types.join(", ")}.`);
+  return {
+    type: "file_upload",
+    graderNotes,
+    filesMax,
+    extensions: areExtensions ? types.map((type) => type.slice(1)) : [],
+  };
+}

@@ -1,0 +1,143 @@
+/** The last step of every reader: makes a valid item of what it found, and its line of the report. */
+import { plainText } from "#base/plain-text.ts";
+import { ItemContent, type ItemContentInput, tidied } from "../item/content.ts";
+import { problemsOf } from "../item/problems.ts";
+import { itemTitleLengthMax, NewItem, type NewItemInput } from "../schema.ts";
+import { excerpt, type ItemFidelity, Refused } from "./format.ts";
+import { type Images, Reading, sumOf } from "./reading.ts";
+
+export interface ReadItem {
+  /** Where it is in the file: "line 12", "items/q3.xml". */
+  readonly place: string;
+  readonly title: string;
+  readonly fidelity: ItemFidelity;
+  readonly notes: readonly string[];
+  /** Null if it's refused. */
+  readonly item: NewItem | null;
+}
+
+/** What readers get with a file. */
+export interface Source {
+  readonly images: Images;
+  /** Reports a part of the file that belongs to no question. */
+  readonly ignore: (part: string) => void;
+}
+
+export type Draft = Omit<NewItemInput, "title">;
+
+const notesMax = 20;
+
+/** Reads one question. If it's refused, the others in the file are still read. */
+export function readItem(place: string, images: Images, read: (reading: Reading) => Draft): ReadItem {
+  const reading = new Reading(images);
+  try {
+    const item = validItem(read(reading), reading);
+    const notes = [...reading.notes].map((note) => excerpt(note, 300));
+    if (notes.length > notesMax) notes.push(`And ${notes.splice(notesMax - 1).length} more changes.`);
+    return {
+      place,
+      title: excerpt(reading.title, itemTitleLengthMax),
+      fidelity: notes.length > 0 ? "degraded" : "exact",
+      notes,
+      item,
+    };
+  } catch (error) {
+    // Libraries throw what they like at strange input. That must not cost the other questions.
+    const reason = error instanceof Refused ? error.message : `The question can't be read: ${String(error)}`;
+    return {
+      place,
+      title: excerpt(reading.title, itemTitleLengthMax),
+      fidelity: "refused",
+      notes: [excerpt(reason, 300)],
+      item: null,
+    };
+  }
+}
+
+function validItem({ content: found, ...details }: Draft, reading: Reading): NewItem {
+  const title = excerpt(reading.title, itemTitleLengthMax);
+  if (title !== excerpt(reading.title, Infinity)) reading.note("The title is shortened.");
+  reading.title ||= excerpt(plainText(found.text.slice(0, 500)), 80);
+  if (found.text.trim() === "") reading.note("The question has no text, so its title is shown.");
+  const parsed = ItemContent.safeParse({ ...withOwnIds(found), text: found.text.trim() || title });
+  if (!parsed.success) {
+    const [issue] = parsed.error.issues;
+    const field = issue?.path.findLast((step) => typeof step === "string");
+    throw new Refused(
+      issue?.code === "too_big"
+        ? `Lyceum's limit for its ${field} is ${issue.maximum}${issue.origin === "string" ? " characters" : ""}.`
+        : `Lyceum can't store its ${field}. ${issue?.message}`,
+    );
+  }
+  const content = tidied(parsed.data);
+  for (const [name, value] of Object.entries(parsed.data))
+    if (
+      /^(feedback|hints|graderNotes)/.test(name) &&
+      String(value) !== String(content[name as keyof ItemContent])
+    )
+      reading.note(`This type of question has no place for: "${excerpt(String(value))}"`);
+  if (content.type === "multiple_choice") balance(content, reading);
+  const problems = new Set(
+    problemsOf(content).map(({ field, message }) =>
+      /\d\.text$/.test(field) && message.startsWith("Fill") ? "An option or answer is empty." : message,
+    ),
+  );
+  if (problems.size > 0) throw new Refused([...problems].join(" "));
+  const fitting = Object.entries({ title, ...details }).filter(([name, value]) => {
+    const fits = NewItem.shape[name as keyof NewItem].safeParse(value).success;
+    if (!fits) reading.note(`Lyceum can't store the ${name} "${excerpt(String(value))}".`);
+    return fits;
+  });
+  return NewItem.parse({ ...Object.fromEntries(fitting), content });
+}
+
+/** Ids in files can be of any length and form. */
+function withOwnIds(content: ItemContentInput): ItemContentInput {
+  const numbered = <Part>(parts: readonly Part[] = [], prefix = "o") =>
+    parts.map((part, at) => ({ ...part, id: `${prefix}${at}` }));
+  if (content.type === "true_false") return content;
+  return {
+    ...content,
+    options: numbered(content.options),
+    regions: numbered(content.regions),
+    prompts: numbered(content.prompts, "p").map((prompt) => ({
+      ...prompt,
+      optionId: `o${content.options?.findIndex(({ id }) => id === prompt.optionId)}`,
+    })),
+    gaps: content.gaps?.map((gap) => ({ ...gap, options: numbered(gap.options, `g${gap.id}-`) })),
+  };
+}
+
+/** The correct options of a multiple choice must add up to full points. */
+function balance({ options, scoring }: ItemContent, reading: Reading): void {
+  const total = sumOf(options.map(({ credit }) => Math.max(credit, 0)));
+  if (scoring === "all_or_nothing" || total === 0 || Math.abs(total - 1) < 1e-6) return;
+  if (Math.abs(total - 1) > 0.002)
+    reading.note(`The correct options added up to ${Math.round(total * 100)}%. They now add up to 100%.`);
+  for (const option of options) if (option.credit > 0) option.credit /= total;
+}
+
+/** The two options of a true/false question. */
+export function trueFalse(isTrue: boolean, feedbackForTrue = "", feedbackForFalse = "") {
+  return {
+    type: "true_false" as const,
+    options: [
+      { id: "true", text: "True", credit: isTrue ? 1 : 0, feedback: feedbackForTrue },
+      { id: "false", text: "False", credit: isTrue ? 0 : 1, feedback: feedbackForFalse },
+    ],
+  };
+}
+
+/** A matching question. A pair without a left side is an extra option. */
+export function matchingOf(pairs: readonly (readonly [left: string, right: string])[]) {
+  return {
+    type: "matching" as const,
+    options: [...new Set(pairs.map(([, right]) => right))]
+      .filter(Boolean)
+      .map((text) => ({ id: text, text })),
+    prompts: pairs.filter(([left]) => left !== "").map(([text, optionId]) => ({ id: "", text, optionId })),
+  };
+}
+
+/** What a type adds to the text. */
+export type Key = Omit<ItemContentInput, "text"> & { text?: string };

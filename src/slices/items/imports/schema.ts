@@ -1,0 +1,52 @@
+/** The API's types for imports of questions, and their limits. */
+import { z } from "zod";
+import { importStates } from "#kernel/imports/tables.ts";
+import { jobField } from "#kernel/jobs/progress.ts";
+import { idField } from "#slices/courses/api.ts";
+import { ItemFidelity, ItemFormat } from "../formats/format.ts";
+import { NewItem } from "../schema.ts";
+
+export const itemImportBytesMax = 64 * 1024 ** 2;
+export const itemImportRetentionMs = 30 * 86_400_000;
+
+export const importIdField = idField("the import");
+
+export const ItemImport = z
+  .object({
+    importId: z.string(),
+    courseId: z.string(),
+    fileName: z.string(),
+    format: ItemFormat.nullable(),
+    state: z.enum(importStates).meta({ id: "ItemImportState" }),
+    problem: z.string().nullable().describe("Why the file couldn't be read."),
+    ignoredColumns: z
+      .array(z.string())
+      .describe("What belongs to no question and isn't imported, such as quiz settings."),
+    total: z.int(),
+    exact: z.int(),
+    degraded: z.int(),
+    refused: z.int(),
+    duplicates: z.int().describe("How many are already in the bank, or earlier in the file."),
+    added: z.int(),
+    skipped: z.int(),
+    madeAt: z.int().describe("Milliseconds UTC."),
+    endedAt: z.int().nullable().describe("Milliseconds UTC."),
+    job: jobField,
+  })
+  .meta({ id: "ItemImport" });
+export type ItemImport = z.output<typeof ItemImport>;
+
+export const ItemImportLine = z
+  .object({
+    position: z.int(),
+    place: z.string().describe("Where it is in the file."),
+    title: z.string(),
+    outcome: ItemFidelity,
+    notes: z.array(z.string()),
+    isDuplicate: z.boolean(),
+    skipped: z.string().nullable().describe("Why it wasn't added."),
+    item: NewItem.nullable().describe("What will be added. Null if it's refused or already added."),
+    itemId: z.string().nullable().describe("The new question in the bank."),
+  })
+  .meta({ id: "ItemImportLine" });
+export type ItemImportLine = z.output<typeof ItemImportLine>;
