@@ -92,8 +92,8 @@ export const SlideChart = z
   })
   .refine(
     ({ type, series: [first, second] }) =>
-      type !== "pie" || (second === undefined && first?.values.every((value) => value > 0)),
-    { path: ["series"], message: "A pie chart needs a single series of positive numbers." },
+      type !== "pie" || (second === undefined && first?.values.every((value, at) => value > 0 && at < 6)),
+    { path: ["series"], message: "A pie chart needs a single series of up to 6 positive numbers." },
   )
   .meta({ id: "SlideChart" });
 export type SlideChart = z.output<typeof SlideChart>;

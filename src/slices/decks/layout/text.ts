@@ -1,0 +1,103 @@
+/** Breaks text into lines (Unicode's UAX #14), and makes it fit: first smaller, then on more pages. */
+import { LineBreaker } from "linebreak";
+import { widthOf } from "./fonts.ts";
+import { type Box, type Face, heightOf, lineHeight, type Paragraph, type TextBlock } from "./page.ts";
+
+/** Office programs break lines themselves, and round differently. With this margin, they need no more lines. */
+export const usableWidth = 0.98;
+const graphemes = new Intl.Segmenter("en");
+
+export type Style = Pick<Paragraph, "size"> & Partial<Omit<Paragraph, "lines" | "isRtl">>;
+
+/** Counts letters instead of looking at the first, because a Hebrew sentence can start with "Python". */
+export function isRightToLeft(text: string): boolean {
+  const count = (letters: RegExp) => text.match(letters)?.length ?? 0;
+  return 3 * count(/[\p{Script=Hebrew}\p{Script=Arabic}]/gu) > count(/\p{L}/gu);
+}
+
+/** The pieces between which a line may break, each with the spaces after it. */
+export function* wordsOf(text: string): Generator<string> {
+  const breaker = new LineBreaker(text);
+  let from = 0;
+  for (let next = breaker.nextBreak(); next; next = breaker.nextBreak()) {
+    yield text.slice(from, next.position);
+    from = next.position;
+  }
+}
+
+function linesOf(text: string, face: Face, room: number): string[] {
+  const lines: string[] = [];
+  let line = "";
+  let used = 0;
+  for (const word of wordsOf(text)) {
+    const isTooLong = widthOf(word.trimEnd(), face) > room;
+    const pieces = isTooLong ? Array.from(graphemes.segment(word), ({ segment }) => segment) : [word];
+    for (const [at, piece] of pieces.entries()) {
+      const visible = piece.trimEnd();
+      const width = widthOf(visible, face);
+      if (line !== "" && (used + width > room || (isTooLong && at === 0))) {
+        lines.push(line);
+        [line, used] = ["", 0];
+      }
+      line += piece;
+      used += width + widthOf(piece.slice(visible.length), face);
+    }
+  }
+  return [...lines, line];
+}
+
+/** Sets a text in lines of at most `width`. Only code keeps its spaces. */
+export function paragraph(text: string, width: number, style: Style): Paragraph {
+  const { size, face = "regular", color = "ink", depth = 0, gap = 0 } = style;
+  const isRtl = face !== "code" && isRightToLeft(text);
+  const clean = face === "code" ? text : text.replace(/[ \t\n\u2028\u2029]+/g, " ").trim();
+  const lines = linesOf(clean, face, (width * usableWidth) / size - depth);
+  return { lines, size, face, color, depth, gap, isRtl, align: style.align ?? (isRtl ? "right" : "left") };
+}
+
+/** The largest size from `largest` down that fits, or null if not even `smallest` does. */
+export function sizeThatFits(largest: number, smallest: number, fits: (size: number) => boolean): number | null {
+  for (let size = largest; size >= smallest; size -= size > 14 ? 2 : 1) if (fits(size)) return size;
+  return null;
+}
+
+/** A text that can't continue on another page, such as a title. It gets as small as it has to. */
+export function fitted(text: string, box: Box, style: Style & Partial<Pick<TextBlock, "role" | "anchor">>): TextBlock {
+  const at = (size: number) => [paragraph(text, box.width, { ...style, size })];
+  const size = sizeThatFits(style.size, 1, (each) => heightOf(at(each)) <= box.height) ?? 1;
+  return { kind: "text", role: style.role ?? "label", anchor: style.anchor ?? "middle", box, paragraphs: at(size) };
+}
+
+/** Puts items on as few pages as possible, evenly, so that the last page doesn't get a single one. */
+export function paginate<Item>(items: readonly Item[], height: number, measure: (page: readonly Item[]) => number): Item[][] {
+  const fill = (limit: number) => {
+    const pages: Item[][] = [];
+    for (const item of items) {
+      const last = pages.at(-1);
+      if (last !== undefined && measure([...last, item]) <= limit) last.push(item);
+      else pages.push([item]);
+    }
+    return pages;
+  };
+  const fewest = fill(height);
+  for (let limit = height / 2; fewest.length > 1 && limit < height; limit += 10) {
+    const pages = fill(limit);
+    if (pages.length === fewest.length) return pages;
+  }
+  return fewest;
+}
+
+/** Spreads paragraphs over pages. A point stays whole, and with the points under it, if they fit on one. */
+export function flow(paragraphs: readonly Paragraph[], height: number): Paragraph[][] {
+  const groups: Paragraph[][] = [];
+  for (const whole of paragraphs) {
+    const linesMax = Math.floor(height / (whole.size * lineHeight));
+    for (let from = 0; from < whole.lines.length; from += linesMax) {
+      const part = { ...whole, lines: whole.lines.slice(from, from + linesMax) };
+      const last = groups.at(-1);
+      if (last !== undefined && part.depth > 1 && heightOf([...last, part]) <= height) last.push(part);
+      else groups.push([part]);
+    }
+  }
+  return paginate(groups, height, (page) => heightOf(page.flat())).map((page) => page.flat());
+}

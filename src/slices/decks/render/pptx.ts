@@ -1,0 +1,156 @@
+/** Writes pages as a PowerPoint file in which everything can be edited: placeholders, text, tables, charts and notes. */
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import type Library from "pptxgenjs";
+import { present } from "#base/assert.ts";
+import { kindOf, type SlideKind } from "../content/slide.ts";
+import { accents, type Color, type Theme } from "../content/themes.ts";
+import { chartTextSize } from "../layout/chart.ts";
+import { type Block, type Box, cellPadding, lineHeight, numberBox, numberSize, type Page, type Paragraph, type TableBlock, type TextBlock, textOf } from "../layout/page.ts";
+import { correctPackage } from "./correct-package.ts";
+import { notesOf } from "./notes.ts";
+import type { RenderTask, SlidePages } from "./render.ts";
+
+// Its ES module isn't marked as one.
+const Presentation: typeof Library = createRequire(import.meta.url)("pptxgenjs");
+
+const inches = (points: number) => points / 72;
+const placed = ({ x, y, width, height }: Box) => ({ x: inches(x), y: inches(y), w: inches(width), h: inches(height) });
+
+/** Colors refer to the theme, so that people can choose another in PowerPoint. */
+const themeNames: Partial<Record<Color, string>> = { paper: "bg1", panel: "bg2", ink: "tx1", muted: "tx2" };
+const colorOf = (color: Color) => themeNames[color] ?? color;
+
+export async function writePptx(slides: SlidePages, theme: Theme, { title, images }: RenderTask): Promise<Uint8Array> {
+  const file = new Presentation();
+  file.layout = "LAYOUT_WIDE";
+  file.theme = { headFontFace: "Arial", bodyFontFace: "Arial" };
+  Object.assign(file, { title, subject: "", author: "Lyceum", company: "" });
+  const layoutFor = layoutsOf(file);
+  for (const { slide, pages } of slides)
+    for (const page of pages) {
+      const target = file.addSlide({ masterName: layoutFor(page, kindOf(slide)) });
+      for (const block of page.blocks) addBlock(target, block, images);
+      target.addNotes(notesOf(slide));
+    }
+  return correctPackage((await file.write({ outputType: "uint8array" })) as Uint8Array, theme);
+}
+
+const placeholderName = ({ role, box }: TextBlock) => `${role} ${box.x}`;
+
+/** A placeholder gets its position from a slide layout, so each arrangement gets one when it's first needed. */
+function layoutsOf(file: Library): (page: Page, kind: SlideKind) => string {
+  const names = new Map<string, string>();
+  return ({ background, decoration, blocks }, kind) => {
+    const texts = blocks.filter((block): block is TextBlock => block.kind === "text" && block.role !== "label");
+    const key = JSON.stringify([kind, decoration, texts.map(({ box }) => box)]);
+    const known = names.get(key);
+    if (known !== undefined) return known;
+    const title = `${names.size + 1} ${kind}`;
+    const placeholders = texts.map((block) => {
+      const type: Library.PLACEHOLDER_TYPE = block.role === "title" ? "title" : "body";
+      const color = colorOf(block.paragraphs[0]?.color ?? "ink");
+      const options = { ...placed(block.box), name: placeholderName(block), type, color, margin: 0, valign: block.anchor };
+      return { placeholder: { options, text: "" } };
+    });
+    const slideNumber = { ...placed(numberBox), fontSize: numberSize, color: colorOf("muted"), align: "right", margin: 0 } as const;
+    file.defineSlideMaster({
+      title,
+      background: { color: colorOf(background) },
+      objects: [...decoration.map(({ box, color }) => ({ rect: { ...placed(box), fill: { color: colorOf(color) } } })), ...placeholders],
+      ...(kind === "cover" ? {} : { slideNumber }),
+    });
+    names.set(key, title);
+    return title;
+  };
+}
+
+function addBlock(slide: Library.Slide, block: Block, images: RenderTask["images"]): Library.Slide {
+  const position = placed(block.box);
+  switch (block.kind) {
+    case "shape":
+      return slide.addShape("rect", { ...position, fill: { color: colorOf(block.color) } });
+    case "text":
+      return slide.addText(
+        block.paragraphs.map(textProps),
+        block.role === "label" ? { ...position, margin: 0, valign: block.anchor, isTextBox: true } : { placeholder: placeholderName(block) },
+      );
+    case "table":
+      return addTable(slide, block);
+    case "chart":
+      return addChart(slide, block);
+    case "image": {
+      const { path, mediaType } = present(images.get(block.imageId), "the deck has the image");
+      return slide.addImage({ ...position, altText: block.alt, data: `${mediaType};base64,${readFileSync(path, "base64")}` });
+    }
+  }
+}
+
+/** PowerPoint chooses fonts, and the side of punctuation, by the language. */
+const languages = [
+  ["he-IL", /\p{Script=Hebrew}/u],
+  ["ar-SA", /\p{Script=Arabic}/u],
+  ["ja-JP", /[\p{Script=Hiragana}\p{Script=Katakana}]/u],
+  ["zh-CN", /\p{Script=Han}/u],
+] as const;
+
+function textProps(paragraph: Paragraph, at: number): Library.TextProps {
+  const { size, face, color, align, isRtl, depth, gap } = paragraph;
+  const text = textOf(paragraph);
+  return {
+    // An empty line would lose its size.
+    text: text || " ",
+    options: {
+      fontSize: size,
+      bold: face === "bold",
+      color: colorOf(color),
+      align,
+      rtlMode: isRtl,
+      lang: languages.find(([, letters]) => letters.test(text))?.[0] ?? "en-US",
+      lineSpacing: size * lineHeight,
+      // pptxgenjs leaves out 0, and then the master's space applies.
+      paraSpaceBefore: (at > 0 && gap) || 0.01,
+      breakLine: true,
+      ...(face === "code" ? { fontFace: "Courier New" } : {}),
+      ...(depth > 0 ? { bullet: { indent: size }, indentLevel: depth - 1 } : { bullet: false }),
+    },
+  };
+}
+
+function addTable(slide: Library.Slide, { box, rows, widths }: TableBlock): Library.Slide {
+  const [x, y] = [inches(cellPadding.x), inches(cellPadding.y)];
+  const cells = rows.map((row) =>
+    row.cells.map((cell): Library.TableCell => {
+      const { text = "", options } = textProps(cell, 0);
+      return { text, options: { ...options, fill: { color: colorOf(row.fill) }, valign: "middle", margin: [y, x, y, x] } };
+    }),
+  );
+  return slide.addTable(cells, { ...placed(box), colW: widths.map(inches), rowH: rows.map((row) => inches(row.height)) });
+}
+
+function addChart(slide: Library.Slide, { box, chart, alt }: Extract<Block, { kind: "chart" }>): Library.Slide {
+  const isPie = chart.type === "pie";
+  const data = chart.series.map(({ name, values }) => ({ name, values, labels: chart.categories }));
+  return slide.addChart(chart.type, data, {
+    ...placed(box),
+    altText: alt,
+    chartColors: accents.slice(0, isPie ? undefined : data.length),
+    barGapWidthPct: 43 * data.length,
+    lineSize: 3,
+    showLegend: true,
+    legendPos: isPie ? "r" : "t",
+    legendColor: colorOf("ink"),
+    legendFontSize: chartTextSize,
+    showPercent: isPie,
+    ...(isPie ? { dataLabelPosition: "outEnd" } : {}),
+    dataLabelColor: colorOf("ink"),
+    dataLabelFontSize: chartTextSize,
+    catAxisLabelColor: colorOf("ink"),
+    catAxisLabelFontSize: chartTextSize,
+    catAxisLabelPos: "low",
+    valAxisLabelColor: colorOf("muted"),
+    valAxisLabelFontSize: chartTextSize,
+    valAxisLineShow: false,
+    valGridLine: { color: colorOf("panel"), size: 1 },
+  });
+}
