@@ -1,6 +1,6 @@
 /** What other slices may use from materials. Everything else in this folder is private. */
 
-export { openMaterials } from "./contents/open-materials.ts";
+export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
 export { recentReading } from "./reading/list-recent-reading.ts";
 export {
   countsForStudent,

@@ -44,7 +44,10 @@ interface RowKind<Row, IdField extends string, Found> {
   policy(
     claim: string,
     rule: CourseRule<Found>,
-    options?: { readonly exists?: (found: Omit<Found, "access">) => boolean },
+    options?: {
+      readonly exists?: (found: Omit<Found, "access">) => boolean;
+      readonly evenIfArchived?: boolean;
+    },
   ): Policy<Readonly<Record<IdField, string>>, Found>;
   /** Refuses with `stale_version` unless the row still has the version that was `seen`. */
   requireVersion(database: Database, row: Row & Versioned, seen: number): Promise<void>;
@@ -115,13 +118,18 @@ function policiesOf<IdField extends string, Rows extends { readonly courseId: st
   return (
     claim: string,
     rule: CourseRule<Rows & InCourse>,
-    { exists }: { readonly exists?: (rows: Rows) => boolean } = {},
+    {
+      exists,
+      evenIfArchived = false,
+    }: { readonly exists?: (rows: Rows) => boolean; readonly evenIfArchived?: boolean } = {},
   ) =>
     signedInPolicy<Readonly<Record<IdField, string>>, Rows & InCourse>(claim, async (question) => {
       const rows = await find(question.database, question.input[idField]);
       if (rows === undefined || exists?.(rows) === false) return denyNotFound(noun);
-      const decision = await decideInCourse(question, { courseId: rows.courseId, noun }, (inCourse) =>
-        rule({ ...rows, ...inCourse }, question),
+      const decision = await decideInCourse(
+        question,
+        { courseId: rows.courseId, noun, evenIfArchived },
+        (inCourse) => rule({ ...rows, ...inCourse }, question),
       );
       return decision.allowed ? { ...decision, found: { ...rows, ...decision.found } } : decision;
     });

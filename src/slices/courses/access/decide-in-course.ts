@@ -74,7 +74,7 @@ interface Subject {
   readonly courseId: string;
   /** What outsiders are told doesn't exist. */
   readonly noun: string;
-  /** For the few commands that work in an archived course: reopening, copying and deleting it. */
+  /** For the few commands that work in an archived course, such as reopening, copying and deleting it. */
   readonly evenIfArchived?: boolean;
 }
 

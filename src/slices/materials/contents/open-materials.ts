@@ -51,3 +51,23 @@ export async function seenOf(
     now,
   );
 }
+
+/** Those of `materialIds` that every student of the course can open now, whatever their group or progress. */
+export async function openToAllStudents(
+  database: Database,
+  courseId: string,
+  { materialIds, now }: { readonly materialIds: readonly string[]; readonly now: number },
+): Promise<ReadonlySet<string>> {
+  if (materialIds.length === 0) return new Set();
+  const rows = await tablesOf<MaterialsTables>(database)
+    .selectFrom("materials")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .where("removed_at", "is", null)
+    .execute();
+  const modules = new Set(await seenModuleIds(database, courseId));
+  const asked = rows.filter((row) => materialIds.includes(row.id) && modules.has(row.module_id));
+  const newcomer = { seesAll: false, personId: null, boundBy: "all rules", isForGraders: true } as const;
+  const seen = await materialsAsSeen(database, newcomer, asked, now);
+  return new Set(seen.filter(({ locks }) => locks.length === 0).map(({ materialId }) => materialId));
+}

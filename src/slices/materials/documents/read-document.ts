@@ -1,8 +1,7 @@
-import { Readable } from "node:stream";
 import { z } from "zod";
-import type { BlobStore } from "#engines/blobs/port.ts";
 import { type ReadDocument, UnreadableFile } from "#engines/inspector/port.ts";
 import { lanes } from "#kernel/declare/job.ts";
+import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { job, type MaterialDocumentsTable } from "../tables.ts";
 import { documentHolder } from "./documents.ts";
 import { readDocumentType } from "./read-document-type.ts";
@@ -35,7 +34,7 @@ export const readDocument = job<{ sha256: string }, Converted>({
       if (!(error instanceof UnreadableFile) || signal.aborted) throw error;
       return { state: "failed", problem: error.message };
     }
-    const html = await keep(services.blobs, `${sha256}.html`, document.html);
+    const html = await storeBytes(services.blobs, "system:materials", Buffer.from(document.html));
     return {
       state: "ready",
       html_sha256: html.sha256,
@@ -56,18 +55,3 @@ export const readDocument = job<{ sha256: string }, Converted>({
       await blobs.hold({ sha256: settled.html, bytes: settled.bytes }, documentHolder(sha256));
   },
 });
-
-/** Stores the text as a file. It's kept for a day, and for good once a row holds it. */
-async function keep(blobs: BlobStore, fileName: string, text: string) {
-  const bytes = Buffer.from(text);
-  const upload = await blobs.beginUpload({
-    owner: "system:materials",
-    fileName,
-    bytesExpected: bytes.length,
-  });
-  const { finished } =
-    bytes.length === 0 ? upload : await blobs.appendToUpload(upload.id, 0, Readable.from([bytes]));
-  if (finished === null) throw new Error("the upload has all of its bytes");
-  await blobs.abandonUpload(upload.id);
-  return finished;
-}

@@ -1,0 +1,126 @@
+/** The jobs that write an outline and slides. Each slide is saved as soon as it's written. */
+import { z } from "zod";
+import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { nextVersion } from "#slices/courses/api.ts";
+import { modelsForJob } from "#slices/models/api.ts";
+import { passagesOfMaterials } from "#slices/search/api.ts";
+import { deckFailed, deckWritten } from "../events.ts";
+import { slideIn, slidesOf } from "../slides/slides.ts";
+import { type DeckRow, type DecksTables, job } from "../tables.ts";
+import type { Writer } from "../writing/writer.ts";
+import { findDeck } from "./decks.ts";
+
+const Order = z.object({ deckId: z.string(), courseId: z.string(), personId: z.string() });
+type Order = z.output<typeof Order>;
+type Run = AnyNodeRun<DecksTables, Order, never>;
+
+/** Null if the deck no longer waits for this job, as when an admin runs a canceled one again. */
+async function begin(run: Run): Promise<{ deck: DeckRow; writer: Writer } | null> {
+  const { deckId, courseId, personId } = run.input;
+  const deck = await run.read((db) => findDeck(db, deckId));
+  if (deck?.job_id !== run.jobId) return null;
+  run.progress(0, "Reading the materials");
+  const passages = await passagesOfMaterials(run, { courseId, materialIds: JSON.parse(deck.material_ids) });
+  const { chat } = await modelsForJob(run, { personId, courseId, purpose: "slides" });
+  return { deck, writer: { chat, passages, prompt: deck.prompt, signal: run.signal } };
+}
+
+async function fail({
+  input: { deckId, courseId, personId },
+  emit,
+  newId,
+}: Step<DecksTables> & { readonly input: Order }) {
+  emit(deckFailed, { deckId, courseId, personId, runId: newId() });
+}
+
+export const outlineJob = job<
+  Order & { slideCount: number },
+  { written: { outline: string; repairs: string } | null }
+>({
+  name: "decks.planDeck",
+  title: "Write the outline of a deck",
+  lane: lanes.inference,
+  where: "anyNode",
+  inputSchema: Order.extend({ slideCount: z.int() }),
+  async run(run) {
+    const begun = await begin(run);
+    if (begun === null) return { written: null };
+    run.progress(0.3, "Planning the slides");
+    const { writeOutline } = await import("../writing/write-outline.ts");
+    const { outline, repairs } = await writeOutline(begun.writer, {
+      title: begun.deck.title,
+      slideCount: run.input.slideCount,
+    });
+    return { written: { outline: JSON.stringify(outline), repairs: JSON.stringify(repairs) } };
+  },
+  async finish({ tx, now, input, result: { written } }) {
+    const deck = await findDeck(tx, input.deckId);
+    if (deck === undefined || written === null) return;
+    await tx
+      .updateTable("decks")
+      .set({ ...written, ...nextVersion(deck, input.personId, now), job_id: null })
+      .where("id", "=", deck.id)
+      .execute();
+  },
+  fail,
+});
+
+type WrittenSlide = { id: string; version: number; title: string; content: string; repairs: string };
+
+export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
+  name: "decks.fillSlides",
+  title: "Write slides",
+  lane: lanes.inference,
+  where: "anyNode",
+  inputSchema: Order,
+  async run(run) {
+    const begun = await begin(run);
+    if (begun === null) return { count: null };
+    const { writeSlide } = await import("../writing/write-slide.ts");
+    const waiting = await run.read((db) =>
+      slidesOf(db, begun.deck.id).selectAll().where("wish", "is not", null).execute(),
+    );
+    let done = run.piecesSaved;
+    const count = done + waiting.length;
+    for (const { id, version, entry, content, wish } of waiting) {
+      run.progress(done / count, `Slide ${++done} of ${count}`);
+      const previous = slideIn(content);
+      const again = previous === null ? undefined : { previous, wish: wish ?? "" };
+      const { slide, repairs } = await writeSlide(begun.writer, JSON.parse(entry), again);
+      await run.save({
+        id,
+        version,
+        title: slide.title,
+        content: JSON.stringify(slide),
+        repairs: JSON.stringify(repairs),
+      });
+    }
+    return { count };
+  },
+  async save({ tx, now, input, piece: { id, ...written } }) {
+    await tx
+      .updateTable("deck_slides")
+      .set((each) => ({
+        ...written,
+        ...nextVersion(written, input.personId, now),
+        previous: each.ref("content"),
+        wish: null,
+      }))
+      .where("id", "=", id)
+      // Editing or locking it in the meantime has cleared the wish.
+      .where("wish", "is not", null)
+      .execute();
+  },
+  async finish({ tx, now, input, result: { count }, emit, newId }) {
+    if (count === null) return;
+    await tx
+      .updateTable("decks")
+      .set({ job_id: null, updated_at: now })
+      .where("id", "=", input.deckId)
+      .execute();
+    // People wait on the page for a single slide.
+    if (count > 1) emit(deckWritten, { ...input, runId: newId() });
+  },
+  fail,
+});

@@ -1,0 +1,62 @@
+/** Everything that belongs to the decks slice. */
+import type { Slice } from "#kernel/declare/slice.ts";
+import { decksContributions, decksThings } from "./contributions.ts";
+import { decksLife } from "./course-life.ts";
+import { createDeck } from "./deck/create-deck.ts";
+import { getDeck } from "./deck/get-deck.ts";
+import { listDecks } from "./deck/list-decks.ts";
+import { purgeJob, removeDeck } from "./deck/remove-deck.ts";
+import { stopWriting } from "./deck/stop-writing.ts";
+import { updateDeck } from "./deck/update-deck.ts";
+import { writeSlides } from "./deck/write-slides.ts";
+import { outlineJob, slidesJob } from "./deck/writing-jobs.ts";
+import { downloadDeck } from "./exports/download-deck.ts";
+import { exportDeck } from "./exports/export-deck.ts";
+import { exportJob } from "./exports/export-job.ts";
+import { getDeckExport } from "./exports/get-deck-export.ts";
+import { addDeckImage } from "./images/add-deck-image.ts";
+import { downloadDeckImage } from "./images/download-deck-image.ts";
+import { decks } from "./migrations/0001-decks.ts";
+import { decksPerson } from "./person-life.ts";
+import { addSlide } from "./slides/add-slide.ts";
+import { drawSlides } from "./slides/draw-slides.ts";
+import { lockSlide } from "./slides/lock-slide.ts";
+import { moveSlide } from "./slides/move-slide.ts";
+import { regenerateSlides } from "./slides/regenerate-slides.ts";
+import { removeSlide } from "./slides/remove-slide.ts";
+import { updateSlide } from "./slides/update-slide.ts";
+import { decksTables } from "./tables.ts";
+
+export const decksSlice = {
+  name: "decks",
+  grpcService: "DecksService",
+  summary: "Slide decks from materials, an outline or a prompt.",
+  operations: [
+    createDeck,
+    listDecks,
+    getDeck,
+    updateDeck,
+    writeSlides,
+    stopWriting,
+    removeDeck,
+    drawSlides,
+    addSlide,
+    updateSlide,
+    moveSlide,
+    lockSlide,
+    regenerateSlides,
+    removeSlide,
+    addDeckImage,
+    downloadDeckImage,
+    exportDeck,
+    getDeckExport,
+    downloadDeck,
+  ],
+  migrations: [decks],
+  tables: decksTables,
+  jobs: [outlineJob, slidesJob, exportJob, purgeJob],
+  things: decksThings,
+  course: decksLife,
+  person: decksPerson,
+  contributes: decksContributions,
+} as const satisfies Slice;
