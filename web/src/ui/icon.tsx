@@ -1,6 +1,8 @@
 /** Icons on a 24 × 24 grid. They're decoration, so screen readers skip them. */
 const paths = {
   home: "M4 11.5 12 5l8 6.5V20h-5.5v-5h-5v5H4z",
+  slides: "M3 4.500h18M4.500 4.500V16h15V4.500M12 16v2m-3.500 2.500L12 18l3.500 2.500",
+  lock: "M6 11h12v9H6zM8.500 11V8a3.500 3.500 0 0 1 7 0v3",
   query: "M4 5h16v11H10l-4.5 4v-4H4zM9 9.2h6M9 12h4",
   people:
     "M9 11a3.2 3.2 0 1 0 0-6.4A3.2 3.2 0 0 0 9 11zM3 19.5c.4-3.3 2.8-5 6-5s5.600 1.700 6 5M15.500 5a3 3 0 0 1 0 5.800M17.500 14.900c2 .6 3.200 2.200 3.500 4.600",

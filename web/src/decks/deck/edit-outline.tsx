@@ -1,0 +1,162 @@
+/** The outline, which instructors edit before the slides are written. */
+import { useRef, useState } from "react";
+import { isOpen, useCourse } from "../../courses/course-context.ts";
+import { useCommand } from "../../data.ts";
+import { Button } from "../../ui/button.tsx";
+import { Select } from "../../ui/forms/choices.tsx";
+import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { Menu } from "../../ui/menu.tsx";
+import { useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { Repairs } from "../slides/notes.tsx";
+import { type DeckView, kindOptions } from "./decks.ts";
+
+type Entry = DeckView["outline"][number] & { readonly key: string };
+/** With more fields on the page, typing gets slow. */
+const shownAtOnce = 25;
+
+export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly view: DeckView }) {
+  const text = useText();
+  const isDisabled = !isOpen(useCourse());
+  const update = useCommand("decks.updateDeck");
+  const write = useCommand("decks.writeSlides");
+  const { deckId, version } = deck;
+  const draft = `deck-outline:${deckId}`;
+  const [entries, setEntries] = useKeptState<readonly Entry[]>({
+    name: draft,
+    version,
+    field: "outline",
+    initial: () => outline.map((entry, at) => ({ ...entry, key: String(at) })),
+    parse: textRows<Entry>(["key", "title", "kind", "brief"]),
+  });
+  const [wanted, show] = useState(0);
+  const from = shownAtOnce * Math.floor(Math.min(wanted, entries.length - 1) / shownAtOnce);
+  // Pressing Enter in a field only saves.
+  const goesOn = useRef(false);
+
+  async function save() {
+    const writesNow = goesOn.current;
+    goesOn.current = false;
+    const saved = await update.run({
+      deckId,
+      version,
+      outline: entries.map(({ key: _, ...entry }) => entry),
+    });
+    if (writesNow) await write.run({ deckId, version: saved.version });
+    else toast(text("decks.outlineSaved"));
+  }
+
+  function insert(
+    at: number,
+    others = entries,
+    entry: Entry = { key: crypto.randomUUID(), title: "", kind: "bullets", brief: "", passageIds: [] },
+  ) {
+    setEntries(others.toSpliced(at, 0, entry));
+    show(at);
+  }
+
+  function actionsOf(entry: Entry, at: number) {
+    const others = entries.toSpliced(at, 1);
+    const remove = () => {
+      setEntries(others);
+      toast(text("decks.slideRemoved"), () => setEntries(entries));
+    };
+    return [
+      at > 0 && { id: "up", label: text("decks.moveUp"), run: () => insert(at - 1, others, entry) },
+      at < others.length && {
+        id: "down",
+        label: text("decks.moveDown"),
+        run: () => insert(at + 1, others, entry),
+      },
+      { id: "add", label: text("decks.addBelow"), run: () => insert(at + 1) },
+      others.length > 0 && { id: "remove", label: text("decks.removeSlide"), isDangerous: true, run: remove },
+    ].filter((action) => action !== false);
+  }
+
+  function fieldsOf(entry: Entry, at: number) {
+    const change = (changes: Partial<Entry>) => setEntries(entries.with(at, { ...entry, ...changes }));
+    const label = text("decks.slideNumber", { number: at + 1 });
+    return (
+      <li key={entry.key} className="card deck-entry">
+        <TextField
+          name={`outline.${at}.title`}
+          label={label}
+          value={entry.title}
+          onChange={(title) => change({ title })}
+          maxLength={150}
+          isRequired
+        />
+        <Select
+          label={text("decks.kind")}
+          options={kindOptions().filter(({ value }) => value !== "figure" || entry.kind === value)}
+          value={entry.kind}
+          onChange={(kind) => change({ kind })}
+        />
+        <Menu label={text("actionsFor", { name: label })} actions={actionsOf(entry, at)} />
+        <TextField
+          name={`outline.${at}.brief`}
+          label={text("decks.brief")}
+          value={entry.brief}
+          onChange={(brief) => change({ brief })}
+          rows={2}
+          maxLength={4_000}
+        />
+      </li>
+    );
+  }
+
+  return (
+    <Form draft={draft} version={version} onSubmit={save}>
+      {({ isPending }) => (
+        <Draft name={null}>
+          <p className="soft">{text("decks.checkOutline")}</p>
+          <Repairs repairs={repairs} />
+          <ol className="bare stack-tight deck-fields" aria-label={text("decks.outline")}>
+            {entries.slice(from, from + shownAtOnce).map((entry, at) => fieldsOf(entry, from + at))}
+          </ol>
+          <div className="row row-apart">
+            <div className="row">
+              <Button icon="plus" onPress={() => insert(entries.length)}>
+                {text("decks.addSlide")}
+              </Button>
+              {from > 0 && (
+                <Button icon="back" onPress={() => show(from - 1)}>
+                  {text("decks.earlier")}
+                </Button>
+              )}
+              {from + shownAtOnce < entries.length && (
+                <Button icon="next" onPress={() => show(from + shownAtOnce)}>
+                  {text("decks.later")}
+                </Button>
+              )}
+            </div>
+            <div className="row">
+              <Button
+                type="submit"
+                isDisabled={isDisabled}
+                onPressStart={() => {
+                  goesOn.current = false;
+                }}
+              >
+                {text("decks.saveOutline")}
+              </Button>
+              <Button
+                type="submit"
+                look="primary"
+                isDisabled={isDisabled}
+                isPending={isPending}
+                onPressStart={() => {
+                  goesOn.current = true;
+                }}
+              >
+                {text("decks.write", { count: entries.length })}
+              </Button>
+            </div>
+          </div>
+        </Draft>
+      )}
+    </Form>
+  );
+}

@@ -1,0 +1,43 @@
+/** Asks what should be different before slides are written again. */
+import { useCommand } from "../../data.ts";
+import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { useText } from "../../ui/text.ts";
+import type { Deck } from "../deck/decks.ts";
+
+interface RegenerateProps {
+  readonly deck: Deck;
+  readonly slideIds: string[];
+  readonly onClose: () => void;
+}
+
+export function RegenerateDialog({ deck: { deckId, courseId }, slideIds, onClose }: RegenerateProps) {
+  const text = useText();
+  const regenerate = useCommand("decks.regenerateSlides");
+  const hasModel = useHasChatModel(courseId);
+  return (
+    <Dialog title={text("decks.regenerateSome", { count: slideIds.length })} isOpen onClose={onClose}>
+      <Form
+        draft={`deck-wish:${deckId}`}
+        onSubmit={({ wish }, key) => regenerate.run({ deckId, slideIds, wish }, key).then(onClose)}
+      >
+        {({ isPending }) => (
+          <>
+            <p>{text("decks.regenerateHint")}</p>
+            {hasModel && <TextField name="wish" label={text("decks.wish")} maxLength={500} autoFocus />}
+            <ModelNotice courseId={courseId} without={text("decks.withoutModel")} />
+            <div className="dialog-actions">
+              <Button onPress={onClose}>{text("cancel")}</Button>
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text("decks.regenerate")}
+              </Button>
+            </div>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
