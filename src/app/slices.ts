@@ -7,6 +7,7 @@ import { calendarSlice } from "#slices/calendar/slice.ts";
 import { clusterSlice } from "#slices/cluster/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
+import { decksSlice } from "#slices/decks/slice.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { itemsSlice } from "#slices/items/slice.ts";
@@ -42,6 +43,7 @@ const owners = [
   itemsSlice,
   quizzesSlice,
   proposalsSlice,
+  decksSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

@@ -13,6 +13,7 @@ import {
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
+import { deckInputs } from "./matrix-decks.ts";
 import { generationInputs } from "./matrix-generation.ts";
 import { itemFileInputs } from "./matrix-item-files.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
@@ -604,6 +605,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       exportRatings: { courseId },
       listCourseAnswers: { courseId },
     },
+    decks: await deckInputs(kernel, instructor, courseId),
     items: {
       ...(await generationInputs(kernel, instructor.token, { courseId, materialId })),
       ...(await itemFileInputs(kernel, instructor, courseId)),

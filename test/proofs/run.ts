@@ -1,6 +1,6 @@
 /**
  * `npm run prove` runs the long proofs, one after the other. Each is a file in this folder that exports `prove` and
- * throws if a promise is broken. Needs only npm.
+ * throws if a promise is broken. The samples need only npm.
  *
  *   npm run prove                      everything in full (500 kills each; about an hour)
  *   npm run prove -- --sample          a few of each, for CI

@@ -143,6 +143,8 @@ export async function pagesOf(
     "tutor.listCourseAnswers",
     { courseId },
   );
+  const decks = await demo.call<{ items: { deckId: string }[] }>("ines", "decks.listDecks", { courseId });
+  const [deck, outline] = decks.items.map(({ deckId }) => deckId);
   const todo = assignments.items.find(({ title }) => title === "How far is the thumb?")?.assignmentId ?? "";
   const work = await demo.call<{ blobs: Record<string, { submissionId: string }> }>(
     "ines",
@@ -236,6 +238,11 @@ export async function pagesOf(
       who: "mira",
       path: `${at}/queries/new?materialId=${contents.items[0]?.materialId}&page=2`,
     },
+    { name: "decks", who: "ines", path: `${at}/slides` },
+    { name: "deck-new", who: "ines", path: `${at}/slides/new` },
+    { name: "deck-outline", who: "ines", path: `${at}/slides/${outline}` },
+    { name: "deck-slides", who: "ines", path: `${at}/slides/${deck}` },
+    { name: "deck-presenter", who: "ines", path: `${at}/slides/${deck}/present` },
     { name: "tutor-insights", who: "ines", path: `${at}/tutor/insights` },
     { name: "tutor-answers", who: "ines", path: `${at}/tutor/answers` },
     { name: "tutor-answer", who: "ines", path: `${at}/tutor/answers/${answers.items[0]?.courseAnswerId}` },

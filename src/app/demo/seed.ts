@@ -10,6 +10,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import { startDemoEnrolmentsAt } from "#slices/courses/api.ts";
 import { markAsDemo, setUpToken } from "#slices/identity/api.ts";
 import { courses, type DemoCourse, type PersonKey, people, schoolName, shownAccounts } from "./school.ts";
+import { seedDecks } from "./seed-decks.ts";
 import { type DemoCalls, seedAnnouncements, seedClassQueries, seedTerms } from "./seed-talk.ts";
 import { seedTutor } from "./seed-tutor.ts";
 import { seedAssignment } from "./seed-work.ts";
@@ -127,6 +128,7 @@ class Seeding {
       });
     for (const query of course.queries) await this.#addQuery(course, courseId, materialIds, query);
     await seedAnnouncements(this.calls, code, courseId);
+    await seedDecks(this.calls, course, courseId);
     await seedClassQueries(this.calls, code, courseId);
     const idOf = (who: PersonKey) => this.#member(who).personId;
     await seedTutor({ ...this.calls, kernel: this.#kernel, idOf }, course, { courseId, materialIds });

@@ -313,6 +313,14 @@ export async function makeMarkedCourse(
       text: mark("item", "unused", "text", staff),
       answers: [{ text: mark("item", "unused", "key", staff) }],
     },
+  const { deckId } = await must<{ deckId: string }>("teacher", "decks.createDeck", {
+    courseId,
+    title: mark("deck", "written", "title", staff),
+  });
+  await must("teacher", "decks.writeSlides", { deckId, version: 1 });
+  await must("teacher", "decks.addSlide", {
+    deckId,
+    slide: { title: "Tides", cover: {}, notes: mark("deck", "written", "notes", staff) },
   });
   await must("teacher", "tutor.createCourseAnswer", {
     courseId,

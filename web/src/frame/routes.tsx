@@ -5,6 +5,7 @@ import { assignmentsRoutes } from "../assignments/routes.ts";
 import { calendarRoutes } from "../calendar/routes.ts";
 import { clusterRoutes } from "../cluster/routes.ts";
 import { coursesRoutes } from "../courses/routes.ts";
+import { decksRoutes } from "../decks/routes.ts";
 import { gradesRoutes } from "../grades/routes.ts";
 import { identityRoutes } from "../identity/routes.ts";
 import { bankRoutes } from "../items/bank/routes.ts";
@@ -55,6 +56,7 @@ const routes = [
   ...searchRoutes,
   ...systemRoutes,
   ...tutorRoutes,
+  ...decksRoutes,
 ] as const;
 
 // The types of links only need the list. The router needs each route below its parent.

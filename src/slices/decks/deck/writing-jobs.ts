@@ -66,6 +66,8 @@ export const outlineJob = job<
   fail,
 });
 
+const keptFigure = { what: "Kept the slide as it was", why: "Images can't be regenerated." };
+
 type WrittenSlide = { id: string; version: number; title: string; content: string; repairs: string };
 
 export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
@@ -87,7 +89,9 @@ export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
       run.progress(done / count, `Slide ${++done} of ${count}`);
       const previous = slideIn(content);
       const again = previous === null ? undefined : { previous, wish: wish ?? "" };
-      const { slide, repairs } = await writeSlide(begun.writer, JSON.parse(entry), again);
+      const { slide, repairs } = previous?.figure
+        ? { slide: previous, repairs: [keptFigure] }
+        : await writeSlide(begun.writer, JSON.parse(entry), again);
       await run.save({
         id,
         version,

@@ -1,6 +1,15 @@
 /** What is under the title, for each kind of slide. Boxes are placed for left-to-right text, and mirrored later. */
 import type { Slide, SlideKind, SlidePoint } from "../content/slide.ts";
-import { type Block, type Box, heightOf, inset, type Paragraph, type Size, shape, type TextBlock } from "./page.ts";
+import {
+  type Block,
+  type Box,
+  heightOf,
+  inset,
+  type Paragraph,
+  type Size,
+  shape,
+  type TextBlock,
+} from "./page.ts";
 import { fitted, flow, paragraph, sizeThatFits } from "./text.ts";
 
 export const bodyBox: Box = { x: 64, y: 134, width: 832, height: 358 };
@@ -15,11 +24,11 @@ type Part<Kind extends SlideKind> = NonNullable<Slide[Kind]>;
 
 /** Fits one list, or several side by side, at the same size. Lists that are split anyway don't need the smallest. */
 function fitLists(
-  sizes: { readonly usual: number; readonly smallest: number },
+  sizes: { readonly largest: number; readonly usual: number; readonly smallest: number },
   lists: readonly { readonly box: Box; set(size: number): Paragraph[] }[],
 ): Body {
   const fits = (size: number) => lists.every(({ box, set }) => heightOf(set(size)) <= box.height);
-  const size = sizeThatFits(sizes.usual, sizes.smallest, fits) ?? sizes.smallest + 2;
+  const size = sizeThatFits(sizes.largest, sizes.smallest, fits) ?? sizes.smallest + 2;
   const pages: TextBlock[][] = [];
   for (const { box, set } of lists)
     for (const [at, paragraphs] of flow(set(size), box.height).entries())
@@ -30,13 +39,17 @@ function fitLists(
 function listOf(points: readonly SlidePoint[], box: Box) {
   const set = (size: number) =>
     points.map(({ text, level }) =>
-      paragraph(text, box.width, { size: size - 2 * level, depth: level + 1, gap: size * (level === 0 ? 0.75 : 0.25) }),
+      paragraph(text, box.width, {
+        size: size - 2 * level,
+        depth: level + 1,
+        gap: size * (level === 0 ? 0.75 : 0.25),
+      }),
     );
   return { box, set };
 }
 
 export function bulletsBody({ points }: Part<"bullets">): Body {
-  return fitLists({ usual: 24, smallest: 18 }, [listOf(points, bodyBox)]);
+  return fitLists({ largest: 28, usual: 22, smallest: 18 }, [listOf(points, bodyBox)]);
 }
 
 export function columnsBody({ first, second }: Part<"columns">): Body {
@@ -46,10 +59,10 @@ export function columnsBody({ first, second }: Part<"columns">): Body {
     const panel = { ...bodyBox, x: bodyBox.x + at * (width + 24), width };
     const inner = inset(panel, 22, 16);
     const box = { ...inner, y: inner.y + headingHeight, height: inner.height - headingHeight };
-    const head = fitted(heading, { ...inner, height: 42 }, { size: 22, face: "bold", color: "accent1" });
+    const head = fitted(heading, { ...inner, height: 42 }, { size: 26, face: "bold", color: "accent1" });
     return { ...listOf(points, box), frame: [shape(panel, "panel"), head] };
   });
-  const body = fitLists({ usual: 20, smallest: 16 }, columns);
+  const body = fitLists({ largest: 24, usual: 20, smallest: 16 }, columns);
   const framed = (lists: readonly Block[]) =>
     columns.flatMap(({ frame, box }) => [...frame, ...lists.filter((list) => list.box === box)]);
   return { ...body, pages: body.pages.map(framed) };
@@ -64,11 +77,15 @@ function withCaption(caption: string): { readonly rest: Box; readonly label: Tex
 export function codeBody({ text, caption }: Part<"code">): Body {
   const { rest, label } = withCaption(caption);
   const box = inset(rest, 24, 18);
-  const lines = text.replaceAll("\t", "    ").replace(/\n{4,}/g, "\n\n\n").split("\n");
-  const set = (size: number) => lines.map((line) => paragraph(line.trimEnd(), box.width, { size, face: "code" }));
+  const lines = text
+    .replaceAll("\t", "    ")
+    .replace(/\n{4,}/g, "\n\n\n")
+    .split("\n");
+  const set = (size: number) =>
+    lines.map((line) => paragraph(line.trimEnd(), box.width, { size, face: "code" }));
   // A broken line of code is harder to read than a small one.
-  const usual = sizeThatFits(20, 16, (size) => set(size).every((each) => each.lines.length === 1)) ?? 16;
-  const body = fitLists({ usual, smallest: 14 }, [{ box, set }]);
+  const largest = sizeThatFits(20, 16, (size) => set(size).every((each) => each.lines.length === 1)) ?? 16;
+  const body = fitLists({ largest, usual: 16, smallest: 14 }, [{ box, set }]);
   return { ...body, pages: body.pages.map((blocks) => [shape(rest, "panel"), ...blocks, label]) };
 }
 
@@ -91,7 +108,10 @@ export function quoteBlocks({ text, by }: Part<"quote">): Block[] {
 }
 
 /** The question, or the same page with its answer. */
-export function quizBlocks(quiz: Part<"quiz">, { isAnswer, isRtl }: Readonly<Record<"isAnswer" | "isRtl", boolean>>): Block[] {
+export function quizBlocks(
+  quiz: Part<"quiz">,
+  { isAnswer, isRtl }: Readonly<Record<"isAnswer" | "isRtl", boolean>>,
+): Block[] {
   const { rest, label } = withCaption(quiz.explanation);
   const [questionHeight, gap] = [84, 12];
   const rows = Math.ceil(quiz.options.length / 2);
@@ -100,16 +120,26 @@ export function quizBlocks(quiz: Part<"quiz">, { isAnswer, isRtl }: Readonly<Rec
   const cards = quiz.options.map((text, at) => {
     const x = rest.x + (at % 2) * (width + gap);
     const y = rest.y + questionHeight + gap + Math.floor(at / 2) * (height + gap);
-    return { text, card: { x, y, width, height }, box: { x: x + 56, y: y + 4, width: width - 68, height: height - 8 } };
+    return {
+      text,
+      card: { x, y, width, height },
+      box: { x: x + 56, y: y + 4, width: width - 68, height: height - 8 },
+    };
   });
   // One size for all, so that no option stands out.
-  const size = Math.min(...cards.flatMap(({ text, box }) => fitted(text, box, { size: 20 }).paragraphs.map((each) => each.size)));
+  const size = Math.min(
+    ...cards.flatMap(({ text, box }) => fitted(text, box, { size: 24 }).paragraphs.map((each) => each.size)),
+  );
   const options = cards.flatMap(({ text, card, box }, at) => {
     const isKey = isAnswer && at === quiz.answer;
     const letter = isKey ? "✓" : "ABCDEF".charAt(at);
     return [
       shape(card, isKey ? "accent1" : "panel"),
-      fitted(letter, { ...card, width: 56 }, { size: 22, face: "bold", align: "center", color: isKey ? "paper" : "accent1" }),
+      fitted(
+        letter,
+        { ...card, width: 56 },
+        { size: 22, face: "bold", align: "center", color: isKey ? "paper" : "accent1" },
+      ),
       fitted(text, box, { size, color: isKey ? "paper" : "ink", align: isRtl ? "right" : "left" }),
     ];
   });

@@ -3,7 +3,7 @@
  * New, which PowerPoint and browsers use. DejaVu adds Arabic and symbols, and Noto Sans SC adds Chinese.
  */
 import { readFileSync } from "node:fs";
-import { type Font, openSync } from "fontkit";
+import { create, type Font } from "fontkit";
 import { LRUCache } from "lru-cache";
 import { assert } from "#base/assert.ts";
 import type { Face } from "./page.ts";
@@ -22,7 +22,7 @@ const opened = new Map<string, Font>();
 function open(file: string): Font {
   const known = opened.get(file);
   if (known !== undefined) return known;
-  const whole = openSync(new URL(import.meta.resolve(file)));
+  const whole = create(readFileSync(new URL(import.meta.resolve(file))));
   assert("layout" in whole, "the file has one font");
   const font = file.startsWith(noto) ? whole.getVariation({ wght: 400 }) : whole;
   opened.set(file, font);
@@ -34,7 +34,9 @@ let notoFiles: Map<number, string> | undefined;
 /** Noto comes in a hundred small files, and a deck only needs some of them. */
 function readNotoFiles(): Map<number, string> {
   const files = new Map<number, string>();
-  const index: Record<string, string> = JSON.parse(readFileSync(new URL(import.meta.resolve(`${noto}/unicode.json`)), "utf8"));
+  const index: Record<string, string> = JSON.parse(
+    readFileSync(new URL(import.meta.resolve(`${noto}/unicode.json`)), "utf8"),
+  );
   for (const [name, ranges] of Object.entries(index)) {
     const file = `${noto}/files/noto-sans-sc-${name.replace(/[[\]]/g, "")}-wght-normal.woff2`;
     for (const [, from, to = from] of ranges.matchAll(/U\+(\w+)(?:-(\w+))?/g))
@@ -79,7 +81,9 @@ export function runsOf(text: string, face: Face): FontRun[] {
 
 /** The characters of a text that a PDF can't show. */
 export function missingIn(text: string, face: Face): string[] {
-  return [...new Set(text)].filter((character) => !invisible.test(character) && fontFor(character, face) === null);
+  return [...new Set(text)].filter(
+    (character) => !invisible.test(character) && fontFor(character, face) === null,
+  );
 }
 
 const widths = new LRUCache<string, number>({ max: 20_000 });
@@ -89,7 +93,10 @@ export function widthOf(text: string, face: Face): number {
   const key = `${face} ${text}`;
   const width =
     widths.get(key) ??
-    runsOf(text, face).reduce((sum, run) => sum + run.font.layout(run.text).advanceWidth / run.font.unitsPerEm, 0);
+    runsOf(text, face).reduce(
+      (sum, run) => sum + run.font.layout(run.text).advanceWidth / run.font.unitsPerEm,
+      0,
+    );
   widths.set(key, width);
   return width;
 }

@@ -29,6 +29,12 @@ export async function correctPackage(bytes: Uint8Array, theme: Theme): Promise<U
       (xml) => xml.replace(/(<p:sldIdLst>.*)(<p:notesMasterIdLst>.*<\/p:notesMasterIdLst>)/s, "$2$1"),
     ],
     [/\/slide(Layout)?\d+\.xml$/, slide],
+    // Hebrew and Arabic were measured in Arial too, and punctuation inside the margin.
+    [
+      /theme1\.xml$/,
+      (xml) => xml.replace(/(<a:(?:cs|font script="(?:Hebr|Arab)") typeface=")[^"]*/g, "$1Arial"),
+    ],
+    [/(slideMaster1|presentation)\.xml$/, (xml) => xml.replaceAll('hangingPunct="1"', 'hangingPunct="0"')],
     [/notesSlide\d+\.xml$/, notes],
     [/chart\d+\.xml$/, chart],
   ]);
@@ -72,6 +78,8 @@ function slide(xml: string): string {
       .replace(/<p:cNvPr id="\d+"/g, () => `<p:cNvPr id="${++shapes}"`)
       // Programs look for the title at index 0.
       .replace(/<p:ph\s+idx="\d+"\s+type="title"/g, '<p:ph type="title"')
+      // The schema wants a percent sign here. It's the default anyway.
+      .replaceAll('<a:buSzPct val="100000"/>', "")
       // Tells screen readers which row is the header.
       .replaceAll("<a:tblPr/>", '<a:tblPr firstRow="1"/>')
   );
@@ -83,8 +91,11 @@ function notes(xml: string): string {
 }
 
 function chart(xml: string): string {
-  // It names a third axis that doesn't exist.
-  const flat = xml.replace(/((?:<c:axId [^>]*>){2})<c:axId [^>]*>/, "$1");
+  const flat = xml
+    // Grid lines get a theme's color as if it were a number.
+    .replaceAll('<a:srgbClr val="bg2"', '<a:schemeClr val="bg2"')
+    // It names a third axis that doesn't exist.
+    .replace(/((?:<c:axId [^<>]*>){2})<c:axId [^<>]*>/, "$1");
   if (flat.includes("<c:pieChart>")) return flat;
   // We show no labels on bars and points, and these are out of order.
   const plain = flat.replace(/<c:(dLbls|dPt)>.*?<\/c:\1>/gs, "");
@@ -97,6 +108,8 @@ function chart(xml: string): string {
 
 /** In the workbook with a chart's numbers, zeros are missing and a range ends with an apostrophe. */
 const workbookCorrections: readonly Correction[] = [
+  // Leftovers from Excel that the schemas don't know.
+  [/\.xml$/, (xml) => xml.replace(/ (mc:Ignorable|xml:space)="[^"]*"/g, "")],
   [/sheet1\.xml$/, (xml) => xml.replaceAll("<v></v>", "<v>0</v>")],
   [/table1\.xml$/, (xml) => xml.replace(/( ref="[\w:]+)'/, "$1")],
 ];

@@ -1,27 +1,51 @@
 /** Writes pages as a PowerPoint file in which everything can be edited: placeholders, text, tables, charts and notes. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type Library from "pptxgenjs";
 import { present } from "#base/assert.ts";
 import { kindOf, type SlideKind } from "../content/slide.ts";
 import { accents, type Color, type Theme } from "../content/themes.ts";
 import { chartTextSize } from "../layout/chart.ts";
-import { type Block, type Box, cellPadding, lineHeight, numberBox, numberSize, type Page, type Paragraph, type TableBlock, type TextBlock, textOf } from "../layout/page.ts";
+import {
+  type Block,
+  type Box,
+  cellPadding,
+  lineHeight,
+  numberBox,
+  numberSize,
+  type Page,
+  type Paragraph,
+  type TableBlock,
+  type TextBlock,
+  textOf,
+} from "../layout/page.ts";
 import { correctPackage } from "./correct-package.ts";
 import { notesOf } from "./notes.ts";
 import type { RenderTask, SlidePages } from "./render.ts";
 
-// Its ES module isn't marked as one.
-const Presentation: typeof Library = createRequire(import.meta.url)("pptxgenjs");
+// Its ES module and its types aren't marked as such, so a plain import gets the wrong default.
+type Presentation = import("pptxgenjs").default;
+type PptxSlide = import("pptxgenjs").default.Slide;
+type TextProps = import("pptxgenjs").default.TextProps;
+type TableCell = import("pptxgenjs").default.TableCell;
+const Presentation: new () => Presentation = createRequire(import.meta.url)("pptxgenjs");
 
 const inches = (points: number) => points / 72;
-const placed = ({ x, y, width, height }: Box) => ({ x: inches(x), y: inches(y), w: inches(width), h: inches(height) });
+const placed = ({ x, y, width, height }: Box) => ({
+  x: inches(x),
+  y: inches(y),
+  w: inches(width),
+  h: inches(height),
+});
 
 /** Colors refer to the theme, so that people can choose another in PowerPoint. */
 const themeNames: Partial<Record<Color, string>> = { paper: "bg1", panel: "bg2", ink: "tx1", muted: "tx2" };
 const colorOf = (color: Color) => themeNames[color] ?? color;
 
-export async function writePptx(slides: SlidePages, theme: Theme, { title, images }: RenderTask): Promise<Uint8Array> {
+export async function writePptx(
+  slides: SlidePages,
+  theme: Theme,
+  { title, images }: RenderTask,
+): Promise<Uint8Array> {
   const file = new Presentation();
   file.layout = "LAYOUT_WIDE";
   file.theme = { headFontFace: "Arial", bodyFontFace: "Arial" };
@@ -39,25 +63,45 @@ export async function writePptx(slides: SlidePages, theme: Theme, { title, image
 const placeholderName = ({ role, box }: TextBlock) => `${role} ${box.x}`;
 
 /** A placeholder gets its position from a slide layout, so each arrangement gets one when it's first needed. */
-function layoutsOf(file: Library): (page: Page, kind: SlideKind) => string {
+function layoutsOf(file: Presentation): (page: Page, kind: SlideKind) => string {
   const names = new Map<string, string>();
   return ({ background, decoration, blocks }, kind) => {
-    const texts = blocks.filter((block): block is TextBlock => block.kind === "text" && block.role !== "label");
+    const texts = blocks.filter(
+      (block): block is TextBlock => block.kind === "text" && block.role !== "label",
+    );
     const key = JSON.stringify([kind, decoration, texts.map(({ box }) => box)]);
     const known = names.get(key);
     if (known !== undefined) return known;
     const title = `${names.size + 1} ${kind}`;
     const placeholders = texts.map((block) => {
-      const type: Library.PLACEHOLDER_TYPE = block.role === "title" ? "title" : "body";
+      const type: "title" | "body" = block.role === "title" ? "title" : "body";
       const color = colorOf(block.paragraphs[0]?.color ?? "ink");
-      const options = { ...placed(block.box), name: placeholderName(block), type, color, margin: 0, valign: block.anchor };
+      const options = {
+        ...placed(block.box),
+        name: placeholderName(block),
+        type,
+        color,
+        margin: 0,
+        valign: block.anchor,
+      };
       return { placeholder: { options, text: "" } };
     });
-    const slideNumber = { ...placed(numberBox), fontSize: numberSize, color: colorOf("muted"), align: "right", margin: 0 } as const;
+    const slideNumber = {
+      ...placed(numberBox),
+      fontSize: numberSize,
+      color: colorOf("muted"),
+      align: "right",
+      margin: 0,
+    } as const;
     file.defineSlideMaster({
       title,
       background: { color: colorOf(background) },
-      objects: [...decoration.map(({ box, color }) => ({ rect: { ...placed(box), fill: { color: colorOf(color) } } })), ...placeholders],
+      objects: [
+        ...decoration.map(({ box, color }) => ({
+          rect: { ...placed(box), fill: { color: colorOf(color) } },
+        })),
+        ...placeholders,
+      ],
       ...(kind === "cover" ? {} : { slideNumber }),
     });
     names.set(key, title);
@@ -65,7 +109,7 @@ function layoutsOf(file: Library): (page: Page, kind: SlideKind) => string {
   };
 }
 
-function addBlock(slide: Library.Slide, block: Block, images: RenderTask["images"]): Library.Slide {
+function addBlock(slide: PptxSlide, block: Block, images: RenderTask["images"]): PptxSlide {
   const position = placed(block.box);
   switch (block.kind) {
     case "shape":
@@ -73,7 +117,9 @@ function addBlock(slide: Library.Slide, block: Block, images: RenderTask["images
     case "text":
       return slide.addText(
         block.paragraphs.map(textProps),
-        block.role === "label" ? { ...position, margin: 0, valign: block.anchor, isTextBox: true } : { placeholder: placeholderName(block) },
+        block.role === "label"
+          ? { ...position, margin: 0, valign: block.anchor, isTextBox: true }
+          : { placeholder: placeholderName(block) },
       );
     case "table":
       return addTable(slide, block);
@@ -81,7 +127,11 @@ function addBlock(slide: Library.Slide, block: Block, images: RenderTask["images
       return addChart(slide, block);
     case "image": {
       const { path, mediaType } = present(images.get(block.imageId), "the deck has the image");
-      return slide.addImage({ ...position, altText: block.alt, data: `${mediaType};base64,${readFileSync(path, "base64")}` });
+      return slide.addImage({
+        ...position,
+        altText: block.alt,
+        data: `${mediaType};base64,${readFileSync(path, "base64")}`,
+      });
     }
   }
 }
@@ -94,7 +144,7 @@ const languages = [
   ["zh-CN", /\p{Script=Han}/u],
 ] as const;
 
-function textProps(paragraph: Paragraph, at: number): Library.TextProps {
+function textProps(paragraph: Paragraph, at: number): TextProps {
   const { size, face, color, align, isRtl, depth, gap } = paragraph;
   const text = textOf(paragraph);
   return {
@@ -117,18 +167,25 @@ function textProps(paragraph: Paragraph, at: number): Library.TextProps {
   };
 }
 
-function addTable(slide: Library.Slide, { box, rows, widths }: TableBlock): Library.Slide {
+function addTable(slide: PptxSlide, { box, rows, widths }: TableBlock): PptxSlide {
   const [x, y] = [inches(cellPadding.x), inches(cellPadding.y)];
   const cells = rows.map((row) =>
-    row.cells.map((cell): Library.TableCell => {
+    row.cells.map((cell): TableCell => {
       const { text = "", options } = textProps(cell, 0);
-      return { text, options: { ...options, fill: { color: colorOf(row.fill) }, valign: "middle", margin: [y, x, y, x] } };
+      return {
+        text,
+        options: { ...options, fill: { color: colorOf(row.fill) }, valign: "middle", margin: [y, x, y, x] },
+      };
     }),
   );
-  return slide.addTable(cells, { ...placed(box), colW: widths.map(inches), rowH: rows.map((row) => inches(row.height)) });
+  return slide.addTable(cells, {
+    ...placed(box),
+    colW: widths.map(inches),
+    rowH: rows.map((row) => inches(row.height)),
+  });
 }
 
-function addChart(slide: Library.Slide, { box, chart, alt }: Extract<Block, { kind: "chart" }>): Library.Slide {
+function addChart(slide: PptxSlide, { box, chart, alt }: Extract<Block, { kind: "chart" }>): PptxSlide {
   const isPie = chart.type === "pie";
   const data = chart.series.map(({ name, values }) => ({ name, values, labels: chart.categories }));
   return slide.addChart(chart.type, data, {

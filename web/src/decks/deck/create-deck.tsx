@@ -44,7 +44,13 @@ export function NewDeckPage() {
           <>
             <TextField name="title" label={text("title")} maxLength={150} isRequired />
             <MaterialPicker courseId={courseId} value={materialIds} onChange={setMaterialIds} />
-            <TextField name="prompt" label={text("decks.prompt")} rows={2} maxLength={2_000} />
+            <TextField
+              name="prompt"
+              label={text("decks.prompt")}
+              hint={text("decks.promptHint")}
+              rows={2}
+              maxLength={2_000}
+            />
             <Checkbox isSelected={hasOutline} onChange={setHasOutline}>
               {text("decks.ownOutline")}
             </Checkbox>

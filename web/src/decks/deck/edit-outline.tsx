@@ -8,7 +8,7 @@ import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Menu } from "../../ui/menu.tsx";
-import { useText } from "../../ui/text.ts";
+import { type Text, useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { Repairs } from "../slides/notes.tsx";
 import { type DeckView, kindOptions } from "./decks.ts";
@@ -16,6 +16,11 @@ import { type DeckView, kindOptions } from "./decks.ts";
 type Entry = DeckView["outline"][number] & { readonly key: string };
 /** With more fields on the page, typing gets slow. */
 const shownAtOnce = 25;
+
+/** How to type what is more than a list of points. */
+function hintFor(kind: Entry["kind"], text: Text) {
+  return kind === "table" || kind === "chart" || kind === "quiz" ? { hint: text(`decks.brief.${kind}`) } : {};
+}
 
 export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly view: DeckView }) {
   const text = useText();
@@ -98,6 +103,7 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
         <TextField
           name={`outline.${at}.brief`}
           label={text("decks.brief")}
+          {...hintFor(entry.kind, text)}
           value={entry.brief}
           onChange={(brief) => change({ brief })}
           rows={2}

@@ -1,0 +1,196 @@
+/** From an outline to files. `npm run prove -- decks` adds the schemas, LibreOffice and 500 slides. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import JSZip from "jszip";
+import { present } from "#base/assert.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { eachCourse } from "../courses/testing.ts";
+import { Slide } from "./content/slide.ts";
+import { findDeck } from "./deck/decks.ts";
+import { exportedSlides } from "./exports/exported-slides.ts";
+import { assertSoundPackage, hardSlides, sampleImage } from "./fixtures.ts";
+import { widthOf } from "./layout/fonts.ts";
+import { layOut } from "./layout/lay-out.ts";
+import { heightOf, paragraphsIn, textOf } from "./layout/page.ts";
+import { notesOf } from "./render/notes.ts";
+import { render } from "./render/render.ts";
+import { visualRuns } from "./render/visual-order.ts";
+import type { DecksTables } from "./tables.ts";
+import { instructorOf, slicesForDecks } from "./testing.ts";
+
+const images = new Map([["orion", { width: 800, height: 600, path: sampleImage, mediaType: "image/png" }]]);
+// Real Chinese opens many font files, which is left to the proof.
+const hard = hardSlides("orion").filter(({ title }) => !title.includes("星"));
+const blocksOf = (slide: Slide) => layOut(slide, images).pages.flatMap(({ blocks }) => blocks);
+
+test("nothing overflows and no text is lost, even at the limits", () => {
+  const wide = (length: number) => "星".repeat(length);
+  const column = { heading: wide(80), points: [{ text: wide(600) }] };
+  const cells = Array(8).fill(wide(300));
+  const largest = [
+    { cover: { subtitle: wide(300) } },
+    { columns: { first: column, second: column } },
+    { code: { text: wide(2_000) } },
+    { table: { header: cells, rows: [{ cells }] } },
+    { quiz: { question: wide(300), options: Array(6).fill(wide(160)), answer: 5 } },
+  ].map((part) => Slide.parse({ title: wide(150), ...part }));
+  for (const slide of [...hard, ...largest]) {
+    const blocks = blocksOf(slide);
+    for (const block of blocks) {
+      assert(block.box.y + block.box.height <= 493, slide.title);
+      if (block.kind !== "text") continue;
+      assert(heightOf(block.paragraphs) <= block.box.height, slide.title);
+      for (const { lines, face, size, depth } of block.paragraphs)
+        for (const line of lines)
+          assert((widthOf(line.trimEnd(), face) + depth) * size <= block.box.width, line);
+    }
+    const body = blocks
+      .filter((block) => block.kind === "text" && block.role === "body")
+      .flatMap(paragraphsIn);
+    const points = slide.bullets?.points ?? Object.values(slide.columns ?? {}).flatMap((each) => each.points);
+    if (points.length > 0) assert.equal(body.map(textOf).join(""), points.map(({ text }) => text).join(""));
+  }
+});
+
+test("text shrinks before it's split, and a split table repeats its header", () => {
+  const repairOf = (count: number) =>
+    layOut(Slide.parse({ title: "Tides", bullets: { points: Array(count).fill({ text: "Ebb" }) } }), images)
+      .repairs[0]?.what;
+  assert.deepEqual([5, 9, 14].map(repairOf), [undefined, "Text reduced to 20 pt", "Split into 2 pages"]);
+  const tables = blocksOf(present(hard[1], "the long table")).filter((block) => block.kind === "table");
+  const names = tables.map(({ rows }) => rows.map(({ cells }) => cells.map(textOf)[0]));
+  assert(names.length > 1 && names.every(([first]) => first === "Night"));
+  assert.equal(new Set(names.flat()).size, 31);
+});
+
+test("right-to-left lines keep their numbers, brackets and Latin words readable", () => {
+  const painted = (text: string) =>
+    visualRuns({ text, face: "regular", isRtl: true })
+      .flatMap((run) => run.font.layout(run.text).glyphs)
+      .map((glyph) => String.fromCodePoint(...glyph.codePoints))
+      .join("");
+  assert.equal(painted("אב (Big Dog) 12."), ".12 (Big Dog) בא");
+  assert.equal(painted("د ٢٥"), "٢٥ د");
+});
+
+test("PowerPoint files have native parts, and a PDF says which characters it lacks", async () => {
+  const task = { title: "A & B", theme: "ocean", slides: hard, images, withAnswers: false } as const;
+  const zip = await JSZip.loadAsync((await render({ ...task, format: "pptx" })).bytes);
+  await assertSoundPackage(zip);
+  const xml = (await Promise.all(zip.file(/\.xml$/).map((part) => part.async("string")))).join("");
+  for (const part of [
+    '<a:tblPr firstRow="1"',
+    "<c:pieChart>",
+    'rtl="1"',
+    'descr="Summer is',
+    "<a:t>&lt;b&gt;Two",
+  ])
+    assert(xml.includes(part), part);
+  assert(!xml.includes("a planet.") && !xml.includes("A & B"));
+  assert.deepEqual((await render({ ...task, slides: hard.slice(-1), format: "pdf" })).missing, ["별"]);
+});
+
+eachCourse("decks", slicesForDecks, (school) => {
+  const outline = "Ebb\n- The water falls\nFlood\n- The water rises\nSlack\n- The water rests";
+
+  test("slides are edited, moved and locked, and a job never overwrites a person", async () => {
+    const { call, writeDeck, settle } = instructorOf(school());
+    const deckId = await writeDeck({ title: "Tides", outline });
+    const slides = async () => (await call("decks.getDeck", { deckId })).slides;
+    const slideIds = (await slides()).map(({ slideId }) => slideId);
+    const [ebb = "", flood = "", slack = ""] = slideIds;
+    assert((await school().test.events()).some(({ type }) => type === "deck.written"));
+    await call("decks.lockSlide", { slideId: ebb, isLocked: true });
+    assert.deepEqual(await call("decks.regenerateSlides", { deckId, slideIds }), { count: 2 });
+    const edit = { slideId: flood, version: 2, slide: { title: "Mine", cover: {} } };
+    await call("decks.updateSlide", edit);
+    await assert.rejects(call("decks.updateSlide", edit), { code: "stale_version" });
+    await settle();
+    await call("decks.moveSlide", { slideId: ebb, position: 99 });
+    assert.deepEqual(
+      (await slides()).map(({ title, version }) => `${title} ${version}`),
+      ["Mine 3", "Slack 3", "Ebb 2"],
+    );
+    await call("decks.removeSlide", { slideId: flood });
+    await call("decks.addSlide", { deckId, position: 1, slide: { title: "New", cover: {} } });
+    await call("decks.moveSlide", { slideId: slack, position: 1 });
+    assert.deepEqual(
+      (await slides()).map(({ title }) => title),
+      ["New", "Slack", "Ebb"],
+    );
+    await call("decks.removeDeck", { deckId });
+    await assert.rejects(call("decks.removeSlide", { slideId: ebb }), { code: "not_found" });
+  });
+
+  test("sources are in the notes, and students get no quote from a draft", async () => {
+    const { call, writeDeck, addPage } = instructorOf(school());
+    const text = "The Moon pulls the sea toward itself twice a day.";
+    const materials = {
+      Book: await addPage("Book", `# Tides\n\n${text}`, true),
+      Exam: await addPage("Exam", text, false),
+    };
+    const deckId = await writeDeck({
+      title: "Moon",
+      materialIds: [materials.Book],
+      outline: `Tides\n- ${text}`,
+    });
+    for (const [title, materialId] of Object.entries(materials)) {
+      const sources = [{ statement: "", materialId, title, place: "", quote: text }];
+      await call("decks.addSlide", { deckId, slide: { title, quote: { text }, sources } });
+    }
+    const { kernel, clock } = school().test;
+    const { value } = await kernel.store.read(async (database) => {
+      const db = tablesOf<DecksTables>(database);
+      return exportedSlides(db, present(await findDeck(db, deckId), "the deck"), {
+        isForStudents: true,
+        now: clock.now(),
+      });
+    });
+    assert.deepEqual(
+      value.slides.map(({ title }) => title),
+      ["Tides", "Book"],
+    );
+    assert.match(notesOf(present(value.slides[0], "a slide")), /Source: Book.*The Moon pulls/s);
+    assert.match(value.warnings.join(), /left out/);
+  });
+
+  test("bad input is refused, and a copy of the course has its own images", async () => {
+    const { test: kernel, people, course } = school();
+    const { call, writeDeck, upload, settle } = instructorOf(school());
+    const invalid = { code: "invalid_input" };
+    await assert.rejects(writeDeck({ title: "Long", outline: "Tide\n".repeat(501) }), invalid);
+    await assert.rejects(writeDeck({ title: "Lost", materialIds: [course.courseId] }), invalid);
+    const deckId = await writeDeck({ title: "Orion" });
+    const addImage = async (bytes: Buffer) =>
+      call("decks.addDeckImage", { deckId, uploadId: await upload("a.png", bytes) });
+    await assert.rejects(addImage(readFileSync(sampleImage).subarray(0, 500)), invalid);
+    const slide = {
+      title: "Orion",
+      figure: { ...(await addImage(readFileSync(sampleImage))), alt: "Seven stars" },
+    };
+    await assert.rejects(call("decks.addSlide", { deckId, slide: { ...slide, cover: {} } }), invalid);
+    const { slideId } = await call("decks.addSlide", { deckId, slide });
+    await call("decks.regenerateSlides", { deckId, slideIds: [slideId] });
+    await settle();
+    const { token } = people.instructor;
+    await kernel.must(token, "courses.copyCourse", {
+      courseId: course.courseId,
+      code: "SEA-2",
+      term: "Next",
+      title: "Again",
+    });
+    await settle();
+    const courses = await kernel.must<{ items: { courseId: string; code: string }[] }>(
+      token,
+      "courses.listCourses",
+      {},
+    );
+    const { items } = await call("decks.listDecks", {
+      courseId: courses.items.find(({ code }) => code === "SEA-2")?.courseId ?? "",
+    });
+    const copy = { deckId: items[0]?.deckId ?? "" };
+    assert.equal((await call("decks.drawSlides", copy)).items[1]?.slide.figure?.alt, "Seven stars");
+    await assert.rejects(call("decks.addSlide", { ...copy, slide }), invalid);
+  });
+});

@@ -1,0 +1,54 @@
+/** An instructor at work on decks, for tests and the proof. */
+import { readFileSync } from "node:fs";
+import type { z } from "zod";
+import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
+import type { BuiltCourse } from "../courses/fixtures.ts";
+import { materialsSlice } from "../materials/slice.ts";
+import { modelsSlice } from "../models/slice.ts";
+import { searchSlice } from "../search/slice.ts";
+import { decksSlice } from "./slice.ts";
+
+export const slicesForDecks = [materialsSlice, searchSlice, modelsSlice, decksSlice];
+
+type Operation = (typeof decksSlice.operations)[number];
+type Named<Name> = Extract<Operation, { name: Name }>;
+
+export function instructorOf({ test, people: { instructor }, course: { courseId } }: BuiltCourse) {
+  const settle = () => test.kernel.settle();
+  const upload = (name: string, bytes: Uint8Array) => test.upload(`person:${instructor.id}`, name, bytes);
+  const call = <Name extends Operation["name"]>(name: Name, input: z.input<Named<Name>["input"]>) =>
+    test.must<z.output<Named<Name>["output"]>>(instructor.token, name, input as JsonObject);
+  return {
+    call,
+    settle,
+    upload,
+    async addPage(title: string, text: string, published: boolean) {
+      const { materialId } = await test.must<{ materialId: string }>(
+        instructor.token,
+        "materials.createPage",
+        { courseId, title, text, published },
+      );
+      await settle();
+      return materialId;
+    },
+    /** Accepts the outline as it is, and waits for the slides. */
+    async writeDeck(input: Omit<z.input<Named<"decks.createDeck">["input"]>, "courseId">) {
+      const { deckId } = await call("decks.createDeck", { courseId, ...input });
+      await settle();
+      await call("decks.writeSlides", {
+        deckId,
+        version: (await call("decks.getDeck", { deckId })).deck.version,
+      });
+      await settle();
+      return deckId;
+    },
+    async exportFile(input: z.input<Named<"decks.exportDeck">["input"]>) {
+      const { exportId } = await call("decks.exportDeck", input);
+      await settle();
+      const { file, warnings } = await call("decks.getDeckExport", { exportId });
+      const path = await test.kernel.services.blobs.localPath(present(file, "the export has a file").sha256);
+      return { bytes: readFileSync(path), warnings };
+    },
+  };
+}
