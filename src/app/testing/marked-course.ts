@@ -313,6 +313,7 @@ export async function makeMarkedCourse(
       text: mark("item", "unused", "text", staff),
       answers: [{ text: mark("item", "unused", "key", staff) }],
     },
+  });
   const { deckId } = await must<{ deckId: string }>("teacher", "decks.createDeck", {
     courseId,
     title: mark("deck", "written", "title", staff),
