@@ -126,6 +126,8 @@ async function openWorld(swapped: boolean): Promise<World> {
   }
   scenes.push(await onlyOneSubmitted());
   await kernel.kernel.settle();
+  // Notifications of the same millisecond can come in any order.
+  kernel.clock.advance(1_000);
   return { kernel, school, scenes, known: new Map() };
 
   /** The submission opens a material for its author. */

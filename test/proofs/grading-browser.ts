@@ -49,14 +49,23 @@ async function gradeClass(
   const control = (key: string, count = 1) =>
     page.locator("a, button").getByText(say(key, { count }), { exact: true }).last();
   let shots = 0;
+  let grouped = 0;
   const look = async (name: string, at = page) =>
     problems.push(...(await lookAt(at, `${model}-${++shots}-${name}`)));
 
   /** Grades the open answer with the number keys, and waits for the next page. */
-  async function gradeByKeys(): Promise<void> {
+  async function gradeByKeys({ withGroup = false } = {}): Promise<void> {
     await page.locator("input:focus").waitFor();
     const name = await page.locator("h1").innerText();
     for (const level of named(name).levels) await page.keyboard.press(String(level + 1));
+    const twin = page
+      .getByRole("group", { name: say("ai.group", { count: 1 }) })
+      .filter({ hasText: named(name).text });
+    if (withGroup && (await twin.count()) > 0) {
+      await twin.locator("label").click();
+      await look("group");
+      grouped++;
+    }
     await page.keyboard.press("Control+Enter");
     await page.locator("h1", { hasText: name }).waitFor({ state: "detached" });
   }
@@ -67,10 +76,10 @@ async function gradeClass(
   const task = () => demo.call<z.output<typeof getTask.output>>("ines", "proposals.getTask", { taskId });
   const inState = async (wanted: string) => (await task()).answers.filter(({ state }) => state === wanted);
   await control("ai.gradeNext").click();
-  for (let count = 0; count < 8; count++) await gradeByKeys();
+  for (let count = 0; count < 8; count++) await gradeByKeys({ withGroup: model === "chat" });
 
   await control("ai.calibrate").click();
-  await control("ai.propose", 20).waitFor();
+  await control("ai.propose", 20 - grouped).waitFor();
   await look("agreement");
   if (model === "chat") {
     await control("ai.editNotes").click();
@@ -79,11 +88,11 @@ async function gradeClass(
     await page.getByText(say("ai.verdict.outdated")).waitFor();
     await control("ai.calibrateAgain").click();
   }
-  await control("ai.propose", 20).click();
+  await control("ai.propose", 20 - grouped).click();
   await page.locator("[aria-current=step]", { hasText: say("ai.step.review") }).waitFor();
   for (const { kappa, exact, count } of (await task()).trials.toReversed())
     print(`${model}: trial on ${count} answers, kappa ${kappa?.toFixed(2)}, exact ${exact?.toFixed(2)}`);
-  assert.equal((await inState("graded")).length, 8, "proposing grades nothing");
+  assert.equal((await inState("graded")).length, 8 + grouped, "proposing grades nothing");
   await look("proposals");
 
   const [flagged, proposed] = [await inState("flagged"), await inState("proposed")];
@@ -157,6 +166,7 @@ async function lookAt(page: Page, name: string): Promise<string[]> {
   ] as const) {
     await page.setViewportSize({ width, height: 860 });
     await page.emulateMedia({ colorScheme });
+    await page.evaluate("scrollTo(0, 0)");
     await page.screenshot({ path: join(folder, `${name}-${width}.png`), fullPage: true });
     if (await page.evaluate<boolean>("document.documentElement.scrollWidth > innerWidth"))
       problems.push("scrolls sideways");

@@ -12,7 +12,10 @@ import { assignmentsSlice } from "../assignments/slice.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { buildPerson } from "../identity/fixtures.ts";
+import { itemsSlice } from "../items/slice.ts";
 import { modelsSlice } from "../models/slice.ts";
+import { buildAttempt, buildItem, buildQuiz } from "../quizzes/fixtures.ts";
+import { quizzesSlice } from "../quizzes/slice.ts";
 import type { getMistakes } from "./findings/get-mistakes.ts";
 import { replyByKeyWords, seasons, seasonsAnswers, seasonsRubric } from "./fixtures.ts";
 import type { AnswerLine, StepName } from "./schema.ts";
@@ -34,7 +37,12 @@ const texts = [
   "A private thought on the tilt.",
 ];
 
-eachCourse("grading with AI", [assignmentsSlice, modelsSlice, proposalsSlice], gradeClass, { isLong: true });
+eachCourse(
+  "grading with AI",
+  [assignmentsSlice, modelsSlice, itemsSlice, quizzesSlice, proposalsSlice],
+  gradeClass,
+  { isLong: true },
+);
 
 function gradeClass(built: () => BuiltCourse): void {
   let assignmentId = "";
@@ -272,5 +280,51 @@ function gradeClass(built: () => BuiltCourse): void {
       /much closer/,
     );
     assert.notEqual(await originFor(twin), null);
+  });
+
+  test("a quiz takes a decision in its own points, and shows its origin with the grade", async () => {
+    const {
+      course: { courseId },
+      people,
+    } = built();
+    const { itemId } = await buildItem(built(), {
+      type: "essay",
+      text: seasons.title,
+      rubric: seasonsRubric,
+    });
+    const quizId = await buildQuiz(built(), [{ itemId, points: 3 }], {
+      reviewGrade: "on_release",
+      reviewAnswers: "on_release",
+      reviewSolutions: "never",
+    });
+    students.length = 0;
+    for (const as of ["student", "classmate"] as const) {
+      const attemptId = await buildAttempt(built(), quizId, {
+        as,
+        responses: [{ text: "The axis is tilted." }],
+      });
+      const { questions } = await teacher<{ questions: [{ answerId: string }] }>("quizzes.reviewAttempt", {
+        attemptId,
+      });
+      students.push({ ...people[as], answerId: questions[0].answerId });
+    }
+    ({ taskId } = await teacher<{ taskId: string }>("proposals.openTask", {
+      courseId,
+      workId: quizId,
+      partId: itemId,
+    }));
+    await run("prepare");
+    const grade = await gradeFor(0, [1, 0]);
+    const first = await call<AnswerLine>("decideGrade", grade);
+    assert.equal(await refusal("decideGrade", grade), "stale_version");
+    await call("gradeGroup", { ...seen(first), answers: [seen((await open(1)).answer)] });
+    await call("addFeedback", { answers: [seen((await open(1)).answer)], text: "Why?" });
+    assert.partialDeepStrictEqual(
+      await teacher("quizzes.getAnswerToGrade", { quizId, itemId, answerId: student(1).answerId }),
+      { points: 2, grades: [{ comment: "Why?" }] },
+    );
+    assert.equal(await originFor(1), null);
+    await teacher("quizzes.releaseResults", { quizId });
+    assert.partialDeepStrictEqual(await originFor(1), { source: "group", isChanged: false });
   });
 }

@@ -7,6 +7,7 @@ import { setAccommodation } from "./accommodations/set-accommodation.ts";
 import { submitOverdue } from "./attempts/finish.ts";
 import { attemptedQuizzes } from "./attempts/open-work.ts";
 import { attemptOperations } from "./attempts/operations.ts";
+import { gradableQuestions } from "./contributions/gradable.ts";
 import { quizColumns } from "./contributions/grades.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
 import { datedQuizzes, indexedQuizzes, quizzesInContents } from "./contributions/places.ts";
@@ -76,6 +77,7 @@ export const quizzesSlice = {
     lastAttempts,
     attemptedQuizzes,
     quizColumns,
+    gradableQuestions,
     copyChoice({ name: "quizzes", isDefault: true, needs: ["items", "gradebook", "places", "work_modes"] }),
   ],
 } as const satisfies Slice;

@@ -7,7 +7,7 @@ import { operation } from "../tables.ts";
 import { lineOf, loadEntries, requireEntry } from "../task/entries.ts";
 import { decide, decisionRefusals, loadAnswers, seenProposal } from "./decide.ts";
 
-/** The only way to grade flagged work here: one answer at a time. */
+/** The only way to accept a flagged proposal. */
 export const decideGrade = operation({
   name: "proposals.decideGrade",
   summary: "Grades one answer: as proposed, with changes, or without a proposal.",

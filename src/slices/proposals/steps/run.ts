@@ -26,6 +26,7 @@ export type Piece =
 
 export type Outcome = {
   problem?: StepProblem;
+  isReplaced?: boolean;
   trial?: StoredTrial;
 };
 

@@ -7,7 +7,7 @@ import { longStepFinished, stepStopped } from "../events.ts";
 import { reportMistakes, reportSimilarity } from "../findings/reports.ts";
 import type { StepName } from "../schema.ts";
 import type { ProposalsTables } from "../tables.ts";
-import { changeTask } from "../task/task.ts";
+import { changeTask, taskRow } from "../task/task.ts";
 import { calibrate, proposeRest, sortAnswers } from "./propose.ts";
 import { readAnswers } from "./read-answers.ts";
 import { type Outcome, type Piece, type Run, StepInput, StepStopped, type Work } from "./run.ts";
@@ -36,6 +36,9 @@ export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Piece>({
   quietMsMax: 30 * 60_000,
 
   async run(run: Run) {
+    // An admin can run an old job again, but then no one could follow or cancel it.
+    if ((await run.read((db) => taskRow(db, run.input.taskId))).job_id !== run.jobId)
+      return { isReplaced: true };
     try {
       return await steps[run.input.step](run, await readAnswers(run));
     } catch (error) {
@@ -84,11 +87,11 @@ export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Piece>({
 
 async function endStep(
   { tx, now, emit, input }: Step<ProposalsTables> & { readonly input: StepInput },
-  { problem, trial }: Outcome,
+  { problem, trial, isReplaced }: Outcome,
 ): Promise<void> {
   const { taskId, courseId, personId } = input;
   const row = await tx.selectFrom("proposal_tasks").selectAll().where("id", "=", taskId).executeTakeFirst();
-  if (row === undefined) return;
+  if (row === undefined || isReplaced) return;
   const trials = trial ? JSON.stringify([trial, ...JSON.parse(row.trials)].slice(0, trialsKept)) : row.trials;
   await changeTask(tx, taskId, { trials, problem: problem ?? null });
   if (problem !== undefined) emit(stepStopped, { taskId, courseId, personId });

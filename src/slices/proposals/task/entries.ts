@@ -114,12 +114,15 @@ export function byCopy(entries: readonly Entry[]): Map<string, Entry> {
   return new Map(entries.flatMap((entry) => (entry.copyId === null ? [] : [[entry.copyId, entry]])));
 }
 
-/** The entries that can take the grade of `entry`, because they say the same and need no one's attention. */
+/** A doubt is about the proposal, not the work. It doesn't matter if a person's grade is used instead. */
+const isDoubt = (concern: Concern) => concern === "low_confidence" || concern === "runs_disagree";
+
+/** The ungraded entries that can take the grade of `entry`, because they say the same. */
 export function groupOf({ sorting }: Task, entry: Entry, entries: readonly Entry[]): Entry[] {
   const group = new Set<string | null>(sorting.groups.find((ids) => ids.some((id) => id === entry.copyId)));
   return entries.filter(
     ({ id, copyId, grade, concerns }) =>
-      id !== entry.id && group.has(copyId) && grade === null && concerns.length === 0,
+      id !== entry.id && group.has(copyId) && grade === null && concerns.every(isDoubt),
   );
 }
 

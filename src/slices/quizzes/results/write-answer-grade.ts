@@ -51,9 +51,9 @@ export async function writeAnswerGrade(
   step: Pick<Step<QuizzesTables>, "tx" | "now" | "newId" | "emit">,
   { quiz, answer, by, ...given }: Given & { quiz: QuizzesTable; answer: QuizAnswersTable; by: string },
 ): Promise<number> {
-  const { tx, now, newId } = step;
-  const { id, course_id, student_id, grade_version: version } = answer;
-  if (by === student_id) throw new Refusal("forbidden", "You can't grade your own work.");
+  const { tx, now } = step;
+  const version = answer.grade_version;
+  requireNotOwn(answer, by);
   const attempt = await tx
     .selectFrom("quiz_attempts")
     .select("submitted_at")
@@ -71,6 +71,37 @@ export async function writeAnswerGrade(
     graded_at: now,
     grade_version: version + 1,
   };
+  await putColumns(step, answer, columns);
+  await rescore(step, quiz, answer);
+  return columns.grade_version;
+}
+
+/** Changes only the comment, so that the points stay even if the rubric has changed. */
+export function writeAnswerComment(
+  step: Pick<Step<QuizzesTables>, "tx" | "now" | "newId">,
+  { answer, by, comment }: { answer: QuizAnswersTable; by: string; comment: string },
+): Promise<void> {
+  requireNotOwn(answer, by);
+  const { manual_hundredths, levels, grade_version: version } = answer;
+  return putColumns(step, answer, {
+    manual_hundredths,
+    levels,
+    comment,
+    graded_by: by,
+    graded_at: step.now,
+    grade_version: version + 1,
+  });
+}
+
+function requireNotOwn({ student_id }: QuizAnswersTable, by: string): void {
+  if (by === student_id) throw new Refusal("forbidden", "You can't grade your own work.");
+}
+
+async function putColumns(
+  { tx, newId }: Pick<Step<QuizzesTables>, "tx" | "newId">,
+  { id, course_id, student_id }: QuizAnswersTable,
+  columns: ManualGradeColumns,
+): Promise<void> {
   await tx.updateTable("quiz_answers").set(columns).where("id", "=", id).execute();
   await tx
     .insertInto("quiz_grade_history")
@@ -81,8 +112,6 @@ export async function writeAnswerGrade(
     .where("answer_id", "=", id)
     .where("grade_version", "<=", columns.grade_version - historyMax)
     .execute();
-  await rescore(step, quiz, answer);
-  return columns.grade_version;
 }
 
 function pointsFor(

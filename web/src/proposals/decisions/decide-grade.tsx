@@ -1,12 +1,11 @@
 /** The form that accepts or changes a proposal, or grades without one. Number keys choose levels, and Enter saves. */
-import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { pointsText } from "../../assignments/grading/points-text.ts";
 import { RubricLevels } from "../../assignments/rubrics/rubric-levels.tsx";
 import { CallError, command } from "../../client.ts";
 import { refresh } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
-import { Checkbox } from "../../ui/forms/choices.tsx";
 import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
@@ -15,18 +14,21 @@ import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { StateBadge } from "../task/answer-list.tsx";
 import { inBatches, type OpenAnswer, seenOf } from "../task/task.ts";
+import { useKeys } from "./keys.ts";
 
 type Level = NonNullable<OpenAnswer["grade"]>["levels"][number];
 
 interface DecideGradeProps {
   readonly taskId: string;
   readonly found: OpenAnswer;
+  /** The ids of the answers in its group that get the same grade. */
+  readonly others: readonly string[];
   readonly onSaved: () => Promise<void>;
   /** The form starts again with the latest version, so the page shows this error. */
   readonly onConflict: (error: unknown) => void;
 }
 
-export function DecideGrade({ taskId, found, onSaved, onConflict }: DecideGradeProps) {
+export function DecideGrade({ taskId, found, others, onSaved, onConflict }: DecideGradeProps) {
   const text = useText();
   const { answer, grade, proposed, criteria, reasons } = found;
   const { answerId, version } = answer;
@@ -42,7 +44,6 @@ export function DecideGrade({ taskId, found, onSaved, onConflict }: DecideGradeP
   const levels = kept.filter((level) => titleOf(found, level) !== undefined);
   const [points, setPoints] = useState(String((grade ?? proposed)?.points ?? ""));
   const [feedback, setFeedback] = useState(grade?.feedback ?? "");
-  const [others, setOthers] = useState<readonly string[]>([]);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const first = (selector: string) => place.current?.querySelector<HTMLElement>(selector);
@@ -89,16 +90,13 @@ export function DecideGrade({ taskId, found, onSaved, onConflict }: DecideGradeP
     return notSent;
   }
 
-  function onKeyDown(event: KeyboardEvent) {
-    if (
-      event.key !== "Enter" ||
-      !(event.ctrlKey || event.metaKey || event.target instanceof HTMLInputElement)
-    )
-      return;
+  useKeys((event) => {
+    const isInField = event.target instanceof HTMLInputElement && place.current?.contains(event.target);
+    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey || isInField)) return;
     event.preventDefault();
     // A key that is held down must not accept one answer after the other.
     if (!event.repeat && openCriteria === 0) place.current?.querySelector("form")?.requestSubmit();
-  }
+  });
 
   const reasonsFor = (wanted?: string) =>
     reasons
@@ -109,7 +107,7 @@ export function DecideGrade({ taskId, found, onSaved, onConflict }: DecideGradeP
   });
 
   return (
-    <div ref={place} onKeyDownCapture={onKeyDown}>
+    <div ref={place}>
       <Form draft={draft} version={version} onSubmit={(_, key) => save(key).catch(showConflict)}>
         {({ isPending }) => (
           <>
@@ -157,13 +155,16 @@ export function DecideGrade({ taskId, found, onSaved, onConflict }: DecideGradeP
                 </Button>
               </div>
             )}
-            {found.group.length > 0 && <Group group={found.group} chosen={others} onChange={setOthers} />}
             <div className="ai-save stack-tight">
               <Button type="submit" look="primary" isPending={isPending} isDisabled={openCriteria > 0}>
                 {saveLabel}
               </Button>
               <p className="faint">
-                {openCriteria > 0 ? text("ai.openCriteria", { count: openCriteria }) : text("ai.keys")}
+                {openCriteria > 0 ? (
+                  text("ai.openCriteria", { count: openCriteria })
+                ) : (
+                  <span className="ai-keys">{text("ai.keys")}</span>
+                )}
               </p>
             </div>
           </>
@@ -230,47 +231,5 @@ function Reason({
         </blockquote>
       ))}
     </div>
-  );
-}
-
-interface GroupProps {
-  readonly group: OpenAnswer["group"];
-  readonly chosen: readonly string[];
-  readonly onChange: (chosen: readonly string[]) => void;
-}
-
-function Group({ group, chosen, onChange }: GroupProps) {
-  const text = useText();
-  const ids = group.map(({ answer }) => answer.answerId);
-  return (
-    <fieldset className="rubric-criterion">
-      <legend className="item-title">{text("ai.group", { count: ids.length })}</legend>
-      <p className="faint">{text("ai.groupHint")}</p>
-      {ids.length > 1 && (
-        <Checkbox
-          isKept={false}
-          isSelected={ids.every((id) => chosen.includes(id))}
-          onChange={(isOn) => onChange(isOn ? ids : [])}
-        >
-          {text("ai.selectAll")}
-        </Checkbox>
-      )}
-      {group.map(({ answer: { answerId, label }, text: words }) => (
-        <div key={answerId}>
-          <Checkbox
-            isKept={false}
-            isSelected={chosen.includes(answerId)}
-            onChange={(isOn) =>
-              onChange(isOn ? [...chosen, answerId] : chosen.filter((id) => id !== answerId))
-            }
-          >
-            {label}
-          </Checkbox>
-          <blockquote className="ai-quote" dir="auto">
-            {words}
-          </blockquote>
-        </div>
-      ))}
-    </fieldset>
   );
 }

@@ -13,6 +13,8 @@ import { PageTitle, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { answerPath, type OpenAnswer, queueOf, type Task, taskPath } from "../task/task.ts";
 import { DecideGrade } from "./decide-grade.tsx";
+import { Group } from "./grade-group.tsx";
+import { useKeys } from "./keys.ts";
 import "../messages.ts";
 import "../../materials/documents/reader.css";
 import "../proposals.css";
@@ -40,6 +42,11 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
   const { history } = useRouter();
   const isOpenCourse = useIsOpen();
   const [conflict, setConflict] = useState<unknown>(null);
+  const [others, setOthers] = useState<readonly string[]>([]);
+  // On a phone, the button that led here was far below the answer.
+  useEffect(() => {
+    scrollTo(0, 0);
+  }, []);
   const { answerId, label, version, runId } = found.answer;
   const waiting = queueOf(task);
   const disagreeing = task.disagreements.map(({ answer }) => answer.answerId);
@@ -56,15 +63,11 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
     void refresh();
   }
 
-  useEffect(() => {
-    function onKeyDown(event: KeyboardEvent) {
-      const id = event.key === "PageDown" ? next : event.key === "PageUp" ? previous : undefined;
-      if (!event.altKey || id === undefined) return;
-      event.preventDefault();
-      open(id);
-    }
-    addEventListener("keydown", onKeyDown, true);
-    return () => removeEventListener("keydown", onKeyDown, true);
+  useKeys((event) => {
+    const id = event.key === "PageDown" ? next : event.key === "PageUp" ? previous : undefined;
+    if (!event.altKey || id === undefined) return;
+    event.preventDefault();
+    open(id);
   });
 
   return (
@@ -104,7 +107,9 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
         </div>
       </header>
       <div className="grade-desk">
-        <Answer found={found} />
+        <Answer found={found}>
+          {found.group.length > 0 && <Group group={found.group} chosen={others} onChange={setOthers} />}
+        </Answer>
         <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: label })}>
           <ErrorNotice error={conflict} />
           <fieldset className="bare" disabled={!isOpenCourse}>
@@ -112,6 +117,7 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
               key={`${version} ${runId}`}
               taskId={task.taskId}
               found={found}
+              others={others}
               onSaved={goOn}
               onConflict={setConflict}
             />
@@ -122,7 +128,7 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
   );
 }
 
-function Answer({ found }: { readonly found: OpenAnswer }) {
+function Answer({ found, children }: { readonly found: OpenAnswer; readonly children: ReactNode }) {
   const text = useText();
   const { concerns } = found.answer;
   return (
@@ -153,6 +159,7 @@ function Answer({ found }: { readonly found: OpenAnswer }) {
         {text(found.text === null ? "ai.unreadHint" : "ai.textHint")}{" "}
         <PlaceLink href={found.path}>{text("ai.original")}</PlaceLink>
       </p>
+      {children}
       {found.neighbors.length > 0 && <h2>{text("ai.neighbors")}</h2>}
       {found.neighbors.map(({ answer, text: words }) => (
         <div key={answer.answerId} className="stack-tight">

@@ -86,7 +86,7 @@ function MistakeCard(props: MistakeProps) {
   const { title, description, examples, materials } = props.mistake;
   const quotes = examples.map(({ answer, quote }) => (
     <blockquote key={answer.answerId} className="ai-quote" dir="auto">
-      {quote} <PlaceLink href={answerPath(props.task, answer.answerId)}>{answer.label}</PlaceLink>
+      {quote} · <PlaceLink href={answerPath(props.task, answer.answerId)}>{answer.label}</PlaceLink>
     </blockquote>
   ));
   return (

@@ -45,6 +45,7 @@ function Steps({ task }: { readonly task: Task }) {
   const text = useText();
   const { answers, examples, examplesNeeded, isCalibrated, unread } = task;
   const count = (...states: Line["state"][]) => answers.filter(({ state }) => states.includes(state)).length;
+  const model = task.trials[0]?.model;
   const running = task.job === null ? null : task.step;
   const toPropose = count("open", "outdated", "unread");
   const toReview = count("flagged", "proposed");
@@ -95,7 +96,7 @@ function Steps({ task }: { readonly task: Task }) {
     },
     calibrate: {
       isDone: isCalibrated || toPropose === 0,
-      isOpen: hasExamples && (toPropose > 0 || running === "calibrate"),
+      isOpen: hasExamples && (toPropose > 0 || task.step === "calibrate"),
       body: (isNext) => (
         <>
           <p className="soft">{text("ai.calibrateHint")}</p>
@@ -115,10 +116,10 @@ function Steps({ task }: { readonly task: Task }) {
     },
     propose: {
       isDone: toPropose === 0,
-      isOpen: running === "propose",
+      isOpen: running === "propose" || (task.step === "propose" && task.problem !== null),
       body: (isNext) => (
         <>
-          <p className="soft">{text("ai.proposeHint")}</p>
+          <p className="soft">{model ? text("ai.proposeByModel", { model }) : text("ai.proposeHint")}</p>
           <StartStep
             task={task}
             step="propose"

@@ -8,6 +8,7 @@ import { draftOf, forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
+import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
@@ -125,6 +126,7 @@ function ReviewedQuestion({
           {levels.length > 0 && <RubricResult levels={levels} />}
           {comment !== "" && <Markdown source={comment} />}
           <p className="faint">{text("take.gradedBy", { name })}</p>
+          <GradeOrigin answerId={question.answerId} />
         </div>
       )}
       {result !== null && <Feedback question={question} result={{ ...result, score }} images={images} />}

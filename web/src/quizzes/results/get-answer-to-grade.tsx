@@ -9,6 +9,7 @@ import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { imageUrlOf } from "../../materials/pages/markdown-image.tsx";
+import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -83,6 +84,9 @@ export function GraderPage() {
             }
             actions={
               <>
+                {["essay", "short_text", "file_upload"].includes(answer.item.type) && (
+                  <GradeWithAi courseId={courseId} workId={quizId} partId={itemId} />
+                )}
                 <Checkbox isSelected={hidesNames} onChange={setHidesNames}>
                   {text("grader.hideNames")}
                 </Checkbox>

@@ -1,0 +1,152 @@
+/** Offers the written answers to a question for grading with AI. */
+import { tablesOf } from "#engines/store/port.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { isPerson } from "#kernel/declare/policy.ts";
+import { type ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
+import { changedBy, type GivenGrade, gradableWork } from "#slices/courses/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import {
+  criteriaOf,
+  currentItems,
+  type ItemContent,
+  isGradedByHand,
+  solutionOf,
+  variantOf,
+} from "#slices/items/api.ts";
+import { answerFiles } from "../attempts/answer-files.ts";
+import { responseOf } from "../attempts/attempts.ts";
+import { seesQuiz } from "../policy.ts";
+import { loadOwnReview } from "../quiz/review.ts";
+import { submittedAnswers } from "../results/answers.ts";
+import { writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
+import { quizSubject } from "../subjects.ts";
+import type { ManualGradeColumns, QuizzesTables } from "../tables.ts";
+
+/** A submitted answer never changes. */
+const edition = "1";
+
+export const gradableQuestions = gradableWork(async (database, { courseId, workId, partId: itemId }) => {
+  const db = tablesOf<QuizzesTables>(database);
+  const quiz = await db.selectFrom("quizzes").selectAll().where("id", "=", workId).executeTakeFirst();
+  if (quiz?.course_id !== courseId) return null;
+  const item = (await currentItems(db, courseId, [itemId])).get(itemId);
+  if (item === undefined || !(isGradedByHand(item.content.type) || item.content.type === "short_text"))
+    return null;
+  const submitted = submittedAnswers(db, workId).where("item_id", "=", itemId);
+  const worths = await submitted
+    .select("points_max_hundredths")
+    .distinct()
+    .orderBy("points_max_hundredths")
+    .execute();
+  const hundredthsMax = worths.at(-1)?.points_max_hundredths;
+  if (hundredthsMax === undefined) return null;
+  const variant = variantOf(item.content, 0);
+  const path = quizSubject.path({ courseId, id: workId });
+  const answerOf = (id: string) => submitted.selectAll().where("id", "=", id);
+  return {
+    title: `${quiz.title}: ${item.title}`,
+    path: `${path}/results`,
+    question: variant.text,
+    reference: solutionOf(variant).response?.text ?? "",
+    notes: variant.graderNotes,
+    criteria: scaledCriteria(item.content, hundredthsMax),
+    pointsMax: fromHundredths(hundredthsMax),
+    byHandBecause: item.content.parameters.length > 0 || worths.length > 1 ? "variants" : null,
+
+    async answers(ids) {
+      const rows = await submitted
+        .select(["id", "student_id", "grade_version", "manual_hundredths", "levels", "comment"])
+        .where("response", "is not", null)
+        // What the key accepts needs no second look.
+        .where((row) =>
+          row.or([
+            row("fraction", "is", null),
+            row("fraction", "<=", 0),
+            row("manual_hundredths", "is not", null),
+          ]),
+        )
+        .$if(ids !== undefined, (all) => all.where("id", "in", ids ?? []))
+        .execute();
+      const people = await peopleByIds(
+        db,
+        rows.map((row) => row.student_id),
+      );
+      return rows.map((row) => ({
+        id: row.id,
+        authorIds: [row.student_id],
+        label: people.get(row.student_id)?.name ?? "",
+        path: `${path}/grade/${itemId}?answer=${row.id}`,
+        edition,
+        // Versions in the API start at 1.
+        version: row.grade_version + 1,
+        grade: givenIn(row),
+      }));
+    },
+
+    async contentOf(id) {
+      const answer = await answerOf(id).executeTakeFirstOrThrow();
+      const response = responseOf(answer);
+      const files = await answerFiles.list(db, { attempt_id: answer.attempt_id });
+      return {
+        text: response?.text ?? "",
+        files: files.filter((file) => response?.fileIds.includes(file.id)).map(fileOf),
+      };
+    },
+
+    async grade(deciding, { id, version }, { points, levels, feedback }) {
+      const answer = await answerOf(id).executeTakeFirstOrThrow();
+      await writeAnswerGrade(
+        { ...deciding, tx: db },
+        {
+          quiz,
+          answer,
+          by: changedBy(deciding.actor),
+          version: version - 1,
+          points: levels.length > 0 ? null : points,
+          levels,
+          // The person hasn't seen a comment that came without points.
+          comment: answer.manual_hundredths === null ? `${answer.comment}\n\n${feedback}`.trim() : feedback,
+        },
+      );
+    },
+
+    async setFeedback(deciding, id, comment) {
+      const answer = await answerOf(id).executeTakeFirstOrThrow();
+      await writeAnswerComment({ ...deciding, tx: db }, { answer, by: changedBy(deciding.actor), comment });
+    },
+
+    async ownGrade({ actor, now }, id) {
+      const answer = await answerOf(id).executeTakeFirst();
+      if (answer === undefined || !isPerson(actor, answer.student_id)) return null;
+      const seen = await seesQuiz.decide({ actor, now, database, input: { quizId: workId } });
+      const grade =
+        seen.allowed && (await loadOwnReview(db, quiz, { studentId: answer.student_id, now })).grade
+          ? givenIn(answer)
+          : null;
+      return grade && { ...grade, edition, by: answer.graded_by ?? "" };
+    },
+  };
+});
+
+function givenIn(
+  row: Pick<ManualGradeColumns, "manual_hundredths" | "levels" | "comment">,
+): GivenGrade | null {
+  if (row.manual_hundredths === null) return null;
+  const levels: ChosenLevel[] = JSON.parse(row.levels ?? "[]");
+  return {
+    points: fromHundredths(row.manual_hundredths),
+    levels: levels.map(({ criterionId, levelId, note }) => ({ criterionId, levelId, note })),
+    feedback: row.comment,
+  };
+}
+
+/** The rubric in the points that the question has in this quiz. Only sums are rounded, like the grade itself. */
+function scaledCriteria(content: ItemContent, hundredthsMax: number) {
+  const criteria = criteriaOf(content);
+  const best = criteria.reduce((sum, { levels }) => sum + Math.max(...levels.map(({ points }) => points)), 0);
+  const factor = fromHundredths(hundredthsMax) / (best || 1);
+  return criteria.map((criterion) => ({
+    ...criterion,
+    levels: criterion.levels.map((level) => ({ ...level, points: level.points * factor })),
+  }));
+}
