@@ -8,6 +8,7 @@ import { type PersonKey, people } from "../../src/app/demo/school.ts";
 import { readConfig } from "../../src/app/settings/config.ts";
 import { copyDemoSchool, demoPassword } from "../../src/app/testing/demo-school.ts";
 import { builtWeb } from "../../src/app/web-build.ts";
+import { quizPagesOf } from "./quiz-pages.ts";
 
 export { demoPassword } from "../../src/app/testing/demo-school.ts";
 
@@ -224,6 +225,7 @@ export async function pagesOf(
     { name: "proposals-answer", who: "ines", path: `${at}/proposals/${taskId}/grade/${submissionId}` },
     { name: "proposals-mistakes", who: "ines", path: `${at}/proposals/${taskId}/mistakes` },
     { name: "proposals-similarity", who: "ines", path: `${at}/proposals/${taskId}/similarity` },
+    ...(await quizPagesOf(demo, courseId)),
     { name: "grades-student", who: "mira", path: `${at}/grades` },
     { name: "grades-instructor", who: "ines", path: `${at}/grades` },
     { name: "progress-student", who: "mira", path: `${at}/progress` },

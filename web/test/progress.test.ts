@@ -45,9 +45,9 @@ test("a student sees today what is due, new and begun, goes on reading, and find
   await page.waitForURL(/#page=2/);
   await page.goto(`${at}/progress`);
   await page
-    .getByText(say("progress.counted", { read: 1, materials: 8, handedIn: 1, assignments: 2 }))
+    .getByText(say("progress.counted", { read: 1, materials: 8, handedIn: 1, assignments: 3 }))
     .waitFor();
-  await page.getByText(say("progress.percent", { percent: 20 })).waitFor();
+  await page.getByText(say("progress.percent", { percent: 18 })).waitFor();
   await page.getByText(say("progress.why.go_on")).waitFor();
   await context.close();
 });
@@ -67,7 +67,7 @@ test("those who teach see who has fallen behind, with the reasons, and open one 
   await rows.nth(1).getByRole("link", { name: "Lena Fischer" }).click();
   await page.getByRole("heading", { name: say("progress.of", { name: "Lena Fischer" }) }).waitFor();
   await page
-    .getByText(say("progress.counted", { read: 0, materials: 8, handedIn: 0, assignments: 2 }))
+    .getByText(say("progress.counted", { read: 0, materials: 8, handedIn: 0, assignments: 3 }))
     .waitFor();
   await page.getByRole("link", { name: say("progress.back") }).click();
   await page.getByLabel(say("progress.search")).fill("jonas");

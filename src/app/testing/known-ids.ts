@@ -40,9 +40,10 @@ export function idsFor(field: string, known: KnownIds): readonly string[] {
   return [...new Set(fitting.flatMap(([, values]) => values))];
 }
 
-/** `course_groups` as `course_group`. All but one of the table names are regular. */
+/** `course_groups` as `course_group`. All but two of the table names are regular. */
 function singular(table: string): string {
   if (table === "people") return "person";
+  if (table === "quizzes") return "quiz";
   return table.replace(/ies$/, "y").replace(/s$/, "");
 }
 

@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import { makeMarkedQuizzes } from "./marked-quizzes.ts";
 
 /** The people whose results are searched. The first three are in the course and create its contents. */
 export type Role =
@@ -328,5 +329,6 @@ export async function makeMarkedCourse(
     question: mark("course answer", "published", "question", everyone),
     answer: mark("course answer", "published", "answer", everyone),
   });
+  await makeMarkedQuizzes(school, { courseId, later, mark, staff });
   return { courseId, markers };
 }

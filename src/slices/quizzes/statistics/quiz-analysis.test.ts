@@ -1,0 +1,77 @@
+/** The statistics of a class of 12. The expected numbers were calculated separately, with Python's `statistics`. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ItemContent } from "#slices/items/api.ts";
+import { analyzeQuiz } from "./quiz-analysis.ts";
+
+/** What each student chose. The key is always "a", but in the last question it should be "b". */
+const sheets = "aaaab aaaab aaabb aaaab abaab aabab aacbb bacaa abbca cbaba bcbba bbcca".split(" ");
+const weights = [100, 200, 100, 300, 100];
+const options = [..."abc"].map((id) => ({ id, text: id, credit: Number(id === "a") }));
+const content = ItemContent.parse({ type: "single_choice", text: "Which?", options });
+
+function analyze(chosen: readonly string[], corrections = {}) {
+  const attempts = chosen.map((sheet) => {
+    const answers = weights.map((weight, at) => ({
+      slot_id: `${at}`,
+      item_id: `${at}`,
+      points_max_hundredths: weight,
+      fraction: Number(sheet[at] === "a"),
+      manual_hundredths: null,
+      response: JSON.stringify({ optionIds: [sheet[at]] }),
+    }));
+    const points_hundredths = answers.reduce(
+      (sum, each) => sum + each.fraction * each.points_max_hundredths,
+      0,
+    );
+    return {
+      started_at: 0,
+      submitted_at: 1,
+      points_hundredths,
+      points_max_hundredths: 800,
+      ungraded: 0,
+      answers,
+    };
+  });
+  return analyzeQuiz(
+    {
+      sections: "[]",
+      corrections: JSON.stringify(corrections),
+      grade_method: "first",
+      points_max_hundredths: 800,
+    },
+    weights.map((_, at) => ({ itemId: `${at}`, title: "", content })),
+    attempts,
+  );
+}
+
+const rounded = (values: readonly (number | null)[]) => values.map((value) => value?.toFixed(6)).join(" ");
+
+test("the measures agree with an independent calculation", () => {
+  const { mean, median, deviation, reliability, items } = analyze(sheets);
+  assert.equal(rounded([mean, median, deviation, reliability]), "4.250000 4.500000 2.378884 0.301205");
+  assert.equal(
+    rounded(items.map(({ facility }) => facility)),
+    "0.666667 0.583333 0.500000 0.500000 0.416667",
+  );
+  assert.equal(
+    rounded(items.map(({ discrimination }) => discrimination)),
+    "0.371884 0.450758 0.279553 0.535303 -0.778847",
+  );
+  assert.equal(rounded([analyze(sheets, { 4: "dropped" }).reliability]), "0.626826");
+});
+
+test("only the question with the wrong key is named, with the option that is probably correct", () => {
+  assert.deepEqual(
+    analyze(sheets).items.map(({ findings }) => findings),
+    [[], [], [], [], [{ kind: "other_key", choice: "b", isSuspicious: true }]],
+  );
+});
+
+test("nothing is claimed about too few students, or about students who all did the same", () => {
+  for (const chosen of [[], sheets.slice(0, 9), sheets.map(() => "aaaaa")]) {
+    const { reliability, items } = analyze(chosen);
+    assert.equal(reliability, null);
+    assert(items.every(({ discrimination, findings }) => discrimination === null && findings.length === 0));
+  }
+});

@@ -1,0 +1,20 @@
+/** The pages of the demo school's quiz. */
+import type { Demo } from "./demo.ts";
+
+export async function quizPagesOf(demo: Demo, courseId: string) {
+  const first = async (operation: string, input: object) =>
+    (await demo.call<{ items: Record<string, string>[] }>("ines", operation, input)).items[0] ?? {};
+  const { quizId } = await first("quizzes.listQuizzes", { courseId });
+  const { itemId } = await first("quizzes.listAskedItems", { quizId });
+  const list = `/courses/${courseId}/quizzes`;
+  const path = `${list}/${quizId}`;
+  return [
+    { name: "quiz-list", who: "ines", path: list },
+    { name: "quiz-student", who: "mira", path },
+    { name: "quiz-builder", who: "ines", path },
+    ...["settings", "accommodations", "results", "grading", "statistics"].map(
+      (tab) => ({ name: `quiz-${tab}`, who: "ines", path: `${path}/${tab}` }) as const,
+    ),
+    { name: "quiz-grader", who: "ines", path: `${path}/grade/${itemId}` },
+  ] as const;
+}
