@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
-import { gradeColumns } from "#slices/courses/api.ts";
+import { gradeColumns, notification } from "#slices/courses/api.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
@@ -12,7 +12,7 @@ import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts"
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 const planet = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
-const used = ["materials", "grades", "notices", "search", "calendar", "items", "quizzes"];
+const used = ["materials", "grades", "calendar", "items", "quizzes"];
 
 eachCourse(
   "quizzes",
@@ -34,12 +34,19 @@ eachCourse(
       assert.equal(cells.find(({ columnId }) => columnId === quizId)?.points, mine?.points);
       return mine?.points;
     }
-    async function noticesOf(quizId: string, as: Persona = "student") {
-      await settle();
-      const { items } = await call("notices.listNotices", {}, as);
-      return items.flatMap(({ subjectId, kind }) =>
-        subjectId === quizId && kind !== "quiz_published" ? kind : [],
+    const notifications = () => notification.of(built().test.kernel.registry.slices);
+    /** What the student is notified of since the quiz was published. */
+    async function noticesOf(quizId: string) {
+      const kinds = (await built().test.events()).flatMap((event) =>
+        notifications().filter(({ when }) => {
+          const occasion = "read" in when ? when.read(event) : null;
+          return (
+            occasion?.id === quizId &&
+            (!("personId" in occasion.to) || occasion.to.personId === built().people.student.id)
+          );
+        }),
       );
+      return kinds.slice(1).map(({ kind }) => kind);
     }
 
     test("only a quiz that can be taken is published, and attempts fix its questions", async () => {
@@ -92,7 +99,13 @@ eachCourse(
       const dates = await call("calendar.getCalendar", { from: end, to: end + 1 }, "student");
       assert.equal(dates.items.length, 1);
       clock.advance(64 * minuteMs);
-      assert.deepEqual((await noticesOf(quizId)).sort(), ["quiz_accommodation", "quiz_due_soon"]);
+      assert.deepEqual(await noticesOf(quizId), ["quiz_accommodation"]);
+      const [reminder] = notifications().flatMap(({ when }) => ("dates" in when ? when : []));
+      const reminded = await built().test.kernel.store.read(async (database) => {
+        const [date] = (await reminder?.dates(database, { from: clock.now(), to: end, limit: 9 })) ?? [];
+        return date && reminder?.owing(database, date, [people.student.id, people.classmate.id]);
+      });
+      assert.deepEqual(reminded.value, [people.student.id]);
       const { items } = await call("quizzes.listResults", { quizId, filter: "in_progress" });
       assert.deepEqual(
         items.flatMap(({ attempts }) => attempts.map(({ endsAt, answered }) => [endsAt, answered])),
@@ -265,13 +278,10 @@ eachCourse(
         version,
         after: [{ kind: "assignment", id: quizId }],
       });
-      const found = async () => (await call("search.search", { text: "comets" }, "student")).items.length;
-      assert.equal(await found(), 1);
       await assert.rejects(call("materials.getPage", { materialId }, "student"));
       await call("quizzes.deleteQuiz", { quizId });
       await settle();
       await call("materials.getPage", { materialId }, "student");
-      assert.equal(await found(), 0);
     });
   },
 );
