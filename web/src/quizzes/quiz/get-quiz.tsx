@@ -99,7 +99,7 @@ function ForStudent({ quiz }: { readonly quiz: Quiz }) {
     <>
       {settings.instructions.trim() !== "" && <Markdown source={settings.instructions} />}
       <div className="card stack-tight">
-        <dl className="facts">
+        <dl className="facts quiz-rules">
           {facts.map(
             ([name, value]) =>
               value !== false && (

@@ -6,17 +6,17 @@ import { text, useText } from "../../ui/text.ts";
 import type { QuizSummary } from "./quiz-context.ts";
 import "./messages.ts";
 
-/** Its next date, its size and its time limit in one line. */
+/** Its size, time limit and dates in one line. */
 export function factsText({ rules, itemCount, pointsMax }: QuizSummary, timeZone: string): string {
   const { opensAt, closesAt, timeLimitMinutes } = rules;
   const now = Date.now();
   return [
-    opensAt !== null && opensAt > now && text("quiz.opensOn", { when: dateTimeIn(opensAt, timeZone) }),
-    closesAt !== null &&
-      text(closesAt > now ? "quiz.closesOn" : "quiz.closedOn", { when: dateTimeIn(closesAt, timeZone) }),
     text("quiz.questions", { count: itemCount }),
     text("quiz.points", { count: pointsMax }),
     timeLimitMinutes !== null && text("quiz.minutes", { count: timeLimitMinutes }),
+    opensAt !== null && opensAt > now && text("quiz.opensOn", { when: dateTimeIn(opensAt, timeZone) }),
+    closesAt !== null &&
+      text(closesAt > now ? "quiz.closesOn" : "quiz.closedOn", { when: dateTimeIn(closesAt, timeZone) }),
   ]
     .filter(Boolean)
     .join(" · ");

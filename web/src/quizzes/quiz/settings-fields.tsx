@@ -83,7 +83,7 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
           <CourseDateField {...named("opensAt")} at={settings.opensAt} timeZone={timeZone} />
           <CourseDateField
             {...named("closesAt")}
-            hint={text("quiz.hint.closesAt")}
+            hint={text("quiz.hint.closesAt", { zone: timeZone })}
             at={settings.closesAt}
             timeZone={timeZone}
           />
