@@ -11,7 +11,7 @@ import { refresh } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
-import { Draft, hasDraft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
+import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
@@ -85,7 +85,10 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
           ),
         }
       : { points: points.trim() === "" ? null : numberIn(points) };
-    const isUnchanged = !hasDraft(draft) && comment === (latest?.comment ?? "");
+    const isUnchanged =
+      points === String((usesRubric ? null : latest?.points) ?? "") &&
+      JSON.stringify(levels) === JSON.stringify(latest?.levels ?? []) &&
+      comment === (latest?.comment ?? "");
     try {
       if (!isUnchanged) await command("quizzes.gradeAnswer", { answerId, version, comment, ...given }, key);
     } catch (error) {

@@ -82,7 +82,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
       </p>
       <Paged of={preview}>
         {(changes) => (
-          <>
+          <div className="stack quiz-changes">
             <Notice
               tone={lowered + unfit > 0 ? "warm" : "accent"}
               title={
@@ -118,7 +118,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
                 ]}
               />
             )}
-          </>
+          </div>
         )}
       </Paged>
       <ErrorNotice error={regrade.error} />
