@@ -95,6 +95,8 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
     ];
   }
 
+  // A single gap needs no number.
+  const onlyGap = content.gaps.length === 1 ? content.gaps[0] : undefined;
   const lines = answerLines();
   const variables = content.parameters.map(
     ({ name, kind, min, max, values, formula }) =>
@@ -112,14 +114,16 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
   ].filter(({ source }) => source !== "");
   return (
     <div className="stack-tight bank-summary">
-      <div dir="auto">{markdown(content.text)}</div>
+      <div dir="auto">
+        {markdown(onlyGap ? content.text.replace(`[[${onlyGap.id}]]`, "\\_".repeat(8)) : content.text)}
+      </div>
       {type === "hotspot" && (
         <RegionPicture image={content.image} images={images} regions={content.regions} />
       )}
       {lines.length > 0 && <ul className="list">{lines}</ul>}
       {content.gaps.map((gap) => (
         <div key={gap.id}>
-          <p className="faint">{text("bank.gap", { id: gap.id })}</p>
+          {!onlyGap && <p className="faint">{text("bank.gap", { id: gap.id })}</p>}
           <ul className="list">{keyLines(gap)}</ul>
         </div>
       ))}

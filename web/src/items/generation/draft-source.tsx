@@ -19,7 +19,7 @@ export function DraftSource({
   const where = new Set([title, heading.split(" › ").at(-1), placeLabel(place)]);
   return (
     <div className="card stack-tight generation-source">
-      <div className="row-apart">
+      <div className="row row-apart">
         <h2>{text("generation.source")}</h2>
         <a href={path} target="_blank" rel="noreferrer">
           {text("generation.openSource")}

@@ -71,7 +71,7 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
   }
 
   const title = (
-    <div className="row-apart">
+    <div className="row row-apart">
       <h2 ref={heading} tabIndex={-1}>
         {text("generation.position", { number: at + 1, total: drafts.length })}
       </h2>
@@ -144,9 +144,7 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
         {itemId !== null && (
           <PlaceLink href={`/courses/${courseId}/items/${itemId}`}>{text("generation.inBank")}</PlaceLink>
         )}
-        <span className="faint generation-arrows">
-          <kbd>←</kbd> <kbd>→</kbd> {text("generation.arrows")}
-        </span>
+        <span className="faint generation-arrows">{text("generation.arrows")}</span>
       </div>
     </section>
   );

@@ -68,7 +68,7 @@ export function MaterialPicker({ courseId, value, onChange }: Props) {
           const action = text(hasAll ? "materials.picker.clear" : "materials.picker.all");
           return (
             <div key={module}>
-              <div className="row-apart">
+              <div className="row row-apart">
                 <strong className="soft">{module}</strong>
                 {those.length > 1 && (
                   <Button

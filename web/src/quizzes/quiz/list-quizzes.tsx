@@ -31,6 +31,11 @@ export function QuizzesPage() {
         <h2 id="quizzes">{text("quiz.all")}</h2>
         {mayTeach && (
           <div className="row">
+            {create && (
+              <PlaceLink look="plain" href={`/courses/${courseId}/items/generate`}>
+                {text("quiz.generate")}
+              </PlaceLink>
+            )}
             <PlaceLink look="plain" href={`/courses/${courseId}/items`}>
               {text("quiz.bank")}
             </PlaceLink>

@@ -46,7 +46,7 @@ const verb =
 const subject = new RegExp(
   `^(?:(?:The|An?) |(?!The |An? ))(\\S+(?: \\S+){0,2}?) ${verb}s? (?!${verb}s? |of )`,
 );
-/** A text with fewer marked terms is plain prose, where any subject will do. */
+/** A text with fewer marked terms is plain prose, where other subjects will do. */
 const markedMin = 8;
 
 /** The facts of some passages, in reading order. */
@@ -77,9 +77,12 @@ export async function factsOf(
     ...[...headings].map((heading) => heading.replace(/^the /, "")).filter(isTerm),
   ]);
   const isPlain =
-    vocabulary.isShort && facts.filter(({ worth }) => worth >= worths.marked).length < markedMin;
+    facts.filter(({ worth, statement }) => worth >= worths.marked && statement.standsAlone).length <
+    markedMin;
   const isKnown = (phrase: string) =>
-    (isPlain && isTerm(phrase)) ||
+    (isPlain &&
+      isTerm(phrase) &&
+      (vocabulary.isShort || (phrase.includes(" ") && vocabulary.count(phrase) >= 3))) ||
     [phrase, `${phrase}s`, phrase.replace(/s$/, "")].some((form) => terms.has(form));
   for (const sentence of sentences) {
     await setImmediate();
@@ -164,7 +167,7 @@ function numbersIn({ markdown, text }: Statement, { isShort }: Vocabulary): Foun
   // In a long text, several numbers in one sentence are statistics that no one has to remember.
   if (/[`$]/.test(markdown) || (!isShort && text.split(/ \d/).length > 2)) return [];
   // Without a name or a general rule, the number probably belongs to a made-up example.
-  const worth = /(?<=\S )\p{Lu}\p{Ll}|^(?:An?|One) [a-z ]+ (?:is|has) \d/u.test(text) ? worths.number : 0;
+  const worth = /(?<=\S )\p{Lu}\p{Ll}|^(?:An?|One|The) [a-z ]+ (?:is|has) \d/u.test(text) ? worths.number : 0;
   const years = [...text.matchAll(year)].map(([answer]) => ({ answer, kind: "year" }));
   const amounts = [...text.matchAll(amount)].map(([, answer = ""]) => ({ answer, kind: "amount" }));
   return [...years, ...(isShort ? amounts : [])].map((each) => ({ ...each, meaning: null, worth }));
