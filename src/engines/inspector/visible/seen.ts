@@ -14,8 +14,8 @@ export const fontSizeMin = 3.25;
 export const white = "ffffff";
 export const lettersMax = 200_000;
 const hiddenLettersMax = 2_000;
-/** Templates have stray white letters and page numbers. They are left out, but not worth a person's time. */
-const hiddenLettersMin = 4;
+/** Honest files have stray white letters and clipped cells. They are left out, but not worth a person's time. */
+const hiddenLettersMin = 8;
 const unreadableMax = 20;
 
 /** Whether ink can't be told from its background. Colors have six hexadecimal digits. */

@@ -88,6 +88,8 @@ export function similarity(one: Point, other: Point): number {
 interface Read {
   meaning: Float32Array | null;
   readonly words: Float32Array;
+  /** Where `words` isn't 0. A short answer has few such places. */
+  readonly filled: Uint16Array;
   readonly decisive: string;
   /** The hashes of its terms that aren't in the question. */
   readonly ownTerms: Uint16Array;
@@ -104,9 +106,11 @@ function readerFor(task: GradingTask, embedder: Embedder): (text: string) => Pro
   };
   return async (text) => {
     const wording = wordingOf(text);
+    const words = hashedVector(wording);
     return {
       meaning: await meaningOf(embedder, text),
-      words: hashedVector(wording),
+      words,
+      filled: Uint16Array.from(words.keys().filter((at) => words[at] !== 0)),
       decisive: wording.decisive,
       ownTerms: Uint16Array.from(wording.terms.difference(question.terms), (term) => crc32(term)),
       coverage: (coverageOf(wording, "terms") + coverageOf(wording, "grams")) / 2,
@@ -116,7 +120,11 @@ function readerFor(task: GradingTask, embedder: Embedder): (text: string) => Pro
 
 /** A valid kernel: linear in the words, and radial in the meaning. */
 function similarityOf(one: Read, other: Read): number {
-  const words = cosine(one.words, other.words);
+  let words = 0;
+  for (let index = 0; index < one.filled.length; index++) {
+    const at = one.filled[index] ?? 0;
+    words += (one.words[at] ?? 0) * (other.words[at] ?? 0);
+  }
   if (one.meaning === null || other.meaning === null) return words;
   return 0.65 * words + 0.35 * Math.exp(3 * (cosine(one.meaning, other.meaning) - 1));
 }

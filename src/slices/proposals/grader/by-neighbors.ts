@@ -82,29 +82,27 @@ export async function estimateGrades(space: AnswerSpace, grades: Grades): Promis
   const proposals = new Map([...space.setAside].map(([id, screened]) => [id, withheld(screened)]));
   for (const point of space.points) {
     const neighbors = nearest(point, [...graded.keys()], neighborsShown);
-    const twins = neighbors.filter(({ text }) => text === point.text);
     const shareIn = (shares: ReadonlyMap<Point, number>) =>
-      twins.length > 0
-        ? twins.reduce((sum, twin) => sum + (shares.get(twin) ?? 0), 0) / twins.length
-        : stretched(regression.estimate(point, shares), shares, point);
+      stretched(regression.estimate(point, shares), shares, point);
     const [closest] = neighbors;
+    // The same text gets the same grade, unless people have given it different ones.
+    const twins = neighbors.flatMap((each) => (each.text === point.text && graded.get(each)) || []);
+    const settled = new Set(twins.map(({ points }) => points)).size === 1 ? twins[0] : undefined;
     const isSure =
       closest !== undefined &&
       similarity(point, closest) >= similarityMin &&
-      !isNearMiss(point, closest) &&
+      ![closest, space.reference].some((each) => isNearMiss(point, each)) &&
       Math.abs(shareIn(totals) - (totals.get(closest) ?? 0)) <= errorMax &&
       Math.sqrt(misses * regression.variance(point)) <= errorMax;
+    const levels = scales.map(({ criterionId, levelAt, shares }) => ({
+      criterionId,
+      level: levelAt(shareIn(shares)),
+    }));
+    const estimated =
+      levels.length > 0 ? gradeOf(levels) : { points: pointsFor(shareIn(totals), pointsMax), levels: [] };
     proposals.set(point.id, {
-      ...(isSure ? withheld(point) : withheld(point, "low_confidence")),
-      grade:
-        criteria.length === 0
-          ? { points: pointsFor(shareIn(totals), pointsMax), levels: [] }
-          : gradeOf(
-              scales.map(({ criterionId, levelAt, shares }) => ({
-                criterionId,
-                level: levelAt(shareIn(shares)),
-              })),
-            ),
+      ...(settled || isSure ? withheld(point) : withheld(point, "low_confidence")),
+      grade: settled ?? estimated,
       neighbors: neighbors.map((each) => ({
         id: each.id,
         similarity: Math.max(0, Math.round(100 * similarity(point, each)) / 100),

@@ -4,8 +4,8 @@ import type { ChatModel } from "#engines/chat/port.ts";
 import { isOrder, tagged } from "#engines/chat/untrusted.ts";
 import { sentenceGap } from "#engines/prose/wording.ts";
 import { type AnswerSpace, answerSpace, type OnProgress, type Point, similarity } from "./answer-space.ts";
-import { isNearMiss, nearest, saysTheSame } from "./groups.ts";
-import { pacer } from "./pace.ts";
+import { nearest } from "./groups.ts";
+import { type Pause, pacer } from "./pace.ts";
 import { quoteFinder, quoteOf, tokensIn, wordsIn } from "./quotes.ts";
 import { concernOf, plainLine, requestFor } from "./request.ts";
 import type { Grades } from "./task.ts";
@@ -108,8 +108,10 @@ async function byModel(
 const weakBelow = 0.7;
 const sentencesMax = { weak: 1_500, strong: 500 };
 const similarityMin = 0.42;
+/** A sentence of a strong answer outweighs this many of weak ones. */
+const strongWeight = 3;
 
-/** What several weak answers say and no strong one does. It can't tell what they leave out. */
+/** What several weak answers say and strong ones hardly do. It can't tell what they leave out. */
 async function bySentences(space: AnswerSpace, grades: Grades, onProgress?: OnProgress): Promise<Issues> {
   const { task, embedder, signal } = space;
   const pause = pacer(signal);
@@ -140,32 +142,35 @@ async function bySentences(space: AnswerSpace, grades: Grades, onProgress?: OnPr
     signal,
     onProgress: (done) => onProgress?.(Math.floor((done / texts.length) * space.points.length)),
   });
-  const right = points.filter(({ id }) => id === "");
-  /** A sentence joins others only if it's closer to them than to anything right. */
-  const bars = new Map<Point, number>();
-  for (const point of points.filter(({ id }) => id !== "")) {
-    const closest = nearest(point, right, 5).find((each) => !isNearMiss(each, point));
-    if (closest === undefined) bars.set(point, similarityMin);
-    else if (!saysTheSame(closest, point))
-      bars.set(point, Math.max(similarityMin, similarity(closest, point)));
-    await pause();
-  }
-  const isNegated = ({ decisive }: Point) => decisive.includes("not");
-  const around = (center: Point) =>
-    [...bars].flatMap(([point, bar]) =>
-      similarity(center, point) >= bar && isNegated(point) === isNegated(center) ? [point] : [],
+  return { issues: await clustersOf(points, pause), unread };
+}
+
+/** Sentences of strong answers have no id. A cluster reaches as far from its center as they stay rare. */
+async function clustersOf(sentences: readonly Point[], pause: Pause): Promise<Issue[]> {
+  const left = new Set(sentences);
+  function around(center: Point) {
+    const close = [...left].filter(
+      (each) => similarity(center, each) >= similarityMin && each.decisive === center.decisive,
     );
-  const centers: { center: Point; weight: number }[] = [];
-  for (const center of bars.keys()) {
-    centers.push({ center, weight: around(center).reduce((sum, each) => sum + similarity(center, each), 0) });
+    const near = nearest(center, close, close.length);
+    let [worth, best, size] = [0, 0, 0];
+    for (const [at, each] of near.entries()) {
+      worth += similarity(center, each) * (each.id === "" ? -strongWeight : 1);
+      if (worth > best) [best, size] = [worth, at + 1];
+    }
+    return { worth: best, members: [center, ...near.slice(0, size).filter(({ id }) => id !== "")] };
+  }
+  const centers: { center: Point; worth: number }[] = [];
+  for (const center of sentences.filter(({ id }) => id !== "")) {
+    centers.push({ center, worth: around(center).worth });
     await pause();
   }
   const issues: Issue[] = [];
-  for (const { center } of centers.sort((a, b) => b.weight - a.weight)) {
-    if (!bars.has(center)) continue;
+  for (const { center } of centers.sort((a, b) => b.worth - a.worth)) {
+    if (!left.has(center)) continue;
     const quotes = new Map<string, string>();
-    for (const member of around(center).sort((a, b) => similarity(center, b) - similarity(center, a))) {
-      bars.delete(member);
+    for (const member of around(center).members) {
+      left.delete(member);
       if (!quotes.has(member.id)) quotes.set(member.id, quoteOf(member.text, tokensIn(member.text)));
       await pause();
     }
@@ -175,5 +180,5 @@ async function bySentences(space: AnswerSpace, grades: Grades, onProgress?: OnPr
       examples: [...quotes].map(([id, quote]) => ({ id, quote })),
     });
   }
-  return { issues, unread };
+  return issues;
 }

@@ -21,7 +21,9 @@ const quoteLettersMax = 600;
 export function tokensIn(text: string): Token[] {
   return Array.from(text.matchAll(token), ({ 0: word, index }) => ({
     // Folding is slow, and it would turn ≠ into =.
-    word: /^\w+$|^\p{Sm}$/u.test(word) ? word.toLowerCase() : foldText(word).replaceAll("'", ""),
+    word: /^\w+$|^[\p{Sm}\p{Script=Han}]$/u.test(word)
+      ? word.toLowerCase()
+      : foldText(word).replaceAll("'", ""),
     start: index,
     end: index + word.length,
   }));

@@ -1,5 +1,5 @@
 /** Decides, without any model, what of an answer is graded and whether a person has to read it. */
-import { withoutHidden } from "#base/folding.ts";
+import { tameText, withoutHidden } from "#base/folding.ts";
 import { isOrder } from "#engines/chat/untrusted.ts";
 import { sentenceGap } from "#engines/prose/wording.ts";
 import { wordsIn } from "./quotes.ts";
@@ -20,6 +20,8 @@ export function screen(task: GradingTask, answer: Answer): Screened {
   if (answer.text.length > answerLettersMax) return { text: "", concerns: ["too_long"], suspected: [] };
   const { visible, hidden } = splitHidden(answer.text);
   if (answer.hiddenText?.trim()) hidden.unshift(answer.hiddenText);
+  // Piles of accents and ligatures would take seconds to compare.
+  if (tameText(visible) !== visible) return { text: "", concerns: ["unreadable"], suspected: [] };
   const orders = ordersIn(visible, task);
   const concerns: Concern[] = [];
   if (answer.unreadable?.length) concerns.push("unreadable");

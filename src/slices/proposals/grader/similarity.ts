@@ -3,7 +3,7 @@
  * which are then compared in full. It shows the passages and accuses no one: two students can quote the same book.
  */
 import { crc32 } from "node:zlib";
-import { withoutHidden } from "#base/folding.ts";
+import { tameText, withoutHidden } from "#base/folding.ts";
 import { type Pause, pacer } from "./pace.ts";
 import { quoteOf, tokensIn } from "./quotes.ts";
 import type { Answer, GradingTask } from "./task.ts";
@@ -26,6 +26,8 @@ const shareMin = 0.25;
 const manyWords = 150;
 const pairsMax = 200;
 const passagesMax = 5;
+/** About 40 pages. The rest of a longer text isn't compared. */
+const lettersMax = 100_000;
 
 interface Text {
   readonly id: string;
@@ -77,7 +79,7 @@ async function ownTexts(task: GradingTask, answers: readonly Answer[], pause: Pa
   const usesOf = (run: number) => uses[run % uses.length] ?? 0;
   const texts: Text[] = [];
   for (const answer of answers) {
-    const text = withoutHidden(answer.text);
+    const text = tameText(withoutHidden(answer.text.slice(0, lettersMax)));
     const runs = await runsOf(text, pause);
     for (const run of new Set(runs)) uses[run % uses.length] = usesOf(run) + 1;
     texts.push({ id: answer.id, text, runs });
