@@ -54,6 +54,10 @@ test("a GGUF file streams and follows a schema, and its failures stay in its pro
   ]);
   assert.partialDeepStrictEqual(pieces.at(-1), { type: "end", isTruncated: true });
   assert.deepEqual(Object.keys(object), ["color"]);
+  await assert.rejects(model.object({ ...request, system: "long ".repeat(2_100), schema }), {
+    kind: "rejected",
+    detail: /too long/,
+  });
 
   const unfinished = host.complete(
     null,

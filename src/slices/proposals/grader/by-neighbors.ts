@@ -20,6 +20,8 @@ const observedMax = 200;
 const neighborsShown = 3;
 /** Below this, no graded answer can serve as a reason. */
 const similarityMin = 0.3;
+/** From here, one graded answer is reason enough, however hard the others are to predict. */
+const paraphraseMin = 0.55;
 /** The expected error, as a share of full points, above which a person should look. */
 const errorMax = 0.25;
 /** Regression pulls toward the middle, but people like to give all or nothing. */
@@ -91,9 +93,11 @@ export async function estimateGrades(space: AnswerSpace, grades: Grades): Promis
     const isSure =
       closest !== undefined &&
       similarity(point, closest) >= similarityMin &&
-      ![closest, space.reference].some((each) => isNearMiss(point, each)) &&
+      !isNearMiss(point, closest) &&
+      !(point.decisive !== space.reference.decisive && isNearMiss(point, space.reference)) &&
       Math.abs(shareIn(totals) - (totals.get(closest) ?? 0)) <= errorMax &&
-      Math.sqrt(misses * regression.variance(point)) <= errorMax;
+      (similarity(point, closest) >= paraphraseMin ||
+        Math.sqrt(misses * regression.variance(point)) <= errorMax);
     const levels = scales.map(({ criterionId, levelAt, shares }) => ({
       criterionId,
       level: levelAt(shareIn(shares)),

@@ -105,7 +105,7 @@ async function byModel(
 }
 
 /** Answers below this share of full points have a mistake worth finding. */
-const weakBelow = 0.7;
+const weakBelow = 0.65;
 const sentencesMax = { weak: 1_500, strong: 500 };
 const similarityMin = 0.42;
 /** A sentence of a strong answer outweighs this many of weak ones. */
