@@ -1,5 +1,5 @@
 /**
- * Finds submissions that share passages, by runs of words (Broder, 1997). A sample of each one's runs finds candidates,
+ * Finds submissions that share passages, by runs of words (Broder, 1997). A sample of their runs finds candidates,
  * which are then compared in full. It shows the passages and accuses no one: two students can quote the same book.
  */
 import { crc32 } from "node:zlib";
@@ -10,7 +10,7 @@ import type { Answer, GradingTask } from "./task.ts";
 
 export interface SimilarPair {
   readonly ids: [string, string];
-  /** How much of the shorter one's own text is in the other, from 0 to 1. */
+  /** How much of the shorter answer's own text is in the other, from 0 to 1. */
   readonly share: number;
   /** The longest ones, as each of the two has them. */
   readonly passages: { readonly one: string; readonly other: string }[];
