@@ -17,7 +17,7 @@ export interface Wording {
 
 const anyOf = (words: string) => new RegExp(`^(?:${words.split(/\s+/).join("|")})$`, "u");
 const negation =
-  anyOf(`not? non none never neither nor nothing nobody nowhere without cannot unable hardly rarely lacks? fails?
+  anyOf(`not? non none never neither nor no(?:thing|body|where) without cannot unable hardly rarely lacks? fails?
   (?:is|are|was|were|do|does|did|ca|could|wo|would|should|must|has|have|had|ai)nt
   nicht kein\\w* nie ohne pas jamais sans nunca nao niet geen inte ikke degil не нет لا ليس לא 不 没 沒 无 無 非 な 안 않\\S+`);
 const decisiveWord =
