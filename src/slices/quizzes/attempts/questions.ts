@@ -12,7 +12,7 @@ import {
   variantOf,
 } from "#slices/items/api.ts";
 import { sectionsOf } from "../quiz/quizzes.ts";
-import { gradeOfAttempt } from "../results/grade.ts";
+import { gradeOfAttempt, pointsOf } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
 import { answersOf, contentsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
@@ -112,11 +112,6 @@ export function summaryOf(
     points: showsGrade ? pointsOf(gradeOfAttempt(quiz, attempt)) : null,
     pointsMax: quiz.points_max_hundredths / 100,
   };
-}
-
-/** Stored hundredths as points. */
-export function pointsOf(hundredths: number | null): number | null {
-  return hundredths === null ? null : hundredths / 100;
 }
 
 /** The images in questions and their feedback. Students' own words are left out, because they could name any image. */

@@ -13,11 +13,12 @@ import {
 } from "#slices/items/api.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";
+import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { markingOf, responseOf, triesOf } from "./attempts.ts";
 import { type FoundAttempt, seesAttempt } from "./policy.ts";
-import { answeredQuestions, imagesOf, pointsOf, summaryOf } from "./questions.ts";
+import { answeredQuestions, imagesOf, summaryOf } from "./questions.ts";
 import { AnsweredQuestion, type AnswerResult, AttemptSummary, attemptIdField, Marking } from "./schema.ts";
 
 const ReviewedQuestion = AnsweredQuestion.extend({

@@ -20,7 +20,7 @@ export interface ItemInputProps {
   /** Gets null for an empty answer. Without it, the answer can't be changed. */
   readonly onChange?: ((response: ItemResponse | null) => void) | undefined;
   /** Shows a verdict and feedback at each option, prompt or gap. */
-  readonly score?: Pick<ItemScore, "parts"> | null | undefined;
+  readonly score?: Pick<ItemScore, "fraction" | "parts"> | null | undefined;
   /** Outlines these on a hotspot's image. */
   readonly regions?: ItemSolution["regions"];
   /** For a second answer to the same question, such as the solution. */
@@ -53,6 +53,8 @@ export function ItemInput({
   const questionId = useId();
   const imageUrl = imageUrlOf(images);
   const Control = controls[item.type];
+  // If everything is correct, saying so once is enough.
+  const scores = score?.parts.filter(({ feedback }) => score.fraction !== 1 || feedback !== "") ?? [];
   function answer(fields: Partial<ItemResponse>) {
     const next = { ...blankResponse, ...fields };
     onChange?.(JSON.stringify(next) === JSON.stringify(blankResponse) ? null : next);
@@ -68,7 +70,7 @@ export function ItemInput({
         item={item}
         response={response ?? blankResponse}
         answer={onChange === undefined ? null : answer}
-        scores={score?.parts ?? []}
+        scores={scores}
         regions={regions}
         imageUrl={imageUrl}
         questionId={questionId}

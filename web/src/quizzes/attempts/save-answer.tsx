@@ -97,7 +97,7 @@ function Certainty({
     <fieldset className="bare take-certainty" disabled={question.result !== null}>
       <legend className="field-label">{text("take.certainty")}</legend>
       {([1, 2, 3] as const).map((level) => (
-        <label key={level} className="answer-box answer-choice">
+        <label key={level} className="answer-choice">
           <input
             type="radio"
             name={name}
@@ -105,8 +105,7 @@ function Certainty({
             onChange={() => onChange(level)}
           />
           <span>
-            {text(`take.certainty.${level}`)}
-            <br />
+            {text(`take.certainty.${level}`)}{" "}
             <span className="faint">
               {text("take.stake", {
                 correct: points(stakes[level].correct),
