@@ -100,6 +100,30 @@ before(async () => {
     },
   ];
 
+  const [workId = ""] = idsIn(await rowsOf(kernel.kernel.store, ["submissions"])).get("assignment") ?? [];
+  const task = await kernel.must<{ taskId: string }>(people.teacher.token, "proposals.openTask", {
+    courseId,
+    workId,
+  });
+  const notes = "zqgradingnotesx";
+  await kernel.must(people.teacher.token, "proposals.updateNotes", {
+    ...task,
+    version: 1,
+    notes,
+    reference: "",
+  });
+  await kernel.must(people.teacher.token, "proposals.startStep", { ...task, step: "similarity" });
+  markers = [
+    ...markers,
+    {
+      noun: "AI grading",
+      state: "started",
+      field: "notes",
+      word: notes,
+      readers: ["admin", "teacher", "assistant"],
+    },
+  ];
+
   const students = [people.student.id, people.classmate.id];
   const now = kernel.clock.now();
   const sources = idsIn(await rowsOf(kernel.kernel.store, ["materials", "assignments", "course_answers"]));
