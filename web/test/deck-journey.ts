@@ -67,9 +67,14 @@ async function edit(page: Page): Promise<void> {
   await press(page, "Actions for Slide 3");
   await page.getByRole("menuitem", { name: "Undo last change" }).click();
   await drawn(page, "地球");
-  await page
-    .getByRole("option", { name: /Moons/ })
-    .dragTo(page.getByRole("option", { name: /What is up/ }), { targetPosition: { x: 40, y: 8 }, steps: 5 });
+  const above = page.locator(".filmstrip-slide").nth(1);
+  // A press in the exact center would count as a screen reader's.
+  await page.getByRole("option", { name: /Moons/ }).hover({ position: { x: 40, y: 30 } });
+  await page.mouse.down();
+  await above.hover();
+  await page.locator("[data-dragging]").waitFor();
+  for (const y of [16, 12, 8]) await above.hover({ position: { x: 40, y } });
+  await page.mouse.up();
   await page.getByRole("option", { name: /^2.*Moons/ }).waitFor();
   await look(page, "6-chart");
 }
@@ -98,7 +103,7 @@ async function share(page: Page): Promise<void> {
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Download")]);
   assert.equal(download.suggestedFilename(), "The night sky.pptx");
   await press(page, "Close");
-  await press(page, "Share with students");
+  await press(page, "Share");
   await press(page, "Create file");
   await page.getByText(/is ready/).waitFor();
   await look(page, "8-share");

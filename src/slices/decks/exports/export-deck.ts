@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { imagesMax } from "../images/images.ts";
 import { deckIdField, exportsDeck } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { exportJob } from "./export-job.ts";
@@ -21,6 +22,9 @@ export const exportDeck = operation({
     const { slides, warnings } = await read((db) =>
       exportedSlides(db, found.row, { isForStudents: input.format === "handout", now }),
     );
+    // It has a copy of the image for each slide, and is made in memory.
+    if (input.format === "pptx" && slides.filter(({ figure }) => figure).length > imagesMax)
+      throw new Refusal("too_large", `A PowerPoint file can have up to ${imagesMax} slides with images.`);
     if (slides.length === 0)
       throw new Refusal("no_slides", ["There are no slides to export.", ...warnings].join(" "));
   },

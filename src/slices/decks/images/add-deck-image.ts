@@ -8,7 +8,7 @@ import { requireStorage } from "#slices/courses/api.ts";
 import { deckIdField, teachesDeck } from "../policy.ts";
 import { slideIn, slidesOf } from "../slides/slides.ts";
 import { type DecksTables, operation } from "../tables.ts";
-import { deckImages } from "./images.ts";
+import { deckImages, imagesMax } from "./images.ts";
 
 const rule = {
   kinds: ["png", "jpeg"],
@@ -17,9 +17,9 @@ const rule = {
 } as const;
 const limit = {
   per: ["deck_id"],
-  max: 100,
+  max: imagesMax,
   code: "too_many_images",
-  message: "A deck can have up to 100 images.",
+  message: `A deck can have up to ${imagesMax} images.`,
 } as const;
 const unusedMsMax = 24 * 3_600_000;
 

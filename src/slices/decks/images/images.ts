@@ -5,6 +5,8 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import type { Slide } from "../content/slide.ts";
 import type { DecksTables, ImageRow } from "../tables.ts";
 
+export const imagesMax = 100;
+
 export const deckImages = attachments<DecksTables, ImageRow>({
   table: "deck_images",
   key: ["id"],

@@ -26,6 +26,7 @@ export async function measureImage(bytes: Buffer): Promise<Size> {
 }
 
 async function read(bytes: Buffer) {
+  // This library also reads the orientation of a photo.
   const size = imageSize(bytes);
   if (size.type !== "png") return size;
   const pixels: Buffer[] = [];

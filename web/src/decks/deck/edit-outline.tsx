@@ -1,12 +1,14 @@
 /** The outline, which instructors edit before the slides are written. */
 import { useRef, useState } from "react";
+import { command } from "../../client.ts";
 import { isOpen, useCourse } from "../../courses/course-context.ts";
-import { useCommand } from "../../data.ts";
+import { refresh } from "../../data.ts";
+import { forgetDraft } from "../../drafts.ts";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { Form } from "../../ui/forms/form.tsx";
+import { Form, notSent } from "../../ui/forms/form.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { type Text, useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
@@ -25,8 +27,6 @@ function hintFor(kind: Entry["kind"], text: Text) {
 export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly view: DeckView }) {
   const text = useText();
   const isDisabled = !isOpen(useCourse());
-  const update = useCommand("decks.updateDeck");
-  const write = useCommand("decks.writeSlides");
   const { deckId, version } = deck;
   const draft = `deck-outline:${deckId}`;
   const [entries, setEntries] = useKeptState<readonly Entry[]>({
@@ -44,13 +44,23 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
   async function save() {
     const writesNow = goesOn.current;
     goesOn.current = false;
-    const saved = await update.run({
+    // The form only checks the entries that it shows.
+    const blank = entries.findIndex(({ title }) => title.trim() === "");
+    if (blank >= 0) {
+      show(blank);
+      toast(text("decks.needsTitle", { number: blank + 1 }));
+      return notSent;
+    }
+    const saved = await command("decks.updateDeck", {
       deckId,
       version,
       outline: entries.map(({ key: _, ...entry }) => entry),
     });
-    if (writesNow) await write.run({ deckId, version: saved.version });
+    // Before the editor starts again with the saved outline.
+    forgetDraft(draft);
+    if (writesNow) await command("decks.writeSlides", { deckId, version: saved.version });
     else toast(text("decks.outlineSaved"));
+    return refresh();
   }
 
   function insert(

@@ -30,7 +30,7 @@ export function DeckPage() {
           {view.deck.stage === "slides" ? (
             <SlideEditor view={view} position={Math.max(0, Math.min(slide, view.slides.length) - 1)} />
           ) : (
-            view.job === null && <OutlineEditor key={deckId} view={view} />
+            view.job === null && <OutlineEditor key={JSON.stringify([deckId, view.outline])} view={view} />
           )}
         </div>
       )}
@@ -61,7 +61,7 @@ function DeckHead({ view: { deck, slides }, slide }: { readonly view: DeckView; 
     await navigate({ to: "/courses/$courseId/slides", params: { courseId } });
   }
   return (
-    <div className="row row-apart">
+    <div className="row row-apart deck-tools">
       <h2 dir="auto">{title}</h2>
       <div className="row">
         {slides.some(({ isWritten }) => isWritten) && (
@@ -81,7 +81,7 @@ function DeckHead({ view: { deck, slides }, slide }: { readonly view: DeckView; 
             </Button>
             {mayChange && (
               <Button icon="people" onPress={() => setDialog("share")}>
-                {text("decks.share")}
+                {text("decks.shareButton")}
               </Button>
             )}
           </>

@@ -15,18 +15,26 @@ import type { Deck } from "../deck/decks.ts";
 interface AddProps {
   readonly deck: Deck;
   readonly fileName: string;
+  /** Then it's a draft, unless people decide otherwise. */
+  readonly hasWarnings: boolean;
   readonly getUrl: () => Promise<string>;
   /** The other buttons. */
   readonly children: ReactNode;
 }
 
-export function AddToMaterials({ deck: { courseId, title }, fileName, getUrl, children }: AddProps) {
+export function AddToMaterials({
+  deck: { courseId, title },
+  fileName,
+  hasWarnings,
+  getUrl,
+  children,
+}: AddProps) {
   const text = useText();
   const navigate = useNavigate();
   const outline = useRead("courses.getOutline", { courseId }).data;
   const upload = useCommand("materials.courseMaterialUpload");
   const [module, setModule] = useState("none");
-  const [published, setPublished] = useState(true);
+  const [published, setPublished] = useState(!hasWarnings);
   const modules = (outline ? [outline, ...outline.sections] : []).flatMap((part) => part.modules);
   const options = [
     { value: "none", label: text("decks.noModule") },

@@ -110,7 +110,12 @@ function Export({ deck, isForStudents, onClose, exportId }: ExportProps & { read
         </Notice>
       ))}
       {file && isForStudents ? (
-        <AddToMaterials deck={deck} fileName={file.fileName} getUrl={getUrl}>
+        <AddToMaterials
+          deck={deck}
+          fileName={file.fileName}
+          hasWarnings={data.warnings.length > 0}
+          getUrl={getUrl}
+        >
           {buttons}
         </AddToMaterials>
       ) : (

@@ -99,7 +99,7 @@ export function SlideEditor({ view, position }: { readonly view: DeckView; reado
       <Filmstrip view={view} position={position} onSelect={select} onMove={moveTo} />
       <section className="stack" aria-label={name}>
         {mayChange && (
-          <div className="row row-apart">
+          <div className="row row-apart deck-tools">
             <div className="row">
               <Button isDisabled={isLoading} onPress={() => setDialog("edit")}>
                 {text("edit")}

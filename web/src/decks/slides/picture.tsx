@@ -1,6 +1,8 @@
 /** Paints a page as the server has laid it out. */
+import { useEffect } from "react";
 import { useRead } from "../../data.ts";
 import { type DrawnSlide, numbered } from "../deck/decks.ts";
+import "./fonts.css";
 
 type Page = DrawnSlide["pages"][number];
 type Part = Page["parts"][number];
@@ -31,6 +33,10 @@ export function Picture({ page }: { readonly page: Page | undefined }) {
 }
 
 function Line({ text, x, y, size, face, color, align, isRtl }: Part["lines"][number]) {
+  useEffect(() => {
+    // Even its list of files is large. If it fails, the device's own font is used.
+    if (/\p{Script=Han}/u.test(text)) import("./chinese-font.ts").catch(() => {});
+  }, [text]);
   const anchor = align === "center" ? "middle" : (align === "right") === isRtl ? "start" : "end";
   return (
     <text
