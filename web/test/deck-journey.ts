@@ -24,6 +24,8 @@ async function look(page: Page, name: string): Promise<void> {
     await page.emulateMedia({ colorScheme });
     await page.screenshot({ path: join(pictures, `${name}-${colorScheme}.png`), animations: "disabled" });
   }
+  // For a few seconds, React Aria announces a busy button that may be gone already.
+  await page.locator("[data-live-announcer] [role=img]").first().waitFor({ state: "detached" });
   problems.push(...(await findings(page)).map((finding) => `${name}: ${finding}`));
 }
 

@@ -75,7 +75,7 @@ test("right-to-left lines keep their numbers, brackets and Latin words readable"
 });
 
 test("PowerPoint files have native parts, and a PDF says which characters it lacks", async () => {
-  const task = { title: "A & B", theme: "ocean", slides: hard, images, withAnswers: false } as const;
+  const task = { title: "A & B", theme: "ocean", slides: hard, images, now: 0, withAnswers: false } as const;
   const zip = await JSZip.loadAsync((await render({ ...task, format: "pptx" })).bytes);
   await assertSoundPackage(zip);
   const xml = (await Promise.all(zip.file(/\.xml$/).map((part) => part.async("string")))).join("");

@@ -39,7 +39,7 @@ export const exportJob = job({
       });
     const format = input.format === "pptx" ? "pptx" : "pdf";
     const rendered = await renderInThread(
-      { format, title: deck.title, theme: deck.theme, slides, images, withAnswers: input.withAnswers },
+      { format, title: deck.title, theme: deck.theme, slides, images, now, withAnswers: input.withAnswers },
       signal,
       (done) => progress((0.9 * done) / slides.length, `Slide ${done} of ${slides.length}`),
     );

@@ -15,13 +15,17 @@ type Pdf = PDFKit.PDFDocument & { font(font: Font): Pdf };
 
 const tags = { title: "H1", text: "P", figure: "Figure" };
 
-export function writePdf(slides: SlidePages, theme: Theme, { title, images }: RenderTask): Promise<Uint8Array> {
+export function writePdf(
+  slides: SlidePages,
+  theme: Theme,
+  { title, images, now }: RenderTask,
+): Promise<Uint8Array> {
   const pdf = new PDFDocument({
     autoFirstPage: false,
     pdfVersion: "1.7",
     tagged: true,
     displayTitle: true,
-    info: { Title: title, Creator: "Lyceum" },
+    info: { Title: title, Creator: "Lyceum", CreationDate: new Date(now) },
   }) as Pdf;
   let number = 0;
   for (const { slide, pages } of slides)
@@ -33,7 +37,10 @@ export function writePdf(slides: SlidePages, theme: Theme, { title, images }: Re
       for (const part of draw(page, theme).parts) {
         const content = () => paint(pdf, part, images);
         if (part.role === "decoration") unspoken(pdf, content);
-        else section.add(pdf.struct(tags[part.role], part.role === "figure" ? { alt: part.spoken } : {}, [content]));
+        else
+          section.add(
+            pdf.struct(tags[part.role], part.role === "figure" ? { alt: part.spoken } : {}, [content]),
+          );
       }
       section.end();
       number++;
@@ -51,7 +58,16 @@ function unspoken(pdf: Pdf, content: () => void): void {
 
 function pageNumber(number: number, theme: Theme): DrawnLine {
   const [x, y] = [numberBox.x + numberBox.width, numberBox.y + numberSize];
-  return { text: String(number), x, y, size: numberSize, face: "regular", color: theme.muted, align: "right", isRtl: false };
+  return {
+    text: String(number),
+    x,
+    y,
+    size: numberSize,
+    face: "regular",
+    color: theme.muted,
+    align: "right",
+    isRtl: false,
+  };
 }
 
 function paint(pdf: Pdf, { paths, lines, image }: DrawnPart, images: RenderTask["images"]): void {
@@ -68,7 +84,8 @@ function paint(pdf: Pdf, { paths, lines, image }: DrawnPart, images: RenderTask[
 function paintLine(pdf: Pdf, line: DrawnLine): void {
   pdf.fontSize(line.size).fillColor(line.color);
   const runs = visualRuns(line).map((run) => ({ ...run, width: pdf.font(run.font).widthOfString(run.text) }));
-  let x = line.x - runs.reduce((sum, run) => sum + run.width, 0) * { left: 0, center: 0.5, right: 1 }[line.align];
+  let x =
+    line.x - runs.reduce((sum, run) => sum + run.width, 0) * { left: 0, center: 0.5, right: 1 }[line.align];
   for (const { font, text, width } of runs) {
     pdf.font(font).text(text, x, line.y, { lineBreak: false, baseline: "alphabetic" });
     x += width;

@@ -10,6 +10,8 @@ export interface RenderTask {
   readonly theme: ThemeName;
   readonly slides: readonly Slide[];
   readonly images: ReadonlyMap<string, Size & { readonly path: string; readonly mediaType: string }>;
+  /** Milliseconds UTC. */
+  readonly now: number;
   readonly withAnswers: boolean;
 }
 
@@ -22,7 +24,10 @@ export interface Rendered {
 /** The slides with their pages, laid out as they're asked for. */
 export type SlidePages = Iterable<{ readonly slide: Slide; readonly pages: readonly Page[] }>;
 
-export async function render(task: RenderTask, onProgress: (slidesDone: number) => void = () => {}): Promise<Rendered> {
+export async function render(
+  task: RenderTask,
+  onProgress: (slidesDone: number) => void = () => {},
+): Promise<Rendered> {
   const missing = new Set<string>();
   function* slidePages(): SlidePages {
     for (const [at, slide] of task.slides.entries()) {
@@ -32,7 +37,8 @@ export async function render(task: RenderTask, onProgress: (slidesDone: number) 
       onProgress(at + 1);
     }
   }
-  const write = task.format === "pdf" ? (await import("./pdf.ts")).writePdf : (await import("./pptx.ts")).writePptx;
+  const write =
+    task.format === "pdf" ? (await import("./pdf.ts")).writePdf : (await import("./pptx.ts")).writePptx;
   const bytes = await write(slidePages(), themes[task.theme], task);
   // PowerPoint uses the fonts of the reader's computer.
   return { bytes, missing: task.format === "pdf" ? [...missing] : [] };
