@@ -2,28 +2,16 @@
  * Turns HTML into Markdown. Turndown only gets the elements that it converts faithfully. We convert images, formulas and
  * tables first, and report everything else.
  */
+
 import { DomUtils, parseDocument } from "htmlparser2";
-import { MathMLToLaTeX } from "mathml-to-latex";
-import Turndown from "turndown";
 import type { Xml as Element } from "#engines/inspector/documents/xml.ts";
 import { excerpt, Refused } from "../format.ts";
 import type { Reading } from "../reading.ts";
+import { mathmlToLatex, turndown } from "./libraries.ts";
 import { escapeMarkdown, texOf, texPattern } from "./markdown.ts";
 import { depthMax, escaped, tag } from "./tags.ts";
 
 type Node = Element["children"][number];
-
-const turndown = new Turndown({
-  headingStyle: "atx",
-  codeBlockStyle: "fenced",
-  bulletListMarker: "-",
-  emDelimiter: "*",
-});
-turndown.escape = escapeMarkdown;
-turndown.addRule("struck", {
-  filter: (node) => /^(DEL|S|STRIKE)$/.test(node.nodeName),
-  replacement: (text) => `~~${text}~~`,
-});
 
 const converted =
   /^(p|div|span|font|h[1-6]|b|strong|i|em|del|s|strike|ul|li|blockquote|center|section|article|header|footer|figure|figcaption|dl|dt|dd|address|label|small|big|bdi|nobr|wbr|html|body|o:p)$/;
@@ -70,9 +58,9 @@ function markdownOf(nodes: readonly Node[], reading: Reading): string {
   // Most options are only a few words, and Turndown builds a whole document each time.
   const words = /^(?:<p>)?([^<&]*)(?:<\/p>)?$/.exec(html)?.[1];
   if (words !== undefined) return escapeMarkdown(words.replaceAll(/[ \t\r\n]+/g, " ").trim());
-  return turndown
+  return turndown()
     .turndown(html)
-    .replaceAll(/\n\s*\n/g, "\n\n")
+    .replaceAll(/ {0,2}\n\s*\n/g, "\n\n")
     .trim();
 }
 
@@ -185,12 +173,15 @@ function texOfMath(math: Element, reading: Reading): string {
   const original = named(math.children, /^annotation$/).find(({ attribs }) =>
     /tex$/i.test(attribs.encoding ?? ""),
   );
-  if (original !== undefined) return textOf(original);
+  if (original !== undefined)
+    return textOf(original)
+      .trim()
+      .replace(/^\\[[(](.*)\\[\])]$/s, "$1");
   if (
     named(math.children, /^(?!(m(i|n|o|row|text|frac|sqrt|root|sub|sup|subsup|space)|semantics)$)/).length > 0
   )
     reading.note("A complex formula is converted from MathML. Check how it looks.");
-  return MathMLToLaTeX.convert(DomUtils.getOuterHTML(math, { encodeEntities: "utf8" }));
+  return mathmlToLatex().convert(DomUtils.getOuterHTML(math, { encodeEntities: "utf8" }));
 }
 
 function tableOf(table: Element, reading: Reading): string {

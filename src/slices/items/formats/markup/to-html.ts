@@ -1,5 +1,5 @@
 /** Turns Markdown into XHTML that every version of QTI allows. */
-import { Marked } from "marked";
+import { Marked, Renderer } from "marked";
 import { mathJaxOf, ownTexPattern, type Tex, texOf } from "./markdown.ts";
 import { escaped, tag } from "./tags.ts";
 
@@ -19,6 +19,11 @@ export function htmlWriter(
       hr: () => "<hr/>",
       checkbox: ({ raw }) => raw,
       text: (token) => ("tokens" in token && token.tokens ? false : escaped(token.text)),
+      table(token) {
+        const html = Renderer.prototype.table.call(this, token);
+        // QTI requires a body.
+        return token.rows.length > 0 ? html : html.replaceAll("thead>", "tbody>");
+      },
       del({ tokens }) {
         return tag("span", { class: "struck" }, this.parser.parseInline(tokens));
       },

@@ -1,11 +1,12 @@
 /** Writes an item of QTI 2.2 or 3.0. */
-import temml from "temml";
+
 import type { ItemContent } from "../../item/content.ts";
 import { imageIn } from "../../item/image-ids.ts";
 import type { ItemOption, ItemRegion } from "../../item/parts.ts";
 import { bestOf } from "../../item/score.ts";
 import type { NewItem } from "../../schema.ts";
 import { answersThatMatch, centered } from "../answers.ts";
+import { temml } from "../markup/libraries.ts";
 import { mathJaxOf, type Tex } from "../markup/markdown.ts";
 import { type Attributes, type Content, escaped, tag, xmlDeclaration } from "../markup/tags.ts";
 import { htmlWriter } from "../markup/to-html.ts";
@@ -48,7 +49,7 @@ export function writeV2(
 /** MathML with the TeX inside, so that it can be edited again. */
 function mathOf(formula: Tex): string {
   try {
-    return temml
+    return temml()
       .renderToString(formula.tex, {
         displayMode: formula.isBlock,
         annotate: true,
