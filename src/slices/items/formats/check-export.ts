@@ -35,7 +35,7 @@ const labels: Readonly<Record<keyof ItemContent | Exclude<keyof NewItem, "conten
   feedbackIfPartial: "feedback if partly correct",
   feedbackIfWrong: "feedback if wrong",
   hints: "hints",
-  parameters: "parameters",
+  parameters: "variables",
   options: "options",
   answers: "accepted answers",
   isCaseSensitive: "case sensitivity",

@@ -40,6 +40,7 @@ export async function hostileFiles(): Promise<Record<string, string | Buffer>> {
   return {
     "Entity bomb": `<!DOCTYPE quiz [<!ENTITY e0 "ha">${laughs}]>${essay("&e10;")}`,
     "External entity": `<!DOCTYPE quiz [<!ENTITY file SYSTEM "file:///etc/passwd">]>${essay("&file;")}`,
+    "A million XML elements": essay("<b/>".repeat(1_000_000)),
     "Deeply nested XML": essay(`${"<b>".repeat(500)}${"</b>".repeat(500)}`),
     "Deeply nested HTML": essay(`${"&lt;b>".repeat(500)}Why?`),
     "XML that is cut off": essay("Why?").slice(0, -20),

@@ -8,7 +8,7 @@ import { Refused } from "./format.ts";
 /** An image in an export. Without `base64`, it's only named. */
 export type ExportedImages = (imageId: string) => { readonly fileName: string; readonly base64?: string };
 
-export const noSuchType = () => new Refused("This format doesn't have this type of question.");
+export const noSuchType = () => new Refused("This type of question isn't exported in this format.");
 
 /** One variant, for formats without parameters. */
 export function fixed(content: ItemContent): ItemContent {

@@ -31,24 +31,26 @@ export function ItemImportsPage() {
   return (
     <>
       <PageHead title={text("itemFiles.importTitle")} path={<BankPath courseId={courseId} />} />
-      {imports.data && (
-        <IfOpen>
-          <div className="stack">
-            <p className="soft">{text("itemFiles.importLead")}</p>
-            <ImportUpload accept={accepted} hint={text("itemFiles.dropHint")} onUploaded={start} />
-            <div className="row">
-              <Button icon="download" isPending={template.isPending} onPress={() => template.mutate()}>
-                {text("itemFiles.template")}
-              </Button>
+      <div className="stack">
+        {imports.data && (
+          <IfOpen>
+            <div className="stack">
+              <p className="soft">{text("itemFiles.importLead")}</p>
+              <ImportUpload accept={accepted} hint={text("itemFiles.dropHint")} onUploaded={start} />
+              <div className="row">
+                <Button icon="download" isPending={template.isPending} onPress={() => template.mutate()}>
+                  {text("itemFiles.template")}
+                </Button>
+              </div>
+              <ErrorNotice error={template.error} />
             </div>
-            <ErrorNotice error={template.error} />
-          </div>
-        </IfOpen>
-      )}
-      <EarlierImports
-        of={imports}
-        pathOf={({ importId }) => `/courses/${courseId}/items/imports/${importId}`}
-      />
+          </IfOpen>
+        )}
+        <EarlierImports
+          of={imports}
+          pathOf={({ importId }) => `/courses/${courseId}/items/imports/${importId}`}
+        />
+      </div>
     </>
   );
 }

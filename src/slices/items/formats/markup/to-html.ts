@@ -24,6 +24,12 @@ export function htmlWriter(
         // QTI requires a body.
         return token.rows.length > 0 ? html : html.replaceAll("thead>", "tbody>");
       },
+      list(token) {
+        // QTI has no `start`.
+        return Renderer.prototype.list
+          .call(this, token)
+          .replace(/^<ol start="(\d+)"/, '<ol class="start-$1"');
+      },
       del({ tokens }) {
         return tag("span", { class: "struck" }, this.parser.parseInline(tokens));
       },

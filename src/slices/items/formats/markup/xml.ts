@@ -130,8 +130,21 @@ export class Xml {
   }
 }
 
+/** More wouldn't fit into the memory of the process. 5,000 ordinary questions have about 200,000. */
+const elementsMax = 250_000;
+
+function requireFewElements(text: string): void {
+  let count = 0;
+  let isInText = false;
+  for (const [found] of text.matchAll(/<!\[CDATA\[|\]\]>|<\w/g))
+    if (found.length > 2) isInText = found !== "]]>";
+    else if (!isInText && ++count > elementsMax)
+      throw new Refused("This XML file is too large. Export one category at a time.");
+}
+
 /** The root element. Entities are never expanded, and nothing is ever loaded. */
 export function parseXml(text: string): Xml {
+  requireFewElements(text);
   let problem = "";
   const parser = new DOMParser({
     onError(level, message) {

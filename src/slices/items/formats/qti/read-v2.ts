@@ -32,7 +32,7 @@ export function readV2(item: Xml, reading: Reading, open: (address: string) => X
   if (item.attribute("adaptive") === "true")
     throw new Refused("This is an adaptive question, which changes while it's answered.");
   if (item.child("templateDeclaration"))
-    throw new Refused("Its values come from a QTI template. Create it in Lyceum with parameters.");
+    throw new Refused("Its values come from a QTI template. Create it in Lyceum with variables.");
   const declarations = new Map(
     item
       .children("responseDeclaration", "outcomeDeclaration")
