@@ -15,6 +15,7 @@ export async function quizPagesOf(demo: Demo, courseId: string) {
     ...["settings", "accommodations", "results", "grading", "statistics"].map(
       (tab) => ({ name: `quiz-${tab}`, who: "ines", path: `${path}/${tab}` }) as const,
     ),
+    { name: "quiz-preview", who: "ines", path: `${path}/preview` },
     { name: "quiz-grader", who: "ines", path: `${path}/grade/${itemId}` },
   ] as const;
 }

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { ItemResponse, isBlank, responseProblem, variantOf } from "#slices/items/api.ts";
+import { ItemResponse, isBlank, responseProblem } from "#slices/items/api.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
 import { answerAt, contentOf, markingOf, responseOf } from "./attempts.ts";
@@ -75,7 +75,7 @@ export const saveAnswer = operation({
       throw new Refusal("answer_checked", "This answer has been checked, so you can't change it.");
     if (checked !== null && !keeps("certainty"))
       throw new Refusal("answer_checked", "You can't change how sure you are after checking an answer.");
-    const problem = response && responseProblem(variantOf(content, answer.seed), response);
+    const problem = response && responseProblem(content, response);
     if (problem !== null) throw invalidField("response", problem);
     if (content.type === "file_upload") await keepFiles(context, answer, response?.fileIds ?? []);
     await save(tx, next);

@@ -1,6 +1,7 @@
 /** What answers and attempts are worth. Submitting, checking, grading by hand and regrading all ask here. */
 import { present } from "#base/assert.ts";
 import { stakes } from "#base/certainty.ts";
+import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { type ItemContent, type ItemResponse, isBlank, score, variantOf } from "#slices/items/api.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
@@ -14,12 +15,12 @@ type Total = Pick<QuizAttemptsTable, "points_hundredths" | "points_max_hundredth
 
 /** An answer's score by the key. Its best try counts, less the penalty for each try before it. */
 export function scoreAnswer(answer: Given, content: ItemContent, marking: Marking): AnswerScore {
-  const variant = variantOf(content, answer.seed);
   // What is left unchecked is one more try. If it repeats the last one, it can't be better.
   const tries = [...triesOf(answer), responseOf(answer)].filter(
     (each): each is ItemResponse => each !== null && !isBlank(each),
   );
   if (tries.length === 0) return { fraction: 0, points_hundredths: 0 };
+  const variant = variantOf(content, answer.seed);
   const stake = stakes[answer.certainty ?? 1];
   let [fraction, share] = [0, -Infinity];
   for (const [before, response] of tries.entries()) {
@@ -67,6 +68,11 @@ export function scoredAttempt(
   return { answers, total };
 }
 
+/** Prepared, because a whole class reaches its deadline together. */
+const saveScore = preparedForRow<QuizzesTables, AnswerScore & { id: string }>()((db, { id, ...columns }) =>
+  db.updateTable("quiz_answers").set(columns).where("id", "=", id),
+);
+
 /** Scores a submitted attempt from its stored answers, saves what has changed, and returns its new row. */
 export async function scoreAttempt(
   { tx }: Pick<Step<QuizzesTables>, "tx">,
@@ -84,11 +90,7 @@ export async function scoreAttempt(
   });
   for (const [at, { id, fraction, points_hundredths }] of answers.entries())
     if (before[at]?.fraction !== fraction || before[at]?.points_hundredths !== points_hundredths)
-      await tx
-        .updateTable("quiz_answers")
-        .set({ fraction, points_hundredths })
-        .where("id", "=", id)
-        .execute();
+      await saveScore(tx, { id, fraction, points_hundredths });
   await tx.updateTable("quiz_attempts").set(total).where("id", "=", attempt.id).execute();
   return { ...attempt, ...total };
 }
