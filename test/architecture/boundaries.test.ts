@@ -231,6 +231,7 @@ const sharedWithWeb = [
   "src/slices/tutor/pipeline/whole-answer.ts",
   "src/base/markdown-blocks.ts",
   "src/base/place-address.ts",
+  "src/base/certainty.ts",
   "src/base/plain-text.ts",
   "src/base/stream-events.ts",
   "src/base/subtitles.ts",
