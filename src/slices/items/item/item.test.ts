@@ -135,7 +135,14 @@ test("typos are forgiven, but not another number or a listed wrong answer", () =
 test("patterns match the whole answer, and always finish", () => {
   const pattern = (text: string) => item("short_text", { answers: [{ text, match: "pattern" }] });
   typed(pattern("(a+)+b|colou?r"), { ["a".repeat(500)]: 0, aab: 1, Color: 1, colors: 0 });
-  for (const bad of ["(", "(a)\\1", "(a{1000}){1000}", ".{999}".repeat(80), `(${"a?".repeat(200)}){1000}`])
+  for (const bad of [
+    "(",
+    "(a)\\1",
+    "(a{1000}){1000}",
+    "(.*a?){\u200b400}",
+    ".{999}".repeat(80),
+    `(${"a?".repeat(200)}){1000}`,
+  ])
     assert.deepEqual(
       problemsOf(pattern(bad)).map(({ field }) => field),
       ["answers.0.text"],

@@ -7,7 +7,7 @@ import { compilePattern, fitsWildcard } from "./patterns.ts";
 type TextKey = Pick<ItemGap, "answers" | "isCaseSensitive" | "typos">;
 
 /** Phones curl quotation marks as people type. */
-const straight = (text: string) => cleanLine(text).replaceAll(/[‘’]/g, "'").replaceAll(/[“”„]/g, '"');
+export const straight = (text: string) => cleanLine(text).replaceAll(/[‘’]/g, "'").replaceAll(/[“”„]/g, '"');
 
 /** The first that matches as typed. Only then are typos forgiven, so a listed wrong answer stays wrong. */
 export function matchText(
@@ -17,7 +17,8 @@ export function matchText(
   const fold = (text: string) => (isCaseSensitive ? straight(text) : straight(text).toLowerCase());
   const given = fold(typed);
   if (given === "") return undefined;
-  const found = answers.find(({ text, match }) => {
+  // Tries them all, or the time that saving takes would tell a student that one has matched.
+  const [found] = answers.filter(({ text, match }) => {
     if (match === "exact") return fold(text) === given;
     if (match === "wildcard") return fitsWildcard(fold(text), given);
     const pattern = compilePattern(straight(text), isCaseSensitive);
@@ -25,18 +26,18 @@ export function matchText(
   });
   const isCatchAll = found?.match !== "exact" && /^(\*|\.[*+])$/.test(found?.text ?? "*");
   if (typos === 0 || !isCatchAll) return found;
+  const words = wordsOf(given);
   const [nearest] = answers
     .filter(({ match }) => match === "exact")
-    .map((answer) => ({ answer, count: typosBetween(fold(answer.text), given) }))
+    .map((answer) => ({ answer, count: typosBetween(wordsOf(fold(answer.text)), words) }))
     .filter(({ count }) => count <= typos)
     .sort((one, other) => one.count - other.count || one.answer.credit - other.answer.credit);
   return nearest?.answer ?? found;
 }
 
-function typosBetween(key: string, given: string): number {
-  const [wanted = [], typed = []] = [key, given].map((text) => [
-    ...(text.match(/[\p{L}\p{M}\p{N}]+|\S/gu) ?? []),
-  ]);
+const wordsOf = (text: string): string[] => text.match(/[\p{L}\p{M}\p{N}]+|\S/gu) ?? [];
+
+function typosBetween(wanted: readonly string[], typed: readonly string[]): number {
   if (wanted.length !== typed.length) return Infinity;
   return wanted.reduce((sum, word, at) => sum + typosInWord(word, typed[at] ?? ""), 0);
 }
@@ -47,6 +48,7 @@ const numberWord =
 /** One letter changes the meaning of numbers, short words ("vitamin C"), beginnings ("atypical") and Chinese. */
 function typosInWord(word: string, typed: string): number {
   if (word === typed) return 0;
+  if (Math.abs(word.length - typed.length) > 2) return Infinity;
   if (word.length < 5 || word[0] !== typed[0] || /[\p{N}\p{sc=Han}]/u.test(word + typed)) return Infinity;
   if (numberWord.test(word) && numberWord.test(typed)) return Infinity;
   const edits = distance(word, typed);

@@ -3,6 +3,7 @@ import type { Problem } from "#kernel/declare/errors.ts";
 import { type ItemContent, tidied } from "./content.ts";
 import { formulaProblems } from "./formula-problems.ts";
 import { imageIdsIn, imageIn } from "./image-ids.ts";
+import { straight } from "./match-text.ts";
 import type { AcceptedText, ItemGap, ItemOption } from "./parts.ts";
 import { compilePattern, costOf, patternCostMax, patternSizeMax } from "./patterns.ts";
 import { pointIn } from "./regions.ts";
@@ -207,10 +208,12 @@ function patternProblems(content: ItemContent): Problem[] {
       // A variable could become a count, and make the pattern larger than we measured.
       if (content.parameters.length > 0 && text.includes("{{"))
         return [{ field, message: "A pattern can't use variables." }];
-      const pattern = compilePattern(text, isCaseSensitive);
+      // As it will run. An invisible character could hide a count.
+      const source = straight(text);
+      const pattern = compilePattern(source, isCaseSensitive);
       if (typeof pattern === "string") return [{ field, message: pattern }];
       size += pattern.programSize();
-      cost += costOf(text, isCaseSensitive);
+      cost += costOf(source, isCaseSensitive);
       if (size > patternSizeMax || cost > patternCostMax)
         return [{ field, message: "The patterns of this question are too large. Simplify them." }];
     }
