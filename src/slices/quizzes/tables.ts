@@ -126,6 +126,8 @@ export interface QuizAnswersTable extends ManualGradeColumns {
   saved_at: number | null;
   /** JSON: the responses that were checked. */
   tries: string;
+  /** JSON: `KeyScores`. Null until something is saved. */
+  key_scores: string | null;
   /** From 0 to 1, by the key. Null while the attempt is open, or if it needs a person. */
   fraction: number | null;
   /** What counts. */
@@ -166,7 +168,7 @@ export const quizzesTables: Readonly<Record<keyof QuizzesTables, TableFacts>> = 
   quizzes: { personal: ["updated_by"] },
   quiz_accommodations: { personal: ["student_id", "time_percent", "extra_minutes", "updated_by"] },
   quiz_attempts: { personal: ["student_id", "points_hundredths"] },
-  quiz_answers: { personal: [...ofGrade, "response", "tries", "points_hundredths"] },
+  quiz_answers: { personal: [...ofGrade, "response", "tries", "key_scores", "points_hundredths"] },
   quiz_answer_files: { personal: ["student_id", "file_name"] },
   quiz_grade_history: { personal: ofGrade },
 };

@@ -1,6 +1,8 @@
 /** What must hold while students take a quiz, on both databases. */
 import assert from "node:assert/strict";
+import { createRequire } from "node:module";
 import { test } from "node:test";
+import type * as Re2 from "re2js";
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { attemptedWork } from "#slices/courses/api.ts";
@@ -211,6 +213,43 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     assert.partialDeepStrictEqual(await check(), { triesLeft: 0, points: 2.25 });
     await outcome("submitAttempt");
     assert.equal((await review()).points, 2.25);
+  });
+
+  test("an answer is scored once, so that no request matches the patterns of a whole quiz", async ({
+    mock,
+  }) => {
+    const content = { ...planet, answers: [{ text: "Mars?", match: "pattern" }] };
+    const { save, check, paper, outcome, review } = await sit(built(), { feedback: "interactive" }, content);
+    const { RE2JS }: typeof Re2 = createRequire(import.meta.url)("re2js");
+    const compile = mock.method(RE2JS, "compile");
+    await save(1, "Venus");
+    await check();
+    await save(2, "Mars");
+    await paper();
+    await outcome("submitAttempt");
+    assert.equal((await review()).questions[0]?.result?.score?.fraction, 1);
+    assert.equal(compile.mock.callCount(), 2);
+  });
+
+  test("a practice quiz can't be reviewed during a graded one that has the same question", async () => {
+    const { outcome, review, itemId } = await sit(built(), {
+      isGraded: false,
+      reviewSolutions: "after_submit",
+    });
+    await outcome("submitAttempt");
+    const attemptId = await buildAttempt(built(), await buildQuiz(built(), [{ itemId }]), { isOpen: true });
+    assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
+    await outcome("submitAttempt", { attemptId });
+    assert.match(JSON.stringify(await review()), /Mars/);
+  });
+
+  test("a teaching assistant can't release results through the settings", async () => {
+    const { quizId } = await sit(built(), { reviewGrade: "after_close" });
+    const change = (input: JsonObject) =>
+      outcomeOf(built(), built().people.assistant.token, "updateQuiz", { quizId, version: 1, ...input });
+    assert.equal(await change({ reviewGrade: "after_submit" }), "forbidden");
+    assert.equal(await change({ closesAt: built().test.clock.now() }), "forbidden");
+    assert.equal(await change({ title: "Moons", reviewGrade: "after_close" }), "done");
   });
 
   test("certainty raises the stakes, and can't be withdrawn after the check", async () => {

@@ -4,8 +4,9 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { isGradedByHand } from "#slices/items/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
-import { answerAt, contentOf, markingOf, responseOf, triesOf } from "./attempts.ts";
+import { answerAt, contentOf, markingOf, triesOf } from "./attempts.ts";
 import { heldRefusals, requireHeld } from "./holder.ts";
+import { columnsAfterTry } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
 import { checkedResult } from "./questions.ts";
 import { AnswerResult, heldFields, positionField } from "./schema.ts";
@@ -39,20 +40,17 @@ export const checkAnswer = operation({
     const marking = markingOf(found.row);
     if (marking.feedback === "deferred" || isGradedByHand(content.type))
       throw new Refusal("no_feedback_yet", "This question is graded after you submit the quiz.");
-    const response = responseOf(answer);
-    if (response === null) throw new Refusal("nothing_to_check", "Answer the question first.");
+    if (answer.response === null) throw new Refusal("nothing_to_check", "Answer the question first.");
     if ((input.sequence ?? answer.sequence) !== answer.sequence)
       throw new Refusal("answer_outdated", "The answer has changed. Check it again.", { kind: "conflict" });
     // After the last try, `saveAnswer` keeps the response as it is, so no more can be added.
-    const earlier = triesOf(answer);
-    const tries =
-      JSON.stringify(earlier.at(-1)) === answer.response
-        ? answer.tries
-        : JSON.stringify([...earlier, response]);
-    await tx.updateTable("quiz_answers").set({ tries }).where("id", "=", answer.id).execute();
+    const columns =
+      JSON.stringify(triesOf(answer).at(-1)) === answer.response ? null : columnsAfterTry(answer);
+    if (columns !== null)
+      await tx.updateTable("quiz_answers").set(columns).where("id", "=", answer.id).execute();
     const { solutions } = await loadReview(tx, found.parent, now);
     return present(
-      checkedResult({ ...answer, tries }, content, { marking, showsSolution: solutions }),
+      checkedResult({ ...answer, ...columns }, content, { marking, showsSolution: solutions }),
       "it has a try",
     );
   },

@@ -6,7 +6,6 @@ import {
   type ItemContent,
   imagesFor,
   isGradedByHand,
-  score,
   show,
   solutionOf,
   variantOf,
@@ -17,6 +16,7 @@ import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables }
 import { answerFiles } from "./answer-files.ts";
 import { answersOf, contentsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
 import type { DrawnItem } from "./draw.ts";
+import { keyScoresOf } from "./key-scores.ts";
 import type { FoundAttempt } from "./policy.ts";
 import type { AnsweredQuestion, AnswerResult, AttemptSummary, Marking, Question } from "./schema.ts";
 import { scoreAnswer } from "./scoring.ts";
@@ -78,17 +78,15 @@ export function checkedResult(
   content: ItemContent,
   { marking, showsSolution = false }: { readonly marking: Marking; readonly showsSolution?: boolean },
 ): AnswerResult | null {
-  const tries = triesOf(answer);
-  const last = tries.at(-1);
-  if (last === undefined) return null;
+  const { checked, tries } = keyScoresOf(answer);
+  if (checked === null) return null;
   const variant = variantOf(content, answer.seed);
-  const scored = score(variant, last);
   const triesLeft =
-    marking.feedback === "interactive" && scored.fraction !== 1 ? marking.triesMax - tries.length : 0;
+    marking.feedback === "interactive" && checked.fraction !== 1 ? marking.triesMax - tries.length : 0;
   return {
-    response: last,
-    score: scored,
-    points: pointsOf(scoreAnswer({ ...answer, response: null }, content, marking).points_hundredths),
+    response: triesOf(answer).at(-1) ?? null,
+    score: checked,
+    points: pointsOf(scoreAnswer(answer, tries, marking).points_hundredths),
     triesUsed: tries.length,
     triesLeft,
     hint: triesLeft > 0 ? (variant.hints[tries.length - 1] ?? "") : "",

@@ -3,20 +3,14 @@ import { z } from "zod";
 import { ChosenLevel } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
-import {
-  type ItemContent,
-  ItemImage,
-  type ItemScore,
-  score,
-  solutionOf,
-  variantOf,
-} from "#slices/items/api.ts";
+import { type ItemContent, ItemImage, type ItemScore, solutionOf, variantOf } from "#slices/items/api.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
-import { markingOf, responseOf, triesOf } from "./attempts.ts";
+import { markingOf, responseOf } from "./attempts.ts";
+import { keyScoresOf } from "./key-scores.ts";
 import { type FoundAttempt, seesAttempt } from "./policy.ts";
 import { answeredQuestions, imagesOf, summaryOf } from "./questions.ts";
 import { AnsweredQuestion, type AnswerResult, AttemptSummary, attemptIdField, Marking } from "./schema.ts";
@@ -91,17 +85,15 @@ async function reviewOf(
 }
 
 function resultOf(answer: QuizAnswersTable, content: ItemContent, { solutions }: Review): AnswerResult {
-  const variant = variantOf(content, answer.seed);
-  const response = responseOf(answer);
-  const scored = response && score(variant, response);
+  const { saved, tries } = keyScoresOf(answer);
   return {
-    response,
-    score: solutions || scored === null ? scored : withoutFeedback(scored),
+    response: responseOf(answer),
+    score: solutions || saved === null ? saved : withoutFeedback(saved),
     points: pointsOf(answer.points_hundredths),
-    triesUsed: triesOf(answer).length,
+    triesUsed: tries.length,
     triesLeft: 0,
     hint: "",
-    solution: solutions ? solutionOf(variant) : null,
+    solution: solutions ? solutionOf(variantOf(content, answer.seed)) : null,
   };
 }
 

@@ -7,13 +7,14 @@ import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.
 import { answerFiles } from "./answer-files.ts";
 import { answerAt, contentOf, markingOf, responseOf } from "./attempts.ts";
 import { heldRefusals, holderOf, requireHeld } from "./holder.ts";
+import { scoresAfterSaving } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
 import { checkedResult } from "./questions.ts";
 import { certaintyField, heldFields, positionField } from "./schema.ts";
 
 type Saved = Pick<QuizAnswersTable, "id" | "response" | "certainty" | "flagged" | "sequence" | "saved_at">;
 
-const save = preparedForRow<QuizzesTables, Saved>()((db, { id, ...columns }) =>
+const save = preparedForRow<QuizzesTables, Saved & { key_scores: string }>()((db, { id, ...columns }) =>
   db.updateTable("quiz_answers").set(columns).where("id", "=", id),
 );
 
@@ -78,7 +79,7 @@ export const saveAnswer = operation({
     const problem = response && responseProblem(content, response);
     if (problem !== null) throw invalidField("response", problem);
     if (content.type === "file_upload") await keepFiles(context, answer, response?.fileIds ?? []);
-    await save(tx, next);
+    await save(tx, { ...next, key_scores: scoresAfterSaving({ ...answer, ...next }, content) });
     return { savedAt: now };
   },
 });

@@ -1,30 +1,23 @@
 /** What answers and attempts are worth. Submitting, checking, grading by hand and regrading all ask here. */
-import { present } from "#base/assert.ts";
 import { stakes } from "#base/certainty.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { type ItemContent, type ItemResponse, isBlank, score, variantOf } from "#slices/items/api.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
-import { answersOf, contentsOf, markingOf, responseOf, triesOf } from "./attempts.ts";
+import { answersOf, markingOf } from "./attempts.ts";
+import { type KeyScores, keyScoresOf } from "./key-scores.ts";
 import type { Marking } from "./schema.ts";
 
-type Given = Pick<QuizAnswersTable, "seed" | "response" | "tries" | "certainty" | "points_max_hundredths">;
+type Given = Pick<QuizAnswersTable, "certainty" | "points_max_hundredths">;
 type AnswerScore = Pick<QuizAnswersTable, "fraction" | "points_hundredths">;
 type Total = Pick<QuizAttemptsTable, "points_hundredths" | "points_max_hundredths" | "ungraded">;
 
 /** An answer's score by the key. Its best try counts, less the penalty for each try before it. */
-export function scoreAnswer(answer: Given, content: ItemContent, marking: Marking): AnswerScore {
-  // What is left unchecked is one more try. If it repeats the last one, it can't be better.
-  const tries = [...triesOf(answer), responseOf(answer)].filter(
-    (each): each is ItemResponse => each !== null && !isBlank(each),
-  );
+export function scoreAnswer(answer: Given, tries: KeyScores["tries"], marking: Marking): AnswerScore {
   if (tries.length === 0) return { fraction: 0, points_hundredths: 0 };
-  const variant = variantOf(content, answer.seed);
   const stake = stakes[answer.certainty ?? 1];
   let [fraction, share] = [0, -Infinity];
-  for (const [before, response] of tries.entries()) {
-    const scored = score(variant, response).fraction;
+  for (const [before, scored] of tries.entries()) {
     if (scored === null) return { fraction: null, points_hundredths: null };
     const lessPenalty = (value: number) =>
       Math.min(value, Math.max(0, value - (before * marking.tryPenaltyPercent) / 100));
@@ -36,19 +29,18 @@ export function scoreAnswer(answer: Given, content: ItemContent, marking: Markin
   return { fraction, points_hundredths: Math.round(share * answer.points_max_hundredths) || 0 };
 }
 
-/**
- * An attempt and its answers with their scores. `contents` are in the order of `answers`. A correction of the item counts
- * first, then a person's grade, then the key.
- */
+/** An attempt and its answers with their scores. A correction counts first, then a person's grade, then the key. */
 export function scoredAttempt(
   quiz: Pick<QuizzesTable, "corrections">,
   attempt: Pick<QuizAttemptsTable, "marking">,
-  given: { readonly answers: readonly QuizAnswersTable[]; readonly contents: readonly ItemContent[] },
+  given: readonly QuizAnswersTable[],
 ): { readonly answers: QuizAnswersTable[]; readonly total: Total } {
   const corrections = correctionsOf(quiz);
   const marking = markingOf(attempt);
-  const answers = given.answers.map((answer, at) => {
-    const byKey = scoreAnswer(answer, present(given.contents[at], "each answer has its item"), marking);
+  const answers = given.map((answer) => {
+    const { saved, tries } = keyScoresOf(answer);
+    // What is left unchecked is one more try. If it repeats the last one, it can't be better.
+    const byKey = scoreAnswer(answer, saved === null ? tries : [...tries, saved.fraction], marking);
     const correction = corrections.get(answer.item_id);
     const corrected = correction && { full_credit: answer.points_max_hundredths, dropped: 0 }[correction];
     return {
@@ -84,10 +76,7 @@ export async function scoreAttempt(
     .where("id", "=", attempt.quiz_id)
     .executeTakeFirstOrThrow();
   const before = await answersOf(tx, attempt.id);
-  const { answers, total } = scoredAttempt(quiz, attempt, {
-    answers: before,
-    contents: await contentsOf(tx, before),
-  });
+  const { answers, total } = scoredAttempt(quiz, attempt, before);
   for (const [at, { id, fraction, points_hundredths }] of answers.entries())
     if (before[at]?.fraction !== fraction || before[at]?.points_hundredths !== points_hundredths)
       await saveScore(tx, { id, fraction, points_hundredths });

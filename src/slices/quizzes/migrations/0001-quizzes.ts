@@ -94,6 +94,7 @@ export const quizzes: Migration = {
       .addColumn("sequence", "integer", (column) => column.notNull())
       .addColumn("saved_at", "integer")
       .addColumn("tries", "text", (column) => column.notNull())
+      .addColumn("key_scores", "text")
       .addColumn("fraction", "real")
       .addColumn("points_hundredths", "integer")
       .addColumn("manual_hundredths", "integer")

@@ -16,7 +16,11 @@ export function changedSettings(before: QuizSettings, changes: Changes): QuizSet
 }
 
 /** Refuses with `quiz_has_attempts` if anyone has started. `consequence` completes the message. */
-export async function requireUnattempted(db: Kysely<QuizzesTables>, quizId: string, consequence: string): Promise<void> {
+export async function requireUnattempted(
+  db: Kysely<QuizzesTables>,
+  quizId: string,
+  consequence: string,
+): Promise<void> {
   if ((await anyAttempt(db, quizId).executeTakeFirst()) !== undefined)
     throw new Refusal("quiz_has_attempts", `Students have started this quiz, so ${consequence}`);
 }
@@ -34,6 +38,24 @@ export async function requireFair(
   if ((after.timeLimitMinutes ?? Infinity) >= (before.timeLimitMinutes ?? Infinity)) return;
   if ((await anyAttempt(db, quizId).where("submitted_at", "is", null).executeTakeFirst()) !== undefined)
     throw invalidField("timeLimitMinutes", "You can't shorten the time while students are taking the quiz.");
+}
+
+const reviewSettings = ["reviewGrade", "reviewAnswers", "reviewSolutions"] as const;
+
+/** For teaching assistants: refuses settings that would do the same as releasing results. */
+export async function requireSameRelease(
+  db: Kysely<QuizzesTables>,
+  quizId: string,
+  { before, after }: { readonly before: QuizSettings; readonly after: QuizSettings },
+): Promise<void> {
+  const datesGrades =
+    before.reviewGrade === "after_close" && before.closesAt === null && after.closesAt !== null;
+  if (!datesGrades && reviewSettings.every((name) => before[name] === after[name])) return;
+  if ((await anyAttempt(db, quizId).executeTakeFirst()) !== undefined)
+    throw new Refusal(
+      "forbidden",
+      "Students have started this quiz, so only an instructor can change when they see their results.",
+    );
 }
 
 function anyAttempt(db: Kysely<QuizzesTables>, quizId: string) {

@@ -37,7 +37,29 @@ export async function loadOwnReview(
 ): Promise<Review> {
   const review = await loadReview(db, quiz, now);
   const isTaking = (await attemptsOf(db, quiz.id, studentId)).some((row) => row.submitted_at === null);
-  return isTaking ? { ...review, answers: false, solutions: false } : review;
+  const givesAway = isTaking || (review.answers && (await sharesItemWithOpenAttempt(db, quiz.id, studentId)));
+  return givesAway ? { ...review, answers: false, solutions: false } : review;
+}
+
+/** Whether the student had an item in this quiz that a graded quiz is asking them now. */
+async function sharesItemWithOpenAttempt(
+  db: Kysely<QuizzesTables>,
+  quizId: string,
+  studentId: string,
+): Promise<boolean> {
+  const items = db
+    .selectFrom("quiz_attempts as attempt")
+    .innerJoin("quiz_answers", "attempt_id", "attempt.id")
+    .select("item_id")
+    .where("attempt.student_id", "=", studentId);
+  const shared = await items
+    .innerJoin("quizzes", "quizzes.id", "attempt.quiz_id")
+    .where("graded", "=", 1)
+    .where("submitted_at", "is", null)
+    .where("item_id", "in", items.where("attempt.quiz_id", "=", quizId))
+    .limit(1)
+    .executeTakeFirst();
+  return shared !== undefined;
 }
 
 /** From when students see their grades. Infinity if no such time is known. */

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { versionField } from "#slices/courses/api.ts";
+import { manages, versionField } from "#slices/courses/api.ts";
 import { quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
 import { publishedField, quizIdField, SavedQuiz } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { changedSettings, requireFair, requireUnattempted } from "./changes.ts";
+import { changedSettings, requireFair, requireSameRelease, requireUnattempted } from "./changes.ts";
 import { columnsOfSettings, settingsOf } from "./quizzes.ts";
 import { requireReady } from "./sections.ts";
 import { QuizSettings } from "./settings-schema.ts";
@@ -27,11 +27,12 @@ export const updateQuiz = operation({
     quiz_not_ready: "failed_precondition",
     quiz_has_attempts: "failed_precondition",
   },
-  async handle({ input, found: { row, courseId }, actor, tx, now, emit }) {
+  async handle({ input, found: { row, courseId, access }, actor, tx, now, emit }) {
     const { quizId, version, published = row.published === 1, ...changes } = input;
     await quizRows.requireVersion(tx, row, version);
     const before = settingsOf(row);
     const after = changedSettings(before, changes);
+    if (!manages(access)) await requireSameRelease(tx, quizId, { before, after });
     await requireFair(tx, quizId, { before, after });
     const saved = await quizRows.update({ tx, actor, now }, row, {
       ...columnsOfSettings(after),

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { studentIdsOf, studentsByName } from "#slices/courses/api.ts";
+import { columnsForVersion } from "../attempts/key-scores.ts";
 import { scoredAttempt } from "../attempts/scoring.ts";
 import { managesQuiz } from "../policy.ts";
 import { operation } from "../tables.ts";
@@ -48,9 +49,9 @@ export const previewRegrade = operation({
     const all = (await submittedAnswers(db, quiz.id).selectAll().execute()).filter((row) =>
       students.has(row.student_id),
     );
-    const contentOf = await loadContents(db, all);
     const toItem = all.filter((row) => row.item_id === newer.itemId);
     const older = toItem.filter((row) => input.action === "current_key" && row.item_version < newer.version);
+    const contentOf = await loadContents(db, older);
     const moved = new Set(
       older.filter((row) => fitsVersion(row, { seen: contentOf(row), newer, isOpen: false })),
     );
@@ -61,8 +62,10 @@ export const previewRegrade = operation({
       const regraded = own.map((attempt) => {
         const answers = byAttempt.get(attempt.id);
         if (!answers?.some((row) => row.item_id === newer.itemId)) return attempt;
-        const contents = answers.map((row) => (moved.has(row) ? newer.content : contentOf(row)));
-        const { total } = scoredAttempt({ corrections }, attempt, { answers, contents });
+        const after = answers.map((row) =>
+          moved.has(row) ? { ...row, ...columnsForVersion(row, newer) } : row,
+        );
+        const { total } = scoredAttempt({ corrections }, attempt, after);
         const isSame =
           total.points_hundredths === attempt.points_hundredths &&
           total.points_max_hundredths === attempt.points_max_hundredths;

@@ -4,6 +4,7 @@ import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { itemVersions, type StoredItem } from "#slices/items/api.ts";
 import { contentOf } from "../attempts/attempts.ts";
+import { columnsForVersion } from "../attempts/key-scores.ts";
 import { managesQuiz, quizRows } from "../policy.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { job, operation, type QuizzesTables } from "../tables.ts";
@@ -81,7 +82,7 @@ async function regradeAnswer(
     if (fitsVersion(answer, { seen, newer, isOpen: answer.submitted_at === null }))
       await tx
         .updateTable("quiz_answers")
-        .set({ item_version: newer.version })
+        .set(columnsForVersion(answer, newer))
         .where("id", "=", id)
         .execute();
   }
