@@ -14,6 +14,11 @@ import type { SqliteLimits } from "./limits.ts";
 import { writeConfiguration } from "./meta.ts";
 import type { TurnWatch } from "./turn-watch.ts";
 
+/** A batch may work `batchMsMax` for each group of this many waiting commands. */
+const commandsPerStretch = 8;
+/** Keeps a batch well below the time between two heartbeats. */
+const stretchMax = 8;
+
 /** A command in the queue. Its type is erased here. `commandTask`, which creates it, restores it. */
 export interface CommandTask {
   readonly work: (tx: WriteTransaction) => Promise<unknown>;
@@ -118,7 +123,9 @@ export class Batches {
   async #execute(queue: CommandTask[]): Promise<void> {
     const { connection, limits, clock, turns } = this.#options;
     const { executed } = this;
-    const fullAt = clock.monotonic() + limits.batchMsMax;
+    // Each batch costs a sync and a round to the followers. With one slow command in each, a long queue would only grow.
+    const stretch = Math.min(stretchMax, Math.ceil(queue.length / commandsPerStretch));
+    const fullAt = clock.monotonic() + limits.batchMsMax * stretch;
     for (;;) {
       const task = queue[0];
       if (task === undefined || (task.alone && executed.length > 0)) return;

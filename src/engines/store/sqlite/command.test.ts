@@ -4,6 +4,7 @@ import { type TestContext, test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { sql } from "kysely";
 import { AssertionError } from "#base/assert.ts";
+import { systemClock } from "#base/clock.ts";
 import { Unavailable } from "../../errors.ts";
 import type { Store } from "../port.ts";
 import { openSqliteStore, type SqliteStoreOptions } from "./open.ts";
@@ -262,6 +263,24 @@ test("a batch ends at its limits of commands and of bytes", async (t) => {
   const long = "x".repeat(6_000);
   await Promise.all([1, 2, 3].map((place) => store.write((tx) => addNote(tx.database, `l${place}`, long))));
   assert.equal(store.status().figures.batches_total, first + 5);
+});
+
+test("slow commands share a batch only if many are waiting", async (t) => {
+  let now = 0;
+  const store = await storeFor(t, { clock: { ...systemClock, monotonic: () => now } });
+  const batchesFor = async (count: number) => {
+    const before = store.status().figures.batches_total ?? 0;
+    const slow = () =>
+      store.write((tx) => {
+        now += 5;
+        return addNote(tx.database, `at ${now}`);
+      });
+    await Promise.all(Array.from({ length: count }, slow));
+    return (store.status().figures.batches_total ?? 0) - before;
+  };
+  assert.equal(await batchesFor(4), 4);
+  const many = await batchesFor(200);
+  assert(many >= 25 && many <= 40, `${many} batches`);
 });
 
 test("whole numbers stay whole, large ones exact, booleans are refused", async (t) => {

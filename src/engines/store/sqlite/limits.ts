@@ -7,7 +7,7 @@ export interface SqliteLimits {
   readonly batchCommandsMax: number;
   /** After this many bytes bound to statements, a batch accepts no more commands. Roughly the size of its changeset. */
   readonly batchBytesMax: number;
-  /** After this many milliseconds of work, a batch accepts no more commands. */
+  /** After this many milliseconds of work, a batch accepts no more commands. A long queue stretches this. */
   readonly batchMsMax: number;
   /** Maximum size of an entry. A single command that changes more fails. */
   readonly entryBytesMax: number;
