@@ -1,18 +1,18 @@
 /** Where the event log starts and ends, and how far its subscribers have come. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { prepared } from "../declare/prepared.ts";
 import type { EventLogTables } from "./event-log-tables.ts";
 
 /** A row among the subscribers with the last trimmed position. No subscriber can have this name. */
 export const trimmedMark = "(trimmed)";
 
+const lastEvent = prepared<EventLogTables>()((db) =>
+  db.selectFrom("feed_events").select("position").orderBy("position", "desc").limit(1),
+);
+
 /** The last position of the event log on this snapshot, or 0. */
 export async function eventLogEnd(database: Database): Promise<number> {
-  const row = await tablesOf<EventLogTables>(database)
-    .selectFrom("feed_events")
-    .select("position")
-    .orderBy("position", "desc")
-    .limit(1)
-    .executeTakeFirst();
+  const [row] = await lastEvent(database, {});
   return row?.position ?? (await eventLogStart(database));
 }
 

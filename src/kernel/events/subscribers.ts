@@ -67,6 +67,19 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
         }),
     }),
   );
+  // Many commits have no event, such as the answers in a quiz. One look for all is then enough.
+  let knownEnd = -1;
+  const watcher = createWorkLoop({
+    clock,
+    async step() {
+      const { value: end } = await store.read(eventLogEnd);
+      if (end !== knownEnd) for (const loop of loops) loop.wake();
+      knownEnd = end;
+      return restMs;
+    },
+    failed: (error, retryInMs) => log("error", "the event log can't be read", { retryInMs, err: error }),
+  });
+  const all = [watcher, ...loops];
   let unsubscribe = (): void => {};
   return {
     async register() {
@@ -81,17 +94,15 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
       });
     },
     start() {
-      unsubscribe = store.onCommit(() => {
-        for (const loop of loops) loop.wake();
-      });
-      for (const loop of loops) loop.start();
+      unsubscribe = store.onCommit(watcher.wake);
+      for (const loop of all) loop.start();
     },
     async settle() {
       await Promise.all(loops.map((loop) => loop.settle()));
     },
     async close() {
       unsubscribe();
-      await Promise.all(loops.map((loop) => loop.close()));
+      await Promise.all(all.map((loop) => loop.close()));
     },
   };
 }
