@@ -35,9 +35,17 @@ export function withMarkers(content: ItemContent, replace: (formula: string) => 
   if (content.parameters.length === 0) return content;
   const fill = (marker: string, isFormula: string, inner: string) =>
     isFormula || content.parameters.some(({ name }) => name === inner.trim()) ? replace(inner) : marker;
-  return JSON.parse(JSON.stringify(content), (_, value: unknown) =>
-    typeof value === "string" ? value.replaceAll(/\{\{(=?)([^{}]{1,500})\}\}/g, fill) : value,
-  );
+  return mapTexts(content, (text) => text.replaceAll(/\{\{(=?)([^{}]{1,500})\}\}/g, fill)) as ItemContent;
+}
+
+/** A copy with each text changed. `JSON.parse` with a reviver does the same, but slows down the start of a quiz. */
+function mapTexts(value: unknown, change: (text: string) => string): unknown {
+  if (typeof value === "string") return change(value);
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map((each) => mapTexts(each, change));
+  const copy: Record<string, unknown> = { ...value };
+  for (const key of Object.keys(copy)) copy[key] = mapTexts(copy[key], change);
+  return copy;
 }
 
 /** The same seed always gives the same variant. */

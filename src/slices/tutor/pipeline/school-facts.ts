@@ -68,7 +68,7 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
   if (topic === "grading") {
     const { text, links } = grades(facts, named);
     const where =
-      "Your grades page shows how the total is calculated. Open an assignment to see its feedback.";
+      "Your grades page shows how the total is calculated. Open an assignment or quiz to see its feedback.";
     return { text: `${text}\n\n${where}`, links };
   }
   if (topic === "exam")
@@ -108,7 +108,9 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
     return `**${asMarkdown(title)}** ${due}. ${state}`;
   });
   const how =
-    topic === "submitting" ? "Open the assignment to see its points and to submit your work.\n\n" : "";
+    topic === "submitting"
+      ? "Open the assignment or quiz to see its points and to submit your work.\n\n"
+      : "";
   return {
     text: how + (list(lines) || "Nothing is due for you in this course right now."),
     links: [...work.slice(0, listedMax).map(linkTo), { label: "All assignments", path: facts.paths.work }],

@@ -85,7 +85,7 @@ export function trialsAround(best: Answer, { type, options }: ItemContent, slots
       .slice(-1),
   );
   return slots
-    .flatMap((slot, at) => [
+    .flatMap((slot, at): Answer[] => [
       ...valuesOf(slot).map((value) => best.with(at, [value])),
       worst.with(at, best[at] ?? []),
     ])
