@@ -162,3 +162,35 @@ test("no format drops a tolerance for typos or a pattern silently", async () => 
     assert.equal((await checkExport(format, item(pattern))).fidelity, "refused");
   }
 });
+
+test("what scores or reads differently isn't called exact", async () => {
+  const read = async (text: string) => (await readFile(Buffer.from(text))).items[0];
+  const moodle = (type: string, html: string) =>
+    `<quiz><question type="${type}"><questiontext format="html"><text><![CDATA[Why? ${html}]]></text></questiontext></question></quiz>`;
+  const limit = (name: string, value: number) =>
+    `<${name}><variable identifier="R"/><baseValue baseType="integer">${value}</baseValue></${name}>`;
+  const files = [
+    "Which is true? {=2+2=4 ~2+2=5}",
+    "Solve it. {=x = 3}",
+    moodle("cloze", "{1:MC:=a~%-100%b}"),
+    ...[
+      "<ol reversed><li>a</li></ol>",
+      "e<sup>x<sup>2</sup></sup>",
+      'x<sub><img src="a.png"></sub>',
+      '<i style="color:white">key</i>',
+      '<i style="font-size:0">key</i>',
+      '<i class="d-none">key</i>',
+      '<i style="text-decoration:overline">AB</i>',
+      '<font face="Symbol">p</font>',
+    ].map((html) => moodle("essay", html)),
+    `<assessmentItem><responseDeclaration identifier="R" cardinality="single" baseType="integer"/>
+      <itemBody>Between 3 and 7? <textEntryInteraction responseIdentifier="R"/></itemBody>
+      <responseProcessing><responseCondition><responseIf><and>${limit("gt", 3)}${limit("lt", 7)}</and>
+      <setOutcomeValue identifier="SCORE"><baseValue baseType="float">1</baseValue></setOutcomeValue>
+      </responseIf></responseCondition></responseProcessing></assessmentItem>`,
+  ];
+  for (const file of files) assert.equal((await read(file))?.fidelity, "degraded", file);
+  for (const file of ["Which? {~a=b~c}", "Which? {= a = b}"])
+    assert.equal((await read(file))?.fidelity, "exact", file);
+  assert.equal((await read("Who made it? {=C# -> Microsoft =Go -> Google}"))?.item?.content.type, "matching");
+});

@@ -37,8 +37,8 @@ eachCourse("files of questions", [itemsSlice], (built) => {
       state: "ready",
       problem: null,
       format: "moodle_xml",
-      exact: 14,
-      degraded: 2,
+      exact: 13,
+      degraded: 3,
       refused: 3,
       duplicates: 1,
     });
@@ -69,7 +69,9 @@ eachCourse("files of questions", [itemsSlice], (built) => {
     }
     for (const file of files) {
       const { items, images, ignored } = await readFile(file);
-      assert.deepEqual([items.length, items.flatMap(({ notes }) => notes), ignored], [15, [], []]);
+      // Moodle scores an unknown unit differently, no matter who wrote the file.
+      const changes = items.flatMap(({ notes }) => notes).filter((note) => !note.includes("unknown unit"));
+      assert.deepEqual([items.length, changes, ignored], [15, [], []]);
       assert.deepEqual([...images.values()], [await sampleFile("qti-2/map.png")]);
     }
   });

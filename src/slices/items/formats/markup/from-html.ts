@@ -19,7 +19,9 @@ const embedded =
   /^(script|style|iframe|object|embed|applet|audio|video|svg|canvas|input|select|textarea|button|include|link|template)$/;
 /** Styles that can carry meaning, as in "the red word". Fonts, sizes and spacing don't. */
 const meaningfulStyle =
-  /(?:^|;)\s*((?:background-)?color(?=\s*:(?!\s*(?:inherit|initial|transparent|black|white|#000|#fff)))|text-decoration(?=[^;]*(?:under|through))|font-weight(?=\s*:\s*(?:bold|[6-9]00))|font-style(?=\s*:\s*italic)|list-style-type|vertical-align(?=\s*:\s*su))/gi;
+  /(?:^|;)\s*(color(?=\s*:(?!\s*(?:inherit|initial|black|#000(?:000)?\b)))|background-color(?=\s*:(?!\s*(?:inherit|initial|transparent|white|#fff(?:fff)?\b)))|white-space(?=\s*:\s*pre(?!-))|text-decoration(?=[^;]*(?:under|over|through))|font-weight(?=\s*:\s*(?:bold|[6-9]00))|font-style(?=\s*:\s*italic)|list-style-type|vertical-align(?=\s*:\s*su))/gi;
+const hidingStyle = /display\s*:\s*none|visibility\s*:\s*hidden|(?:font-size|opacity)\s*:\s*0(?![.\d])/i;
+const hidingClass = /(?:^|\s)(?:hidden|d-none|accesshide|sr-only|visually-hidden|screenreader-only)(?:\s|$)/;
 const scriptSigns = { plain: "0123456789+-=()", sup: "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾", sub: "₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎" };
 
 /** Markdown for HTML. What it can't hold goes into the notes of `reading`. */
@@ -76,7 +78,7 @@ function simplifiedElement(element: Element, reading: Reading): string {
   const { name, attribs, children } = element;
   const inner = () => simplified(children, reading);
   const { style = "", href = "" } = attribs;
-  if ("hidden" in attribs || /display\s*:\s*none|visibility\s*:\s*hidden/i.test(style)) {
+  if ("hidden" in attribs || hidingStyle.test(style) || hidingClass.test(attribs.class ?? "")) {
     reading.note(`Hidden text is left out: "${excerpt(textOf(element))}"`);
     return "";
   }
@@ -85,6 +87,10 @@ function simplifiedElement(element: Element, reading: Reading): string {
   for (const [, property] of style.matchAll(meaningfulStyle))
     reading.note(`Formatting is removed: ${property}.`);
   if (attribs.color ?? attribs.bgcolor) reading.note("Formatting is removed: color.");
+  if (/^\W*(symbol|wingdings)/i.test(attribs.face ?? style.split("font-family:")[1] ?? ""))
+    reading.note("Signs from a symbol font appear as other letters.");
+  if ("reversed" in attribs || (name === "li" && "value" in attribs))
+    reading.note("A list may be numbered differently.");
   if (attribs.class === "multilang") reading.note("The text is shown in all of its languages.");
   if (converted.test(name)) return tag(name, {}, inner());
   if (name === "object" && attribs.type?.startsWith("image/"))
@@ -123,6 +129,8 @@ function simplifiedElement(element: Element, reading: Reading): string {
     case "sub":
     case "sup": {
       const text = textOf(element).trim().replaceAll("−", "-");
+      if (named(children, /^(?!(span|font|i|em|b|strong)$)/).length > 0 || texPattern.test(text))
+        reading.note(`A subscript or superscript keeps only its plain text: "${excerpt(text)}"`);
       const signs = [...text].map((sign) => scriptSigns[name][scriptSigns.plain.indexOf(sign)]);
       if (!signs.includes(undefined)) return signs.join("");
       return reading.formula({

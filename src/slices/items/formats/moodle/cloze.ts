@@ -42,6 +42,8 @@ function gapOf(kind: string, typed: string, rich: Convert, reading: Reading): Om
         feedback: rich(unescaped(feedback)),
       };
     });
+  if (answers.some(({ credit }) => credit < 0))
+    reading.note("Wrong answers in gaps can't take the question below 0 points.");
   if (/^(NUMERICAL|NM)$/.test(kind))
     return {
       kind: "number",

@@ -87,11 +87,12 @@ function keyOf(typed: string, rich: (part?: string) => string, reading: Reading)
     .split(/(?=[=~])/)
     .filter((part) => part.trim() !== "");
   const onOwnLines = typed.match(/^[ \t]*[=~]/gm)?.length ?? 0;
-  if (onOwnLines > 1 && onOwnLines < parts.length)
+  if ((onOwnLines > 1 && onOwnLines < parts.length) || hasEquation(parts.join("")))
     reading.note(
       "An = or ~ in the middle of a line starts another answer. If it's part of the text, write \\= or \\~.",
     );
-  if (/^=[^~#]*->[^~]*$/.test(typed)) {
+  const arePairs = parts.length > 1 && parts.every((part) => part.startsWith("=") && part.includes("->"));
+  if (arePairs || /^=[^~#]*->[^~]*$/.test(typed)) {
     if (!parts.every((part) => part.includes("->")))
       throw new Refused("Each pair of a matching question needs an arrow: =left -> right.");
     return matchingOf(
@@ -124,6 +125,13 @@ function keyOf(typed: string, rich: (part?: string) => string, reading: Reading)
       typed.includes("=") && answers.some(({ credit }) => credit === 1) ? "single_choice" : "multiple_choice",
     options: answers.map((each) => ({ ...each, id: "", text: rich(each.text) })),
   };
+}
+
+/** Whether an = is spaced unlike the signs that start answers, as in `=2+2=4` and `=x = 3`. */
+function hasEquation(answers: string): boolean {
+  return (
+    (/\S=/.test(answers) && !/\S~/.test(answers)) || (/\S = (?!->)/.test(answers) && /^[=~]\S/.test(answers))
+  );
 }
 
 function cut(text: string, sign: string): [before: string, after: string] {

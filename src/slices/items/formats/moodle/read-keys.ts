@@ -115,6 +115,10 @@ function numeric(context: Context): Key {
   const isGraded = numberOf(question.value("unitgradingtype"), 0) > 0 && units.length > 0;
   if (/^[12]$/.test(question.value("showunits") ?? "") && units.length > 0)
     reading.note("Students type the unit instead of choosing it.");
+  if (isGraded && penalty < 1)
+    reading.note("A correct number with an unknown unit gets no points. Moodle only takes off the penalty.");
+  if (numbers.some(({ value }) => value.includes("%")))
+    reading.note("In the formula, % keeps decimals. Moodle cuts them off first.");
   return { type: "numeric", numbers, units, unitPenalty: isGraded ? penalty : 0 };
 }
 

@@ -50,6 +50,8 @@ function slotOf({ options, answers, numbers }: Keyed): Slot {
     ],
     others: [
       ...answers.flatMap(({ text }) => [inOtherCase(text), `${text} or not`]),
+      // A file can leave the ends out of a range, and we can't.
+      ...numbers.flatMap(({ match, value, upTo }) => (match === "range" ? [value, upTo] : [])),
       ...bounds
         .flatMap((each) => [...along(each, [-0.01, 0.01, 0.99, 1.01]), each[0] - 1e6, each[1] + 1e6])
         .map(String),
