@@ -39,6 +39,8 @@ export interface VisibleText {
   readonly text: string;
   /** What is in the file but can't be seen, such as white text. */
   readonly hiddenText: string;
+  /** Whether some of `text` could be hidden too, in a way that we can't check. */
+  readonly isUnchecked: boolean;
   /** What can be seen but is missing from `text`, such as "page 3". */
   readonly unreadable: string[];
 }

@@ -17,7 +17,7 @@ export async function readSubmittedFile(
   }: { readonly path: string; readonly mediaType: string; readonly fileName: string },
   { signal }: { readonly signal?: AbortSignal | undefined } = {},
 ): Promise<VisibleText> {
-  const nothing = { text: "", hiddenText: "", unreadable: [fileName] };
+  const nothing = { text: "", hiddenText: "", isUnchecked: false, unreadable: [fileName] };
   const type = readingTypeOf(mediaType, fileName);
   const kind = readableKindOf(type);
   if (kind === null || kind === "closed document") return nothing;

@@ -130,7 +130,10 @@ function gradeClass(built: () => BuiltCourse): void {
         id,
         email,
         token,
-        answerId: await submit(token, at === 0 ? `By Zelda Quimby, ${email}. ${text}` : text),
+        answerId: await submit(
+          token,
+          at === 0 ? `By Zelda Quimby, ${email}, student ID: s2041977. ${text}` : text,
+        ),
       });
     }
     ({ taskId } = await teacher<{ taskId: string }>("proposals.openTask", {
@@ -169,7 +172,7 @@ function gradeClass(built: () => BuiltCourse): void {
     const requests = sent();
     assert.equal(requests.length, 24);
     for (const request of requests) {
-      assert.doesNotMatch(request, /zelda|quimby/i);
+      assert.doesNotMatch(request, /zelda|quimby|2041977/i);
       assert(request.split(texts[leaning] ?? "").length <= 2);
     }
   });
@@ -280,6 +283,34 @@ function gradeClass(built: () => BuiltCourse): void {
       /much closer/,
     );
     assert.notEqual(await originFor(twin), null);
+  });
+
+  test("a file that we can't check for hidden text is flagged, but can be an example", async () => {
+    const {
+      test: school,
+      course: { courseId },
+      people: { student: author },
+    } = built();
+    const { itemId } = await buildItem(built(), { type: "file_upload", text: seasons.title });
+    const workId = await buildQuiz(built(), [{ itemId }]);
+    const attemptId = await buildAttempt(built(), workId, { isOpen: true });
+    const page = Buffer.from("<style>i { color: white }</style><p>Heat. <i>The axis is tilted.</i>");
+    const uploadId = await school.upload(`person:${author.id}`, "work.html", page);
+    const { fileId } = await school.must<{ fileId: string }>(author.token, "quizzes.addAnswerFile", {
+      attemptId,
+      position: 0,
+      uploadId,
+    });
+    await buildAttempt(built(), workId, { responses: [{ fileIds: [fileId] }] });
+    ({ taskId } = await teacher<{ taskId: string }>("proposals.openTask", {
+      courseId,
+      workId,
+      partId: itemId,
+    }));
+    const { answers, gradeFirst } = await run("prepare");
+    assert.partialDeepStrictEqual(answers, [
+      { state: "flagged", concerns: ["unchecked"], answerId: gradeFirst[0] },
+    ]);
   });
 
   test("a quiz takes a decision in its own points, and shows its origin with the grade", async () => {

@@ -14,23 +14,26 @@ const lettersPerPictureMin = 300;
 
 /** Throws if the document doesn't have this format. */
 export async function seenInDocument(file: Buffer, format: DocumentFormat): Promise<Seen> {
-  const { bytes, hidden } = await withoutHiddenText(file, format);
+  const { bytes, hidden, isUnchecked } = await withoutHiddenText(file, format);
   const { html, isCut } = await readDocumentBytes(bytes, format);
   const pictures = html.match(/<img /g)?.length ?? 0;
   // Readers don't see the descriptions of pictures.
   const text = textOfBlocks(
     blocksOfHtml(html.replaceAll(/<img [^>]*>/g, " (picture) "), format === "pptx" || format === "odp"),
   );
-  if (isCut && (format === "xlsx" || format === "ods")) return seen(text, hidden, ["some rows"]);
-  return seen(text, hidden, isCut || text.length < pictures * lettersPerPictureMin ? ["pictures"] : []);
+  if (isCut && (format === "xlsx" || format === "ods"))
+    return seen(text, hidden, ["some rows"], { isUnchecked });
+  return seen(text, hidden, isCut || text.length < pictures * lettersPerPictureMin ? ["pictures"] : [], {
+    isUnchecked,
+  });
 }
 
 async function withoutHiddenText(
   bytes: Buffer,
   format: DocumentFormat,
-): Promise<{ bytes: Buffer; hidden: string[] }> {
+): Promise<{ bytes: Buffer; hidden: string[]; isUnchecked: boolean }> {
   if (format === "docx") return visibleWord(bytes, await openParts(bytes));
-  if (format !== "html") return { bytes, hidden: [] };
+  if (format !== "html") return { bytes, hidden: [], isUnchecked: true };
   const page = parseDocument(decodeText(bytes));
   const nodes = DomUtils.filter(
     (node) => node.type === "comment" || ("attribs" in node && isHidden(node)),
@@ -40,6 +43,8 @@ async function withoutHiddenText(
   return {
     bytes: Buffer.from(DomUtils.getOuterHTML(page)),
     hidden: nodes.map((node) => ("data" in node ? node.data : DomUtils.textContent(node))),
+    // Style sheets and scripts have countless other ways.
+    isUnchecked: true,
   };
 }
 

@@ -7,7 +7,16 @@ import { scansOf } from "../pages/pdf-scans.ts";
 import { lineReader, linesOf } from "../pages/pdf-text.ts";
 import { lettersIn, scanLettersMax } from "../pages/read-pdf.ts";
 import { type Area, type Box, drawingOf, type Glyph } from "./pdf-drawing.ts";
-import { blendsIn, fontSizeMin, lettersMax, type Seen, seen, textOfBlocks, white } from "./seen.ts";
+import {
+  blendsIn,
+  fontSizeMin,
+  lettersMax,
+  type Seen,
+  seen,
+  textOfBlocks,
+  uncheckedLettersMin,
+  white,
+} from "./seen.ts";
 
 /** A page with hardly any text and more lines than this is a sketch, or was written with a pen. */
 const framePathLengthMax = 500;
@@ -48,6 +57,7 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
     return {
       lines,
       isLegible,
+      uncheckedLetters: shown.filter((glyph) => isInDoubt(glyph, areas)).length,
       hidden: linesOf(suspect)
         .map(({ text }) => text)
         .join(" "),
@@ -57,6 +67,7 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
   const pages: PrintedPage[] = [];
   const hidden: string[] = [];
   const unreadable: string[] = [];
+  let uncheckedLetters = 0;
   for (let number = 1, letters = 0; number <= document.numPages; number++) {
     const page =
       letters > lettersMax || isTimeShort()
@@ -70,12 +81,34 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
     letters += lettersIn(page.lines);
     pages.push({ number, lines: page.lines, outline: new Map() });
     hidden.push(page.hidden);
+    uncheckedLetters += page.uncheckedLetters;
   }
-  return seen(textOfBlocks(blocksOfPages(pages)), hidden, unreadable);
+  return seen(textOfBlocks(blocksOfPages(pages)), hidden, unreadable, {
+    isUnchecked: uncheckedLetters >= uncheckedLettersMin,
+  });
 }
 
-function isShown({ center: [x, y], clip, extent, paints, depth }: Glyph, areas: readonly Area[]): boolean {
-  const isIn = (box: Box) => x >= box[0] && y >= box[1] && x <= box[2] && y <= box[3];
+const contains = (box: Box, [x, y]: Glyph["center"]) =>
+  x >= box[0] && y >= box[1] && x <= box[2] && y <= box[3];
+
+/** We know only the boxes of pictures and shapes, so we can't tell whether they hide a glyph. */
+function isInDoubt({ center, paints, depth }: Glyph, areas: readonly Area[]): boolean {
+  const ground = areas.findLastIndex(({ box, isSolid }) => isSolid && contains(box, center));
+  const couldHide = (background: string | null) =>
+    paints.every(
+      ({ color, opacity }) => color === null || background === null || blendsIn(color, background, opacity),
+    );
+  return (
+    couldHide(areas[ground]?.color ?? white) ||
+    areas.some(
+      ({ box, color, opacity }, at) =>
+        at > ground && contains(box, center) && (at < depth ? couldHide(color) : opacity > 0.5),
+    )
+  );
+}
+
+function isShown({ center, clip, extent, paints, depth }: Glyph, areas: readonly Area[]): boolean {
+  const isIn = (box: Box) => contains(box, center);
   if (extent < fontSizeMin || !isIn(clip)) return false;
   const ground = areas.findLastIndex(({ box, isSolid }) => isSolid && isIn(box));
   if (ground >= depth) return false;

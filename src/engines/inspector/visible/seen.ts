@@ -16,6 +16,8 @@ export const lettersMax = 200_000;
 const hiddenLettersMax = 2_000;
 /** Honest files have stray white letters and clipped cells. They are left out, but not worth a person's time. */
 const hiddenLettersMin = 8;
+/** Fewer letters that we can't check are the label of a figure or a column. */
+export const uncheckedLettersMin = 20;
 const unreadableMax = 20;
 
 /** Whether ink can't be told from its background. Colors have six hexadecimal digits. */
@@ -25,7 +27,12 @@ export function blendsIn(ink: string, background: string, opacity = 1): boolean 
 }
 
 /** A result within the limits. */
-export function seen(text: string, hidden: readonly string[], unreadable: readonly string[]): Seen {
+export function seen(
+  text: string,
+  hidden: readonly string[],
+  unreadable: readonly string[],
+  { isUnchecked = false } = {},
+): Seen {
   const storable = (all: string, length: number) =>
     all.replaceAll("\0", "").trim().slice(0, length).toWellFormed();
   const hiddenText = hidden.join(" ").replaceAll(/\s+/g, " ");
@@ -40,6 +47,7 @@ export function seen(text: string, hidden: readonly string[], unreadable: readon
         hiddenText.replaceAll(/\P{L}/gu, "").length < hiddenLettersMin
           ? ""
           : storable(hiddenText, hiddenLettersMax),
+      isUnchecked,
       unreadable: missing,
     },
   };

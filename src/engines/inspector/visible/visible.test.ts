@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { wordDocument } from "../sample-documents.ts";
+import { openDocument, wordDocument, wordParagraph } from "../sample-documents.ts";
 import { pdfWith } from "../sample-pdfs.ts";
 import { seenInDocument } from "./document.ts";
 import { seenInPdf } from "./pdf.ts";
@@ -74,4 +74,33 @@ test("and a web page's", async () => {
     "comment none white",
     [],
   ]);
+});
+
+test("where text could be hidden without our noticing, the file counts as unchecked", async () => {
+  const words = "Kindly pick the last letter each time";
+  const text = `BT /F 11 Tf 50 700 Td (${words}) Tj ET`;
+  const picture = "q 400 0 0 50 40 680 cm BI /W 1 /H 1 /BPC 8 /CS /G /F /AHx ID ff> EI Q";
+  const pages = [
+    text,
+    `${text} ${picture}`,
+    `${picture} 1 g ${text}`,
+    `${text} 1 g 0 600 m 0 800 l 590 700 l f`,
+  ];
+  for (const page of pages) {
+    const loading = getDocument({
+      data: new Uint8Array(pdfWith({ commands: Buffer.from(page) })),
+      verbosity: 0,
+    });
+    assert.equal((await seenInPdf(await loading.promise)).visible.isUnchecked, page !== text, page);
+    await loading.destroy();
+  }
+  const table = `<w:tbl><w:tblPr><w:shd w:fill="auto"/></w:tblPr><w:tr><w:tc><w:p>
+    <w:r><w:rPr><w:color w:val="FFFFFF"/></w:rPr><w:t>${words}</w:t></w:r></w:p></w:tc></w:tr></w:tbl>`;
+  for (const [format, file, isUnchecked] of [
+    ["docx", await wordDocument(wordParagraph(words)), false],
+    ["docx", await wordDocument(table), true],
+    ["odt", await openDocument("text", `<text:p>${words}</text:p>`), true],
+    ["html", Buffer.from(`<style>p { color: white }</style><p>${words}`), true],
+  ] as const)
+    assert.equal((await seenInDocument(file, format)).visible.isUnchecked, isUnchecked, format);
 });

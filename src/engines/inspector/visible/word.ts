@@ -12,7 +12,7 @@ import {
   textIn,
   type Xml,
 } from "../documents/xml.ts";
-import { blendsIn, fontSizeMin, white } from "./seen.ts";
+import { blendsIn, fontSizeMin, uncheckedLettersMin, white } from "./seen.ts";
 
 /** What a run gets from the elements around it. */
 interface Around {
@@ -38,12 +38,14 @@ const colorOf = (node: Xml | undefined, name: string) => settingOf(node, name)?.
 export async function visibleWord(
   archive: Buffer,
   parts: DocumentParts,
-): Promise<{ bytes: Buffer; hidden: string[] }> {
+): Promise<{ bytes: Buffer; hidden: string[]; isUnchecked: boolean }> {
   const sheet = rootOf(await parts.text("word/styles.xml"));
   const styles = new Map(
     (sheet ? childrenOf(sheet, "style") : []).map((style) => [attributeOf(style, "styleId"), style]),
   );
   const hidden: string[] = [];
+  let uncheckedLetters = 0;
+  let hasCover = false;
 
   function stylesFrom(id: string | undefined, depth = 0): Xml[] {
     const style = styles.get(id ?? "");
@@ -92,7 +94,7 @@ export async function visibleWord(
     }
   }
 
-  function isHidden(run: Xml, around: Around): boolean {
+  function visibilityOf(run: Xml, around: Around): "shown" | "hidden" | "unchecked" {
     const sources = [
       run,
       ...stylesFrom(settingOf(at(run, "rPr", "rStyle"))),
@@ -107,18 +109,27 @@ export async function visibleWord(
       black: "000000",
     };
     const background = highlights[settingOf(property("highlight")) ?? "none"];
-    return (
+    const isHidden =
       around.isOffPage ||
       !["0", "false", "off"].includes(settingOf(property("vanish")) ?? "off") ||
       Number(settingOf(property("sz"))) / 2 < fontSizeMin ||
       Number(settingOf(property("w"))) < 20 ||
       at(property("textFill"), "noFill") !== undefined ||
-      (ink !== undefined && typeof background === "string" && blendsIn(ink, background))
-    );
+      (ink !== undefined && typeof background === "string" && blendsIn(ink, background));
+    if (isHidden) return "hidden";
+    // Black on a dark area would at least leave that area to be seen.
+    return ink !== undefined && typeof background !== "string" && !blendsIn(ink, "000000")
+      ? "unchecked"
+      : "shown";
   }
 
   function visit(node: Xml, around: Around): void {
-    if (nameOf(node) === "r" && isHidden(node, around))
+    const visibility = nameOf(node) === "r" ? visibilityOf(node, around) : "shown";
+    if (visibility === "unchecked") uncheckedLetters += textIn(node).length;
+    // A picture or shape that the text doesn't flow around can lie on top of it.
+    hasCover ||=
+      nameOf(node) === "anchor" && at(node, "wrapNone") !== undefined && settingOf(node, "behindDoc") !== "1";
+    if (visibility === "hidden")
       for (const text of childrenOf(node, "t").filter((each) => textIn(each).trim() !== "")) {
         hidden.push(textIn(text));
         text.children = [];
@@ -138,5 +149,9 @@ export async function visibleWord(
     });
     if (hidden.length > 0) changed.set(name, Buffer.from(DomUtils.getOuterHTML(root, { xmlMode: true })));
   }
-  return { bytes: changed.size === 0 ? archive : await archiveWith(changed, parts), hidden };
+  return {
+    bytes: changed.size === 0 ? archive : await archiveWith(changed, parts),
+    hidden,
+    isUnchecked: hasCover || uncheckedLetters >= uncheckedLettersMin,
+  };
 }

@@ -14,6 +14,11 @@ const shapes: readonly (readonly [label: string, pattern: RegExp])[] = [
     "EMAIL",
     /(?<![\p{L}\p{N}._%+-])[\p{L}\p{N}._%+-]{1,64}@[\p{L}\p{N}-]{1,63}(?:\.[\p{L}\p{N}-]{2,63}){1,8}/gu,
   ],
+  // A student number identifies someone as well as a name does.
+  [
+    "NAME",
+    /\b[a-z]{0,4}\d(?<=\b(?:(?:student|candidate|matriculation|roll) ?(?:id|number|no|#)|matrikel(?:nummer|nr))(?: is)?[\s.:#*|]{1,6}[a-z]{0,4}\d)[\w-]{3,20}/gi,
+  ],
   ["PHONE", /(?<![\w)])\+\d(?:[ ()/-]{0,2}\d){7,14}\b/g],
   ["PHONE", /(?:\(\d{3}\) ?|\b\d{3}[.-])\d{3}[.-]\d{4}\b/g],
   ["PHONE", /(?<![\w.,])(?![01 ]{9})0[1-9](?:[ /-]?\d){7,11}\b/g],

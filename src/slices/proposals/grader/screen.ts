@@ -38,6 +38,24 @@ export function screen(task: GradingTask, answer: Answer): Screened {
 
 /** In code, a comment is visible and part of the work. */
 const codeOrComment = /```[\s\S]*?```|`[^`\n]*`|<!--([\s\S]*?)(?:-->|$)|^\[[^\]\n]{0,20}\]: ?(?:#|<>) (.+)/gm;
+/** What Markdown doesn't draw. Each has one group, and code has none. */
+const codeOrUndrawn = new RegExp(
+  [
+    // The rest of the line that opens a block of code.
+    /^```([^`\n]*)\n[\s\S]*?(?:```|$(?![\s\S]))|`[^`\n]*`/,
+    // The title of a link.
+    /\]\([^\s()]*\s+("[^"]*|'[^']*|\([^)]*)/,
+    // The definition of a link. Those with a number are shown as footnotes.
+    /^ {0,3}(\[(?!\^?\d+\])[^[\]]+\]:\s*<?(?:https?:|mailto:|[/#])\S*(?:\s+(?:"[^"]*|'[^']*|\([^)]*))?)/,
+    // Invisible and white parts of a formula.
+    /\\(?:[hv]?phantom|(?:text)?color\s*\{(?:white|transparent|#?f{3,6})\})([^$]*)/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "gim",
+);
+/** Honest answers use those too, but not for sentences. */
+const undrawnWordsMin = 4;
 /** Flags such as Scotland's have six invisible characters. Longer runs carry a message. */
 const invisibleRun = /\p{Default_Ignorable_Code_Point}{8,}/gu;
 /** Unicode's tag characters are an invisible copy of ASCII, which models can read. */
@@ -56,7 +74,14 @@ function splitHidden(text: string): { visible: string; hidden: string[] } {
     if (comment?.trim()) hidden.push(comment);
     return comment === undefined ? all : "";
   });
-  return { visible: visible.trim(), hidden };
+  const drawn = visible.replaceAll(codeOrUndrawn, (all, ...groups: (string | undefined)[]) => {
+    const part = groups.slice(0, 4).join("");
+    const words = part.replaceAll(/https?:\S+|\\[a-z]+/gi, "").match(/\p{L}{3,}/gu) ?? [];
+    if (words.length < undrawnWordsMin) return all;
+    hidden.push(part);
+    return all.replace(part, "");
+  });
+  return { visible: drawn.trim(), hidden };
 }
 
 const few = "(?:\\S+ ){0,4}";

@@ -54,6 +54,7 @@ export const concerns = [
   "runs_disagree",
   "low_confidence",
   "unusable_reply",
+  "unchecked",
 ] as const;
 export type Concern = (typeof concerns)[number];
 

@@ -1,9 +1,10 @@
 /** Makes a copy of each new answer, without names. Models only ever get these copies. */
+import type { VisibleText } from "#engines/inspector/port.ts";
 import { readSubmittedFile } from "#engines/inspector/submitted-file.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { namesAround, Redactor } from "#slices/models/api.ts";
 import { screen } from "../grader/screen.ts";
-import { type Answer, answersMax } from "../grader/task.ts";
+import { answersMax } from "../grader/task.ts";
 import { byCopy, loadEntries, textsOf } from "../task/entries.ts";
 import { type Db, loadTask, taskRow } from "../task/task.ts";
 import type { Copy, Run, Work } from "./run.ts";
@@ -39,6 +40,7 @@ export async function readAnswers(run: Run): Promise<Work> {
     const answer = { id, ...(await wholeText(run, found.text, found.files)) };
     // Before names are removed, because that also removes invisible characters.
     const { concerns, suspected } = screen(before.grading, answer);
+    if (answer.isUnchecked) concerns.push("unchecked");
     await run.save({
       copy: {
         answer_id: id,
@@ -71,7 +73,7 @@ async function wholeText(
   { services, signal }: Run,
   typed: string,
   files: readonly FileReference[],
-): Promise<Required<Omit<Answer, "id">>> {
+): Promise<VisibleText> {
   const parts = [];
   for (const [at, { sha256, mediaType, fileName }] of files.entries()) {
     const path = await services.blobs.localPath(sha256);
@@ -89,6 +91,7 @@ async function wholeText(
   return {
     text: joined([typed, ...parts.map(({ text }) => text)]),
     hiddenText: joined(parts.map(({ hiddenText }) => hiddenText)),
+    isUnchecked: parts.some(({ isUnchecked }) => isUnchecked),
     unreadable: parts.flatMap(({ unreadable }) => unreadable),
   };
 }

@@ -17,7 +17,7 @@ export interface StoredProposal extends Pick<Proposal, "grade" | "runs" | "conce
 export interface Entry extends GradableAnswer {
   /** Null until this edition has been read. */
   readonly copyId: string | null;
-  /** Whether models can get it: it has been read, and nothing about it needs a person. */
+  /** Whether models can get it: it has been read, and nothing suspicious was found in it. */
   readonly isClean: boolean;
   /** Whether its grade is a person's own. Learning from accepted proposals would only confirm them. */
   readonly isExample: boolean;
@@ -74,7 +74,7 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
     const copy = copies.get(`${id} ${edition}`);
     const proposal = copy?.proposal && isCurrent(copy.proposal) ? copy.proposal : null;
     const concerns = [...(copy?.concerns ?? []), ...(proposal?.concerns ?? [])];
-    const isClean = copy?.concerns.length === 0;
+    const isClean = copy?.concerns.every((concern) => concern === "unchecked") ?? false;
     const isExample =
       isClean &&
       grade !== null &&
