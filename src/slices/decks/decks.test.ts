@@ -164,10 +164,13 @@ eachCourse("decks", slicesForDecks, (school) => {
     const deckId = await writeDeck({ title: "Orion" });
     const addImage = async (bytes: Buffer) =>
       call("decks.addDeckImage", { deckId, uploadId: await upload("a.png", bytes) });
-    await assert.rejects(addImage(readFileSync(sampleImage).subarray(0, 500)), invalid);
+    const png = readFileSync(sampleImage);
+    const withTwoHeaders = Buffer.concat([png.subarray(0, 33), png.subarray(8)]);
+    for (const bytes of [png.subarray(0, 500), png.subarray(0, -12), withTwoHeaders])
+      await assert.rejects(addImage(bytes), invalid);
     const slide = {
       title: "Orion",
-      figure: { ...(await addImage(readFileSync(sampleImage))), alt: "Seven stars" },
+      figure: { ...(await addImage(png)), alt: "Seven stars" },
     };
     await assert.rejects(call("decks.addSlide", { deckId, slide: { ...slide, cover: {} } }), invalid);
     const { slideId } = await call("decks.addSlide", { deckId, slide });

@@ -30,9 +30,13 @@ async function read(bytes: Buffer) {
   const size = imageSize(bytes);
   if (size.type !== "png") return size;
   const pixels: Buffer[] = [];
-  for (let at = 8; at + 12 <= bytes.length; at += 12 + bytes.readUInt32BE(at))
-    if (bytes.toString("latin1", at + 4, at + 8) === "IDAT")
-      pixels.push(bytes.subarray(at + 8, at + 8 + bytes.readUInt32BE(at)));
+  for (let at = 8; ; at += 12 + bytes.readUInt32BE(at)) {
+    const chunk = bytes.toString("latin1", at + 4, at + 8);
+    if (chunk === "IEND") break;
+    // We measure by the first header, but pdfkit would reserve memory by the last.
+    if ((chunk === "IHDR") !== (at === 8) || chunk === "") throw new Error("not a well-formed PNG");
+    if (chunk === "IDAT") pixels.push(bytes.subarray(at + 8, at + 8 + bytes.readUInt32BE(at)));
+  }
   // pdfkit unpacks them without a limit.
   await promisify(inflate)(Buffer.concat(pixels), { maxOutputLength: 5 * sideMax ** 2 });
   return size;
