@@ -50,3 +50,8 @@ test("hostile repeats are cleaned as fast as other text", { timeout: 20_000 }, (
   for (const mark of [";", " ", "<", "<>;", "mailto:", "\u200b", "a "])
     for (const clean of [cleanAddress, cleanLine, foldText]) clean(`a${mark.repeat(200_000)}b`);
 });
+
+test("a pile of accents is shortened before it's sorted", () => {
+  for (const clean of [cleanAddress, cleanLine])
+    assert.equal(clean(`x${"\u0301\u0316".repeat(500)}`).length, 31);
+});

@@ -32,12 +32,17 @@ export function withoutHidden(text: string): string {
 /** No language has more marks on one letter (Unicode's stream-safe format, UAX #15). */
 const pileOfMarks = /([\p{M}\p{Grapheme_Extend}\p{DI}]{30})[\p{M}\p{Grapheme_Extend}\p{DI}]+/gu;
 
+/** Shortens piles of accents. Call it before you normalize text that can be long. */
+export function withoutPiles(text: string): string {
+  return text.replace(pileOfMarks, "$1");
+}
+
 /**
  * Text that is cheap to normalize. Sorting a pile of accents takes quadratic time, and one ligature can become 18
  * letters. So piles are shortened, and the text ends where it would have doubled. Real writing stays as it is.
  */
 export function tameText(given: string): string {
-  const text = given.replace(pileOfMarks, "$1");
+  const text = withoutPiles(given);
   let room = 2 * text.length + 200;
   if (text.normalize("NFKC").length <= room) return text;
   let end = 0;
@@ -51,7 +56,7 @@ export function tameText(given: string): string {
 
 /** A line to save and show: composed, without invisible characters and extra spaces. */
 export function cleanLine(text: string): string {
-  return withoutHidden(text.normalize("NFC")).trim().replaceAll(/\s+/gu, " ");
+  return withoutHidden(withoutPiles(text).normalize("NFC")).trim().replaceAll(/\s+/gu, " ");
 }
 
 /** `Łódź` with plain letters instead of special ones. Accents stay, and so does the number of words. */
@@ -74,7 +79,7 @@ export function foldText(text: string): string {
  * The email address in pasted text, such as `mailto:` links or `Ada <ada@school.example>;`. Keeps upper and lower case.
  */
 export function cleanAddress(text: string): string {
-  const plain = text.normalize("NFKC").replaceAll(invisible, "").trim();
+  const plain = withoutPiles(text).normalize("NFKC").replaceAll(invisible, "").trim();
   const address = /<([^<>]*)>[\s;,]*$/.exec(plain)?.[1] ?? plain;
   return address
     .trim()

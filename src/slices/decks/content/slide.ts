@@ -1,5 +1,6 @@
 /** A typed slide. People and models only fill these fields with plain text: nothing in them is markup, or is ever run. */
 import { z } from "zod";
+import { withoutPiles } from "#base/folding.ts";
 
 /** Each kind is a field of `Slide`, and a slide has exactly one of them. A cover is a title slide. */
 export const slideKinds = [
@@ -28,8 +29,7 @@ export function plainText(lengthMax: number) {
     .string()
     .max(lengthMax)
     .overwrite((text) =>
-      text
-        .replace(/[^\P{Cc}\n\t]|[\p{Cs}\ufffe\uffff]/gu, "")
+      withoutPiles(text.replace(/[^\P{Cc}\n\t]|[\p{Cs}\ufffe\uffff]/gu, ""))
         .normalize()
         .trimEnd(),
     );

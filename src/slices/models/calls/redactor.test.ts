@@ -35,3 +35,7 @@ test("math, code, dates and citations stay as they are", () => {
 test("a placeholder can't be used to ask for someone else's name", () => {
   assert.equal(new Redactor(names).restore("[NAME_1]"), "[NAME_1]");
 });
+
+test("a pile of accents, which would block the node for seconds, is shortened", () => {
+  assert.equal(new Redactor(names).blank(`x${"\u0301\u0316".repeat(500)}`).length, 31);
+});

@@ -2,7 +2,7 @@
  * Replaces names and addresses with placeholders such as `[NAME_1]`, and puts them back into the answer. So an answer
  * about Newton is still right if a student has that name.
  */
-import { foldText, withoutHidden } from "#base/folding.ts";
+import { foldText, withoutHidden, withoutPiles } from "#base/folding.ts";
 import { optionalMarks } from "#base/whole-words.ts";
 
 const street = "Street|St|Avenue|Ave|Road|Rd|Lane|Ln|Drive|Boulevard|Blvd|Court|Terrace|Crescent|Way|Place";
@@ -153,7 +153,7 @@ function withoutUmlauts(name: string): string {
 }
 
 function plain(text: string): string {
-  return withoutHidden(text.normalize("NFC")).replace(optionalMarks, "");
+  return withoutHidden(withoutPiles(text).normalize("NFC")).replace(optionalMarks, "");
 }
 
 function folded(word: string): string {
