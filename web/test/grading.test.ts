@@ -73,7 +73,8 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
       ],
     });
     await ines.goto(`${page}/submissions`);
-    await ines.getByRole("button", { name: say("grading.settings") }).click();
+    await ines.getByRole("button", { name: say("moreActions") }).click();
+    await ines.getByRole("menuitem", { name: say("grading.settings") }).click();
     const dialog = ines.getByRole("dialog");
     await dialog.getByRole("button", { name: say("grading.scheme") }).click();
     await ines.getByRole("option", { name: say("grading.scheme.double_blind") }).click();

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { Icon, type IconName } from "./icon.tsx";
 import { instantText } from "./instant-text.ts";
-import { locale, useText } from "./text.ts";
+import { locale, text, useText } from "./text.ts";
 
 export type Tone = "accent" | "warm" | "good" | "danger";
 
@@ -141,7 +141,8 @@ export function relativeText(at: number, now = Date.now()): string {
         seconds < 0 ? Math.ceil(seconds / size) : Math.round(seconds / size),
         unit,
       );
-  return new Intl.RelativeTimeFormat(locale, { numeric: "auto" }).format(0, "minute");
+  // The server's clock can be a little ahead.
+  return text(seconds > 5 ? "inAMoment" : "justNow");
 }
 
 export function bytesText(bytes: number): string {

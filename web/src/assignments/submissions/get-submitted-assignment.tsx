@@ -12,6 +12,7 @@ import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { Menu } from "../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton, type Tone } from "../../ui/pieces.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
@@ -67,6 +68,11 @@ export function SubmissionsPage() {
       ({ url }) => location.assign(atNode(url)),
       (error: Error) => toast(text("downloadFailed", { reason: error.message })),
     );
+  const hasWork = head !== undefined && head.counts.work > 0;
+  const more = [
+    mayManage && { id: "settings", label: text("grading.settings"), run: () => setOpen("settings") },
+    hasWork && { id: "download", label: text("grading.downloadAll"), run: download },
+  ].filter((action) => !!action);
 
   return (
     <>
@@ -90,15 +96,7 @@ export function SubmissionsPage() {
             <PlaceLink look="plain" href={places.rubric(courseId, assignmentId)}>
               {text("rubric.title")}
             </PlaceLink>
-            {mayManage && <Button onPress={() => setOpen("settings")}>{text("grading.settings")}</Button>}
-            {head !== undefined && head.counts.work > 0 && (
-              <Button icon="download" onPress={download}>
-                {text("grading.downloadAll")}
-              </Button>
-            )}
-            {head !== undefined && head.counts.work > 0 && (
-              <GradeWithAi courseId={courseId} workId={assignmentId} />
-            )}
+            {hasWork && <GradeWithAi courseId={courseId} workId={assignmentId} />}
             {mayManage && head !== undefined && head.counts.graded > 0 && (
               <Button onPress={() => setOpen("release")}>{text("grading.release")}</Button>
             )}
@@ -107,6 +105,7 @@ export function SubmissionsPage() {
                 {text("grading.start")}
               </PlaceLink>
             )}
+            {more.length > 0 && <Menu label={text("moreActions")} actions={more} />}
           </>
         }
       />
