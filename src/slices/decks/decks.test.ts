@@ -64,6 +64,14 @@ test("text shrinks before it's split, and a split table repeats its header", () 
   assert.equal(new Set(names.flat()).size, 31);
 });
 
+test("code of the usual width isn't wrapped, however long it is", () => {
+  for (const count of [1, 40]) {
+    const text = Array(count).fill("x".repeat(84)).join("\n");
+    const paragraphs = blocksOf(Slide.parse({ title: "Code", code: { text } })).flatMap(paragraphsIn);
+    assert(paragraphs.every(({ lines }) => lines.length <= 1));
+  }
+});
+
 test("right-to-left lines keep their numbers, brackets and Latin words readable", () => {
   const painted = (text: string) =>
     visualRuns({ text, face: "regular", isRtl: true })

@@ -1,6 +1,6 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
-import { course } from "../frame/layouts.tsx";
+import { column, course } from "../frame/layouts.tsx";
 
 /** `slide` counts from 1. */
 function slideIn({ slide }: Record<string, unknown>): { slide?: number } {
@@ -19,8 +19,8 @@ export const decksRoutes = [
     component: lazyRouteComponent(() => import("./deck/create-deck.tsx"), "NewDeckPage"),
   }),
   createRoute({
-    getParentRoute: () => course,
-    path: "slides/$deckId",
+    getParentRoute: () => column,
+    path: "courses/$courseId/slides/$deckId",
     validateSearch: slideIn,
     component: lazyRouteComponent(() => import("./deck/get-deck.tsx"), "DeckPage"),
   }),

@@ -28,7 +28,8 @@ function fitLists(
   lists: readonly { readonly box: Box; set(size: number): Paragraph[] }[],
 ): Body {
   const fits = (size: number) => lists.every(({ box, set }) => heightOf(set(size)) <= box.height);
-  const size = sizeThatFits(sizes.largest, sizes.smallest, fits) ?? sizes.smallest + 2;
+  const size =
+    sizeThatFits(sizes.largest, sizes.smallest, fits) ?? Math.min(sizes.largest, sizes.smallest + 2);
   const pages: TextBlock[][] = [];
   for (const { box, set } of lists)
     for (const [at, paragraphs] of flow(set(size), box.height).entries())
@@ -84,7 +85,7 @@ export function codeBody({ text, caption }: Part<"code">): Body {
   const set = (size: number) =>
     lines.map((line) => paragraph(line.trimEnd(), box.width, { size, face: "code" }));
   // A broken line of code is harder to read than a small one.
-  const largest = sizeThatFits(20, 16, (size) => set(size).every((each) => each.lines.length === 1)) ?? 16;
+  const largest = sizeThatFits(20, 14, (size) => set(size).every((each) => each.lines.length === 1)) ?? 16;
   const body = fitLists({ largest, usual: 16, smallest: 14 }, [{ box, set }]);
   return { ...body, pages: body.pages.map((blocks) => [shape(rest, "panel"), ...blocks, label]) };
 }

@@ -29,6 +29,18 @@ export const kindOptions = () => slideKinds.map((value) => ({ value, label: text
 export const themeOptions = () => themes.map((value) => ({ value, label: text(`decks.theme.${value}`) }));
 
 const drawnAtOnce = 12;
+let lastDrawing: Promise<unknown> = Promise.resolve();
+
+/** Each new slide asks for a drawing. Together, they would take all of the school's processes for heavy reads. */
+function drawInTurn(deckId: string, slideIds: string[], signal: AbortSignal) {
+  const drawing = lastDrawing.then(() => {
+    signal.throwIfAborted();
+    // Without the signal, because leaving would end the process that the next read needs.
+    return read("decks.drawSlides", { deckId, slideIds });
+  });
+  lastDrawing = drawing.catch(() => null);
+  return drawing;
+}
 
 /** The slide at a position, loaded together with those around it. Heavy reads aren't live, so the key has the versions. */
 export function useDrawn({ deck, slides }: DeckView, position: number) {
@@ -40,9 +52,12 @@ export function useDrawn({ deck, slides }: DeckView, position: number) {
       deck.theme,
       group.map(({ slideId, version }) => `${slideId} ${version}`).sort(),
     ],
-    // Without a signal, because leaving would end the process that the next read needs.
-    queryFn: () =>
-      read("decks.drawSlides", { deckId: deck.deckId, slideIds: group.map(({ slideId }) => slideId) }),
+    queryFn: ({ signal }) =>
+      drawInTurn(
+        deck.deckId,
+        group.map(({ slideId }) => slideId),
+        signal,
+      ),
     enabled: group.length > 0,
     staleTime: Number.POSITIVE_INFINITY,
     placeholderData: keepPreviousData,

@@ -1,7 +1,7 @@
 /** The outline, which instructors edit before the slides are written. */
 import { useRef, useState } from "react";
 import { command } from "../../client.ts";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
+import { useIsOpen } from "../../courses/if-open.tsx";
 import { refresh } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { Button } from "../../ui/button.tsx";
@@ -26,7 +26,7 @@ function hintFor(kind: Entry["kind"], text: Text) {
 
 export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly view: DeckView }) {
   const text = useText();
-  const isDisabled = !isOpen(useCourse());
+  const isDisabled = !useIsOpen();
   const { deckId, version } = deck;
   const draft = `deck-outline:${deckId}`;
   const [entries, setEntries] = useKeptState<readonly Entry[]>({

@@ -1,15 +1,17 @@
 /** A deck: first its outline, then its slides. */
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
-import { useCommand } from "../../data.ts";
+import { useIsOpen } from "../../courses/if-open.tsx";
+import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { JobProgress, useJob } from "../../job.tsx";
+import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { ExportDialog } from "../exports/export-deck.tsx";
 import { SlideEditor } from "../slides/editor.tsx";
@@ -24,15 +26,17 @@ export function DeckPage() {
   return (
     <Loaded of={useJob("decks.getDeck", { deckId })}>
       {(view) => (
-        <div className="stack">
+        <>
           <DeckHead view={view} slide={slide} />
-          <Writing view={view} />
-          {view.deck.stage === "slides" ? (
-            <SlideEditor view={view} position={Math.max(0, Math.min(slide, view.slides.length) - 1)} />
-          ) : (
-            view.job === null && <OutlineEditor key={JSON.stringify([deckId, view.outline])} view={view} />
-          )}
-        </div>
+          <div className="stack">
+            <Writing view={view} />
+            {view.deck.stage === "slides" ? (
+              <SlideEditor view={view} position={Math.max(0, Math.min(slide, view.slides.length) - 1)} />
+            ) : (
+              view.job === null && <OutlineEditor key={JSON.stringify([deckId, view.outline])} view={view} />
+            )}
+          </div>
+        </>
       )}
     </Loaded>
   );
@@ -41,7 +45,7 @@ export function DeckPage() {
 function DeckHead({ view: { deck, slides }, slide }: { readonly view: DeckView; readonly slide: number }) {
   const text = useText();
   const navigate = useNavigate();
-  const mayChange = isOpen(useCourse());
+  const mayChange = useIsOpen();
   const remove = useCommand("decks.removeDeck");
   const [dialog, setDialog] = useState<"download" | "share" | "settings" | "regenerate" | "remove" | null>(
     null,
@@ -61,33 +65,38 @@ function DeckHead({ view: { deck, slides }, slide }: { readonly view: DeckView; 
     await navigate({ to: "/courses/$courseId/slides", params: { courseId } });
   }
   return (
-    <div className="row row-apart deck-tools">
-      <h2 dir="auto">{title}</h2>
-      <div className="row">
-        {slides.some(({ isWritten }) => isWritten) && (
+    <>
+      <PageHead
+        title={title}
+        path={<DeckPath courseId={courseId} />}
+        actions={
           <>
-            <Link
-              to="/courses/$courseId/slides/$deckId/present"
-              params={{ courseId, deckId }}
-              search={{ slide }}
-              className="button"
-              data-look="primary"
-            >
-              <Icon name="play" />
-              {text("decks.present")}
-            </Link>
-            <Button icon="download" onPress={() => setDialog("download")}>
-              {text("decks.download")}
-            </Button>
-            {mayChange && (
-              <Button icon="people" onPress={() => setDialog("share")}>
-                {text("decks.shareButton")}
-              </Button>
+            {slides.some(({ isWritten }) => isWritten) && (
+              <>
+                <Link
+                  to="/courses/$courseId/slides/$deckId/present"
+                  params={{ courseId, deckId }}
+                  search={{ slide }}
+                  className="button"
+                  data-look="primary"
+                >
+                  <Icon name="play" />
+                  {text("decks.present")}
+                </Link>
+                <Button icon="download" onPress={() => setDialog("download")}>
+                  {text("decks.download")}
+                </Button>
+                {mayChange && (
+                  <Button icon="people" onPress={() => setDialog("share")}>
+                    {text("decks.shareButton")}
+                  </Button>
+                )}
+              </>
             )}
+            {mayChange && <Menu label={text("actionsFor", { name: title })} actions={actions} />}
           </>
-        )}
-        {mayChange && <Menu label={text("actionsFor", { name: title })} actions={actions} />}
-      </div>
+        }
+      />
       {(dialog === "download" || dialog === "share") && (
         <ExportDialog deck={deck} isForStudents={dialog === "share"} onClose={close} />
       )}
@@ -104,7 +113,24 @@ function DeckHead({ view: { deck, slides }, slide }: { readonly view: DeckView; 
       >
         <p>{text("decks.removeHint")}</p>
       </ConfirmDialog>
-    </div>
+    </>
+  );
+}
+
+function DeckPath({ courseId }: { readonly courseId: string }) {
+  const text = useText();
+  const course = useRead("courses.getCourse", { courseId }).data;
+  return (
+    <nav aria-label={text("path")}>
+      <ol className="crumbs">
+        <li>
+          <PlaceLink href={`/courses/${courseId}`}>{course?.title ?? "…"}</PlaceLink>
+        </li>
+        <li>
+          <PlaceLink href={`/courses/${courseId}/slides`}>{text("decks.slides")}</PlaceLink>
+        </li>
+      </ol>
+    </nav>
   );
 }
 
@@ -119,7 +145,7 @@ function Writing({ view: { deck, slides, job } }: { readonly view: DeckView }) {
     .map(({ slideId }) => slideId);
   const isRunning = job?.state === "running" || job?.state === "waiting";
   const stopNow = () => void stop.run({ deckId }).catch(() => {});
-  if (!isOpen(useCourse()) || (job === null && slideIds.length === 0)) return null;
+  if (!useIsOpen() || (job === null && slideIds.length === 0)) return null;
   return (
     <>
       <ErrorNotice error={stop.error ?? write.error} />

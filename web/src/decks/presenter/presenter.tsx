@@ -129,7 +129,7 @@ function Presenter({ view, start }: { readonly view: DeckView; readonly start: n
               {drawn && <Notes slide={drawn.slide} />}
               {upNext && (
                 <div className="stack-tight">
-                  <h3>{text("decks.upNext")}</h3>
+                  <h2 className="slide-notes-title">{text("decks.upNext")}</h2>
                   <Picture page={upNext} />
                 </div>
               )}

@@ -1,7 +1,7 @@
 /** The slides of a deck, with one of them large and what can be done with it. */
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
+import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
@@ -19,7 +19,7 @@ import { RegenerateDialog } from "./regenerate-slides.tsx";
 export function SlideEditor({ view, position }: { readonly view: DeckView; readonly position: number }) {
   const text = useText();
   const navigate = useNavigate();
-  const mayChange = isOpen(useCourse());
+  const mayChange = useIsOpen();
   const add = useCommand("decks.addSlide");
   const update = useCommand("decks.updateSlide");
   const move = useCommand("decks.moveSlide");
@@ -43,7 +43,11 @@ export function SlideEditor({ view, position }: { readonly view: DeckView; reado
     attempt(move.run({ slideId, position: to }).then(() => select(to)));
   const adding = mayChange && (
     <>
-      <Button icon="plus" onPress={() => setDialog("add")}>
+      <Button
+        look={view.slides.length === 0 ? "primary" : "quiet"}
+        icon="plus"
+        onPress={() => setDialog("add")}
+      >
         {text("decks.addSlide")}
       </Button>
       {dialog === "add" && (
@@ -104,10 +108,14 @@ export function SlideEditor({ view, position }: { readonly view: DeckView; reado
               <Button isDisabled={isLoading} onPress={() => setDialog("edit")}>
                 {text("edit")}
               </Button>
-              <Button icon="again" isDisabled={isLocked} onPress={() => setDialog("regenerate")}>
+              <Button look="quiet" icon="again" isDisabled={isLocked} onPress={() => setDialog("regenerate")}>
                 {text("decks.regenerate")}
               </Button>
-              <Button icon="lock" onPress={() => attempt(lock.run({ slideId, isLocked: !isLocked }))}>
+              <Button
+                look="quiet"
+                icon="lock"
+                onPress={() => attempt(lock.run({ slideId, isLocked: !isLocked }))}
+              >
                 {text(isLocked ? "decks.unlock" : "decks.lock")}
               </Button>
             </div>

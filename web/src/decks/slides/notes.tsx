@@ -1,6 +1,7 @@
 /** What only the instructor sees of a slide: notes, sources, and what was repaired. */
+
+import { useParams } from "@tanstack/react-router";
 import { placeAddress } from "../../../../src/base/place-address.ts";
-import { useCourse } from "../../courses/course-context.ts";
 import { placeLabel } from "../../materials/places/place-label.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
@@ -8,10 +9,10 @@ import { type DeckView, numbered, type Slide } from "../deck/decks.ts";
 
 export function Notes({ slide: { notes, sources } }: { readonly slide: Slide }) {
   const text = useText();
-  const { courseId } = useCourse();
+  const { courseId = "" } = useParams({ strict: false });
   return (
     <div className="stack-tight">
-      <h3>{text("decks.notesAndSources")}</h3>
+      <h2 className="slide-notes-title">{text("decks.notesAndSources")}</h2>
       {notes !== "" && (
         <p className="preserve" dir="auto">
           {notes}
