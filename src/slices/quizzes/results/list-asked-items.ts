@@ -21,7 +21,7 @@ const AskedItem = z
   })
   .meta({ id: "AskedItem" });
 
-/** Questions with ungraded answers come first. `job` is a regrade that isn't done. */
+/** Questions with ungraded answers come first, then those to regrade. `job` is a regrade that isn't done. */
 export const listAskedItems = operation({
   name: "quizzes.listAskedItems",
   summary: "Lists the questions that students got in a quiz, with what there is to grade or regrade.",
@@ -53,7 +53,9 @@ export const listAskedItems = operation({
         correction: corrections.get(itemId) ?? null,
       };
     });
-    items.sort((one, other) => Math.sign(other.toGrade) - Math.sign(one.toGrade));
+    const urgency = ({ toGrade, isEdited, correction }: z.output<typeof AskedItem>) =>
+      toGrade > 0 ? 2 : Number(isEdited && correction === null);
+    items.sort((one, other) => urgency(other) - urgency(one));
     return { ...pageOfList(items, input), job: await jobAbout(db, [regradeJob], quiz.id) };
   },
 });

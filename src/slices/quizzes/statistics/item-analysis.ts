@@ -30,7 +30,8 @@ export function analyzeItem(item: ItemContent, observed: readonly Observation[])
   const numbers = { answers, facility, discrimination: discrimination?.value ?? null, choices };
   if (facility === null || answers < studentsMin) return { ...numbers, findings: [] };
   const facts = { answers, facility, choices, atMost: discrimination?.atMost ?? 1 };
-  const suspicion = suspicionOf(item, facts);
+  const isSkipped = observed.filter(({ response }) => response === null).length > answers / 2;
+  const suspicion: Remark | null = isSkipped ? { kind: "skipped", choice: "" } : suspicionOf(item, facts);
   const findings =
     suspicion === null
       ? remarksOn(facts).map((remark) => ({ ...remark, isSuspicious: false }))

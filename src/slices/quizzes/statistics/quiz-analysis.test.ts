@@ -18,7 +18,7 @@ function analyze(chosen: readonly string[], corrections = {}) {
       points_max_hundredths: weight,
       fraction: Number(sheet[at] === "a"),
       manual_hundredths: null,
-      response: JSON.stringify({ optionIds: [sheet[at]] }),
+      response: sheet[at] === undefined ? null : JSON.stringify({ optionIds: [sheet[at]] }),
     }));
     const points_hundredths = answers.reduce(
       (sum, each) => sum + each.fraction * each.points_max_hundredths,
@@ -66,6 +66,11 @@ test("only the question with the wrong key is named, with the option that is pro
     analyze(sheets).items.map(({ findings }) => findings),
     [[], [], [], [], [{ kind: "other_key", choice: "b", isSuspicious: true }]],
   );
+});
+
+test("a question that most students didn't reach isn't blamed on its key", () => {
+  const { items } = analyze(sheets.map((sheet) => sheet.slice(0, 4)));
+  assert.deepEqual(items[4]?.findings, [{ kind: "skipped", choice: "", isSuspicious: true }]);
 });
 
 test("nothing is claimed about too few students, or about students who all did the same", () => {

@@ -25,6 +25,7 @@ const Finding = z
       "weak",
       "very_easy",
       "unused_option",
+      "skipped",
     ]),
     choice: z.string().meta({ description: "The option or answer that it's about, if any." }),
     isSuspicious: z.boolean().meta({ description: "Whether the question or its key may be wrong." }),
