@@ -41,11 +41,12 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
   await dialog.getByText(say("announcements.pinned")).click();
   await dialog.getByRole("button", { name: say("announcements.post") }).click();
   await teacher.getByText(say("announcements.posted")).waitFor();
+  const counted = student.waitForResponse((response) => response.url().includes("mark-announcements-read"));
   await student.reload();
   await student.getByRole("link", { name: "Clouds on Thursday" }).click();
   await student.waitForURL(/\/announcements\/[\w-]+$/);
   await student.getByText("indoors").waitFor();
-  await student.waitForResponse((response) => response.url().includes("mark-announcements-read"));
+  await counted;
   await teacher.reload();
   const card = teacher.getByRole("article", { name: "Clouds on Thursday" });
   await card.getByRole("button", { name: say("announcements.readBy", { read: 1, count: 4 }) }).click();
@@ -160,5 +161,44 @@ test("the keyboard begins at the top of a course's page, and on a phone the open
   await page.keyboard.press("Tab");
   const focused = page.locator(":focus");
   assert.equal(await focused.textContent(), say("skip"));
+  await context.close();
+});
+
+test("a quiz from the bank keeps the order of its questions, and isn't published without its new settings", async () => {
+  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", {
+    code: "MAP-1",
+    term: "Autumn",
+    title: "Maps",
+  });
+  for (const text of ["One", "Two", "Three"])
+    await demo.call("ines", "items.createItem", { courseId, content: { type: "essay", text } });
+  const { page, context } = await demo.openAs("ines", `/courses/${courseId}/items`);
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).last().click();
+  const questions = () => page.locator("ol .item-title").allTextContents();
+
+  await page.getByText(say("bank.selectAll")).click();
+  await press(say("quiz.create"));
+  await page.getByRole("dialog").getByLabel(say("title")).fill("Exam");
+  await page.keyboard.press("Enter");
+  await page.getByText(say("builder.addSection")).waitFor();
+  assert.deepEqual(await questions(), ["One", "Two", "Three"]);
+
+  await press(say("actionsFor", { name: "One" }));
+  await page.getByRole("menuitem", { name: say("builder.moveTo") }).click();
+  await page.getByLabel(say("builder.position", { last: 3 })).fill("3");
+  await press(say("builder.move"));
+  await page.locator("ol > li:last-child .item-title", { hasText: "One" }).waitFor();
+  assert.deepEqual(await questions(), ["Two", "Three", "One"]);
+
+  await page.getByRole("link", { name: say("quiz.tab.settings") }).click();
+  await page.getByLabel(say("quiz.field.opensAt")).fill("2099-01-01T09:00");
+  await press(say("quiz.publish"));
+  await press(say("quiz.unsaved.open"));
+  await press(say("quiz.save"));
+  await page.getByText(say("quiz.saved")).waitFor();
+  await press(say("quiz.publish"));
+  await page.getByRole("alertdialog").getByText("2099").waitFor();
+  await press(say("quiz.publish"));
+  await page.getByText(say("quiz.publish.done")).waitFor();
   await context.close();
 });

@@ -134,7 +134,7 @@ function twice(names: readonly string[], field: string): Problem[] {
 
 function emptyTexts(parts: readonly { text: string }[], field: string): Problem[] {
   return parts.flatMap(({ text }, at) =>
-    when(isEmpty(text), `${field}.${at}.text`, "Fill this in, or remove it."),
+    when(isEmpty(text), `${field}.${at}.text`, "Fill in or remove empty rows."),
   );
 }
 

@@ -50,16 +50,17 @@ export function ItemList(props: ItemListProps) {
 
   /** Also those that aren't loaded yet. Stops if people change the filter meanwhile. */
   async function selectAll() {
-    const all = [...selected];
+    const added: ListedItem[] = [];
     let cursor: string | undefined;
     do {
       const page = await read("items.listItems", { ...asked, limit: 100, cursor });
       if (current.current !== JSON.stringify(asked)) return;
-      all.push(...page.items.filter(isFree));
+      added.push(...page.items.filter(isFree));
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
     setError(null);
-    onSelect(all);
+    // The list has the newest first. A quiz needs them in the order they were written or imported.
+    onSelect([...selected, ...added.toReversed()]);
   }
 
   const isNarrowed = [asked.search, filter.type, filter.difficulty, ...filter.category, ...filter.tags].some(

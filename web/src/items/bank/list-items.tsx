@@ -1,15 +1,16 @@
 /** The question bank of a course. */
 
 import { useMutation } from "@tanstack/react-query";
-import { useParams } from "@tanstack/react-router";
+import { useParams, useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { IfOpen } from "../../courses/if-open.tsx";
+import { IfOpen, useIsOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { CreateQuiz } from "../../quizzes/quiz/create-quiz.tsx";
 import { Button } from "../../ui/button.tsx";
 import { InView } from "../../ui/forms/conflict-notice.tsx";
-import type { MenuAction } from "../../ui/menu.tsx";
+import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
@@ -29,6 +30,13 @@ export function BankPage() {
   const text = useText();
   const bank = useRead("items.getBank", { courseId });
   const [isCopying, setCopying] = useState(false);
+  const { history } = useRouter();
+  const isOpen = useIsOpen();
+  const path = `/courses/${courseId}/items`;
+  const more = [
+    isOpen && { id: "copy", label: text("bank.copyFrom"), run: () => setCopying(true) },
+    { id: "export", label: text("bank.export"), run: () => history.push(`${path}/export`) },
+  ].filter((action) => !!action);
   return (
     <>
       <PageHead
@@ -37,21 +45,18 @@ export function BankPage() {
         actions={
           bank.data && (
             <>
-              <PlaceLink href={`/courses/${courseId}/items/export`} look="plain">
-                {text("bank.export")}
-              </PlaceLink>
               <IfOpen>
-                <PlaceLink href={`/courses/${courseId}/items/imports`} look="plain">
+                <PlaceLink href={`${path}/imports`} look="plain">
                   {text("bank.import")}
                 </PlaceLink>
-                <Button onPress={() => setCopying(true)}>{text("bank.copyFrom")}</Button>
-                <PlaceLink href={`/courses/${courseId}/items/generate`} look="plain">
+                <PlaceLink href={`${path}/generate`} look="plain">
                   {text("bank.generate")}
                 </PlaceLink>
-                <PlaceLink href={`/courses/${courseId}/items/new`} look="primary" icon="plus">
+                <PlaceLink href={`${path}/new`} look="primary" icon="plus">
                   {text("bank.new")}
                 </PlaceLink>
               </IfOpen>
+              <Menu label={text("moreActions")} actions={more} />
             </>
           )
         }
@@ -67,6 +72,7 @@ function Bank({ courseId }: { readonly courseId: string }) {
   const [filter, setFilter] = useState(lastFilters.get(courseId) ?? noFilter);
   const [selected, setSelected] = useState<readonly ListedItem[]>([]);
   const [organizing, setOrganizing] = useState<readonly ListedItem[] | null>(null);
+  const [isCreatingQuiz, setCreatingQuiz] = useState(false);
   const action = useMutation({
     mutationFn: (work: () => Promise<void>) => work(),
     onSuccess: () => setSelected([]),
@@ -141,6 +147,11 @@ function Bank({ courseId }: { readonly courseId: string }) {
             <strong role="status">
               {action.isPending ? text("working") : text("bank.selected", { number: selected.length })}
             </strong>
+            {!isArchived && (
+              <Button look="primary" onPress={() => setCreatingQuiz(true)}>
+                {text("quiz.create")}
+              </Button>
+            )}
             {actionsOf(selected).map(({ id, label, run }) => (
               <Button key={id} isDisabled={action.isPending} onPress={run}>
                 {label}
@@ -148,6 +159,9 @@ function Bank({ courseId }: { readonly courseId: string }) {
             ))}
           </div>
         </IfOpen>
+      )}
+      {isCreatingQuiz && (
+        <CreateQuiz courseId={courseId} items={selected} onClose={() => setCreatingQuiz(false)} />
       )}
       {organizing && (
         <OrganizeDialog

@@ -70,6 +70,7 @@ function View({ one }: Props) {
         result={
           <Notice tone={notAdded > 0 ? "warm" : "good"} title={text("itemFiles.added", { count: one.added })}>
             {notAdded > 0 && <p>{text("itemFiles.notAdded", { count: notAdded })}</p>}
+            {one.added > 0 && <p>{text("itemFiles.next")}</p>}
             <p>
               <PlaceLink href={`/courses/${courseId}/items`}>{text("itemFiles.openBank")}</PlaceLink>
             </p>

@@ -15,7 +15,7 @@ import { PasswordField } from "./my-attempts.tsx";
 import { BackToQuiz } from "./pieces.tsx";
 import { OpenQuestion } from "./save-answer.tsx";
 import type { Sitting } from "./sitting.ts";
-import { Overview } from "./submit-attempt.tsx";
+import { jumpTo, Overview, overviewId } from "./submit-attempt.tsx";
 import { queueOf, tab } from "./this-tab.ts";
 import { type AttemptClock, Timer } from "./timer.tsx";
 
@@ -120,7 +120,9 @@ function Paper({
     <div className="stack">
       <div className="take-bar">
         <div className="row row-apart">
-          <p className="number">{text("take.progress", { answered, total: questions.length })}</p>
+          <Button look="link" onPress={() => jumpTo(overviewId)}>
+            {text("take.progress", { answered, total: questions.length })}
+          </Button>
           {clock.endsAt !== null && <Timer clock={clock} endsAt={clock.endsAt} />}
         </div>
         <p role="status" className="take-waiting">

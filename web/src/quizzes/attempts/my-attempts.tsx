@@ -109,7 +109,7 @@ function StartDialog({
             {rules.closesAt !== null && rules.timeLimitMinutes !== null && (
               <p>{text("take.startCloses", { date: dateTimeText(rules.closesAt) })}</p>
             )}
-            {needsPassword && <PasswordField />}
+            {needsPassword && <PasswordField autoFocus />}
             <div className="dialog-actions">
               <Button onPress={onClose}>{text("cancel")}</Button>
               <Button type="submit" look="primary" isPending={isPending}>
@@ -124,13 +124,14 @@ function StartDialog({
 }
 
 /** A one-time code for the browser, so that it doesn't fill in or replace the account's password. */
-export function PasswordField() {
+export function PasswordField({ autoFocus = false }: { readonly autoFocus?: boolean }) {
   return (
     <TextField
       name="password"
       type="password"
       label={text("take.password")}
       autoComplete="one-time-code"
+      autoFocus={autoFocus}
       isRequired
     />
   );

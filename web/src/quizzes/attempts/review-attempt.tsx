@@ -66,6 +66,9 @@ function Receipt({ review }: { readonly review: Review }) {
   return (
     <section className="card stack">
       <h2 aria-live="polite">{outcomeText(review)}</h2>
+      {review.submittedAt !== null && review.showsGrade && review.points === null && (
+        <p>{text("take.ungradedHint")}</p>
+      )}
       <dl className="facts">
         <dt>{text("take.questions")}</dt>
         <dd>{text("take.progress", { answered: review.answeredCount, total: review.questionCount })}</dd>

@@ -10,6 +10,15 @@ import { anchorOf } from "./pieces.tsx";
 import type { Sitting } from "./sitting.ts";
 import { tab } from "./this-tab.ts";
 
+export const overviewId = "quiz-overview";
+
+/** Scrolls to a card, and takes the keyboard along. */
+export function jumpTo(id: string): void {
+  const card = document.getElementById(id);
+  card?.scrollIntoView();
+  card?.focus({ preventScroll: true });
+}
+
 interface OverviewProps {
   readonly sitting: Sitting;
   readonly entries: readonly Entry[];
@@ -40,7 +49,12 @@ export function Overview({ sitting: { attemptId, queue }, entries, isUploading }
     return numbers !== "" && <Notice tone="warm" title={text(`take.submit${about}`, { numbers })} />;
   }
   return (
-    <nav className="card stack take-overview" aria-label={text("take.questions")}>
+    <nav
+      id={overviewId}
+      tabIndex={-1}
+      className="card stack take-overview"
+      aria-label={text("take.questions")}
+    >
       <ol>
         {entries.map((entry) => (
           <Jump key={entry.answer.position} entry={entry} />
@@ -78,11 +92,6 @@ function Jump({ entry: { answer, state } }: { readonly entry: Entry }) {
   ]
     .filter(Boolean)
     .join(", ");
-  function jump() {
-    const card = document.getElementById(anchorOf(answer.position));
-    card?.scrollIntoView();
-    card?.focus({ preventScroll: true });
-  }
   return (
     <li>
       <button
@@ -91,7 +100,7 @@ function Jump({ entry: { answer, state } }: { readonly entry: Entry }) {
         title={label}
         data-state={isAnswered ? state : undefined}
         data-flagged={answer.isFlagged}
-        onClick={jump}
+        onClick={() => jumpTo(anchorOf(answer.position))}
       >
         {number}
       </button>

@@ -1,4 +1,4 @@
-/** The builder's dialogs: for a section, for points or a draw, and for a new question. */
+/** The builder's dialogs: for a section, for points or a draw, for a position, and for a new question. */
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand } from "../../data.ts";
@@ -91,6 +91,35 @@ export function SlotDialog({ slot, onSave, onClose }: Saving<Slot> & { readonly 
         step={0.01}
         defaultValue={String(slot?.points ?? 1)}
         autoFocus={itemId !== null}
+        isRequired
+      />
+    </FormDialog>
+  );
+}
+
+/** Asks for a position from 1 to `count`. */
+export function MoveDialog({
+  name,
+  count,
+  onSave,
+  onClose,
+}: Saving<number> & { readonly name: string; readonly count: number }) {
+  const text = useText();
+  const { quizId } = useQuiz();
+  return (
+    <FormDialog
+      title={name}
+      submitLabel={text("builder.move")}
+      draft={`quiz-move:${quizId}:${name}`}
+      onSubmit={({ position = "" }) => onSave(numberIn(position))}
+      onClose={onClose}
+    >
+      <NumberField
+        label={text("builder.position", { last: count })}
+        name="position"
+        min={1}
+        max={count}
+        autoFocus
         isRequired
       />
     </FormDialog>

@@ -8,7 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
-import { NewItemDialog, SectionDialog, SlotDialog } from "./builder-dialogs.tsx";
+import { MoveDialog, NewItemDialog, SectionDialog, SlotDialog } from "./builder-dialogs.tsx";
 import { useQuiz } from "./quiz-context.ts";
 import {
   moved,
@@ -16,6 +16,7 @@ import {
   type ShownSection,
   type ShownSlot,
   type Slot,
+  withSlotAt,
   withSlotMoved,
 } from "./sections.ts";
 import "../../items/bank/messages.ts";
@@ -144,6 +145,7 @@ function SlotRow({ slot, ...props }: SectionProps & { readonly slot: ShownSlot }
   const text = useText();
   const { courseId } = useQuiz();
   const [isEditing, setEditing] = useState(false);
+  const [isMoving, setMoving] = useState(false);
   const replacing = (slots: Slot[]) =>
     changed(props, { slots: section.slots.flatMap((each) => (each === slot ? slots : each)) });
   const places = sections.flatMap(({ slots }) =>
@@ -158,6 +160,8 @@ function SlotRow({ slot, ...props }: SectionProps & { readonly slot: ShownSlot }
     label: text(draw === null ? "builder.editPoints" : "builder.editDraw"),
     run: () => setEditing(true),
   };
+  const moveTo =
+    places.length > count ? [{ id: "move", label: text("builder.moveTo"), run: () => setMoving(true) }] : [];
   const arrange = arranging(
     { isFirst: slot === sections[0]?.slots[0], isLast: slot === sections.at(-1)?.slots.at(-1) },
     (by) => change(withSlotMoved(sections, slot, by)),
@@ -184,8 +188,16 @@ function SlotRow({ slot, ...props }: SectionProps & { readonly slot: ShownSlot }
           <Button look="quiet" onPress={edit.run}>
             {points}
           </Button>
-          <Menu label={text("actionsFor", { name })} actions={[edit, ...arrange]} />
+          <Menu label={text("actionsFor", { name })} actions={[edit, ...moveTo, ...arrange]} />
         </span>
+      )}
+      {isMoving && (
+        <MoveDialog
+          name={name}
+          count={places.length}
+          onSave={(position) => save(withSlotAt(sections, slot, places[position - 1] ?? slot))}
+          onClose={() => setMoving(false)}
+        />
       )}
       {isEditing && (
         <SlotDialog

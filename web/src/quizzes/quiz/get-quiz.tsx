@@ -15,7 +15,7 @@ import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
 import { MyAttempts } from "../attempts/my-attempts.tsx";
 import { QuizActions } from "./quiz-actions.tsx";
 import { type Quiz, QuizContext, quizPath } from "./quiz-context.ts";
-import { factsText, QuizBadges } from "./quiz-facts.tsx";
+import { factsText, QuizBadges, sizeText } from "./quiz-facts.tsx";
 import { reviewTimesOf } from "./review-times.ts";
 
 const tabs = ["questions", "settings", "accommodations", "results", "grading", "statistics"] as const;
@@ -48,7 +48,7 @@ export function QuizPage() {
             }
             lead={
               <p className="row soft">
-                {factsText(quiz, quiz.timeZone)}
+                {quiz.mine === null ? factsText(quiz, quiz.timeZone) : sizeText(quiz)}
                 <QuizBadges quiz={quiz} />
                 {quiz.counts !== null && <AccessLink kind="quiz" id={quizId} />}
               </p>

@@ -2,15 +2,14 @@
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { isOpen, useCourse } from "../../courses/course-context.ts";
-import { useCommand, usePages } from "../../data.ts";
+import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Select } from "../../ui/forms/choices.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
+import { Menu } from "../../ui/menu.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { FormDialog } from "./form-dialog.tsx";
+import { CreateQuiz } from "./create-quiz.tsx";
 import { quizPath } from "./quiz-context.ts";
 import { factsText, QuizBadges } from "./quiz-facts.tsx";
 
@@ -25,24 +24,29 @@ export function QuizzesPage() {
       {text("quiz.create")}
     </Button>
   );
+  const { history } = useRouter();
+  const generatePath = `/courses/${courseId}/items/generate`;
+  const importPath = `/courses/${courseId}/items/imports`;
+  const more = [
+    create && { id: "generate", label: text("quiz.generate"), run: () => history.push(generatePath) },
+    create && { id: "import", label: text("quiz.import"), run: () => history.push(importPath) },
+    {
+      id: "accommodations",
+      label: text("quiz.tab.accommodations"),
+      run: () => history.push(`/courses/${courseId}/quizzes/accommodations`),
+    },
+  ].filter((action) => !!action);
   return (
     <section className="section" aria-labelledby="quizzes">
       <div className="row row-apart">
         <h2 id="quizzes">{text("quiz.all")}</h2>
         {mayTeach && (
           <div className="row">
-            {create && (
-              <PlaceLink look="plain" href={`/courses/${courseId}/items/generate`}>
-                {text("quiz.generate")}
-              </PlaceLink>
-            )}
             <PlaceLink look="plain" href={`/courses/${courseId}/items`}>
               {text("quiz.bank")}
             </PlaceLink>
-            <PlaceLink look="plain" href={`/courses/${courseId}/quizzes/accommodations`}>
-              {text("quiz.tab.accommodations")}
-            </PlaceLink>
             {list.data?.pages[0]?.items.length !== 0 && create}
+            <Menu label={text("moreActions")} actions={more} />
           </div>
         )}
       </div>
@@ -54,7 +58,17 @@ export function QuizzesPage() {
               title={text("quiz.none")}
               hint={text(mayTeach ? "quiz.noneTeach" : "quiz.noneStudent")}
             >
-              {create}
+              {create && (
+                <div className="row">
+                  {create}
+                  <PlaceLink look="plain" href={importPath}>
+                    {text("quiz.import")}
+                  </PlaceLink>
+                  <PlaceLink look="plain" href={generatePath}>
+                    {text("quiz.generate")}
+                  </PlaceLink>
+                </div>
+              )}
             </EmptyState>
           ) : (
             <ul className="list">
@@ -75,51 +89,5 @@ export function QuizzesPage() {
       </Paged>
       {isCreating && <CreateQuiz courseId={courseId} onClose={() => setCreating(false)} />}
     </section>
-  );
-}
-
-/** What differs from the server's defaults. */
-const presets = {
-  graded: {},
-  practice: { isGraded: false, attemptsMax: null, feedback: "interactive", reviewSolutions: "after_submit" },
-  exam: {
-    timeLimitMinutes: 60,
-    reviewGrade: "on_release",
-    reviewAnswers: "on_release",
-    reviewSolutions: "on_release",
-  },
-} as const;
-
-function CreateQuiz({ courseId, onClose }: { readonly courseId: string; readonly onClose: () => void }) {
-  const text = useText();
-  const router = useRouter();
-  const create = useCommand("quizzes.createQuiz");
-  const [preset, setPreset] = useState<keyof typeof presets>("graded");
-  return (
-    <FormDialog
-      title={text("quiz.create")}
-      submitLabel={text("quiz.create")}
-      draft={`quiz:new:${courseId}`}
-      onClose={onClose}
-      onSubmit={async ({ title = "" }, key) => {
-        const { quizId } = await create.run({ courseId, title, ...presets[preset] }, key);
-        router.history.push(quizPath({ courseId, quizId }));
-      }}
-    >
-      <TextField label={text("title")} name="title" isRequired autoFocus />
-      <Select
-        label={text("quiz.preset")}
-        name="preset"
-        value={preset}
-        onChange={setPreset}
-        options={(["graded", "practice", "exam"] as const).map((value) => ({
-          value,
-          label: text(`quiz.preset.${value}`),
-        }))}
-      />
-      <p className="faint">
-        {text(`quiz.presetHint.${preset}`)} {text("quiz.presetLater")}
-      </p>
-    </FormDialog>
   );
 }

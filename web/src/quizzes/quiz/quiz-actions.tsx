@@ -10,11 +10,11 @@ import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { PublishDialog } from "./publish-quiz.tsx";
 import { hasAttempts, quizPath, useQuiz } from "./quiz-context.ts";
-import { factsText } from "./quiz-facts.tsx";
 import { inputOf } from "./sections.ts";
 
-type Action = "publish" | "unpublish" | "duplicate" | "delete";
+type Action = "unpublish" | "duplicate" | "delete";
 
 export function QuizActions() {
   const text = useText();
@@ -22,11 +22,11 @@ export function QuizActions() {
   const quiz = useQuiz();
   const { quizId, courseId, version, title, isPublished } = quiz;
   const [asked, ask] = useState<Action | null>(null);
+  const [isPublishing, setPublishing] = useState(false);
   const update = useCommand("quizzes.updateQuiz");
   const create = useCommand("quizzes.createQuiz");
   const remove = useCommand("quizzes.deleteQuiz");
   const actions: Record<Action, (key: string) => Promise<unknown>> = {
-    publish: (key) => update.run({ quizId, version, published: true }, key),
     unpublish: (key) => update.run({ quizId, version, published: false }, key),
     async duplicate(key) {
       const { sections } = await read("quizzes.getQuizSections", { quizId });
@@ -54,7 +54,7 @@ export function QuizActions() {
       )}
       <IfOpen>
         {!isPublished && quiz.itemCount > 0 && (
-          <Button look="primary" onPress={() => ask("publish")}>
+          <Button look="primary" onPress={() => setPublishing(true)}>
             {text("quiz.publish")}
           </Button>
         )}
@@ -68,6 +68,7 @@ export function QuizActions() {
           }))}
         />
       </IfOpen>
+      {isPublishing && <PublishDialog onClose={() => setPublishing(false)} />}
       {asked !== null && (
         <ConfirmDialog
           title={text(`quiz.${asked}.title`, { title })}
@@ -78,7 +79,6 @@ export function QuizActions() {
           isDanger={asked === "delete"}
           onConfirm={(key) => actions[asked](key).then(() => toast(text(`quiz.${asked}.done`)))}
         >
-          {asked === "publish" && <p className="soft">{factsText(quiz, quiz.timeZone)}</p>}
           <p>{text(`quiz.${asked}.hint`)}</p>
         </ConfirmDialog>
       )}

@@ -17,6 +17,11 @@ export function quizPath({ courseId, quizId }: Pick<Quiz, "courseId" | "quizId">
   return `/courses/${courseId}/quizzes/${quizId}`;
 }
 
+/** The name under which unsaved settings are kept. */
+export function settingsDraftOf({ quizId }: Pick<Quiz, "quizId">): string {
+  return `quiz:${quizId}`;
+}
+
 export function hasAttempts({ counts }: QuizSummary): boolean {
   return (counts?.attempts ?? 0) > 0;
 }

@@ -6,13 +6,17 @@ import { text, useText } from "../../ui/text.ts";
 import type { QuizSummary } from "./quiz-context.ts";
 import "./messages.ts";
 
+/** "20 questions · 24 points". */
+export function sizeText({ itemCount, pointsMax }: QuizSummary): string {
+  return `${text("quiz.questions", { count: itemCount })} · ${text("quiz.points", { count: pointsMax })}`;
+}
+
 /** Its size, time limit and dates in one line. */
-export function factsText({ rules, itemCount, pointsMax }: QuizSummary, timeZone: string): string {
-  const { opensAt, closesAt, timeLimitMinutes } = rules;
+export function factsText(quiz: QuizSummary, timeZone: string): string {
+  const { opensAt, closesAt, timeLimitMinutes } = quiz.rules;
   const now = Date.now();
   return [
-    text("quiz.questions", { count: itemCount }),
-    text("quiz.points", { count: pointsMax }),
+    sizeText(quiz),
     timeLimitMinutes !== null && text("quiz.minutes", { count: timeLimitMinutes }),
     opensAt !== null && opensAt > now && text("quiz.opensOn", { when: dateTimeIn(opensAt, timeZone) }),
     closesAt !== null &&

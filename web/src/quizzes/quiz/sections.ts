@@ -45,3 +45,14 @@ export function withSlotMoved(sections: readonly Section[], slot: Slot, by: -1 |
       : section;
   });
 }
+
+/** Moves a slot to the place of another one, in any section. */
+export function withSlotAt(sections: readonly Section[], slot: Slot, target: Slot): Section[] {
+  if (slot === target) return [...sections];
+  const all = sections.flatMap(({ slots }) => slots);
+  const pair = all.indexOf(slot) < all.indexOf(target) ? [target, slot] : [slot, target];
+  return sections.map((section) => ({
+    ...section,
+    slots: section.slots.filter((each) => each !== slot).flatMap((each) => (each === target ? pair : each)),
+  }));
+}

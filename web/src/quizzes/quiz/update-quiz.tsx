@@ -11,7 +11,7 @@ import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
 import { locale, useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { useQuiz } from "./quiz-context.ts";
+import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
 import { type Settings, SettingsFields, settingsIn } from "./settings-fields.tsx";
 
 export function SettingsPage() {
@@ -25,7 +25,7 @@ export function SettingsPage() {
   const [known, setKnown] = useState(begun);
   const [resets, setResets] = useState(0);
   const [conflict, setConflict] = useState<{ theirs: Settings; names: (keyof Settings)[] } | null>(null);
-  const draft = `quiz:${quizId}`;
+  const draft = settingsDraftOf(quiz);
 
   async function save(fields: Readonly<Record<string, string>>) {
     const typed = settingsIn(fields, begun, quiz.timeZone);
@@ -71,7 +71,7 @@ export function SettingsPage() {
         {({ isPending }) => (
           <fieldset className="bare stack-wide" disabled={!isOpenCourse}>
             <SettingsFields settings={begun} />
-            <div>
+            <div className="quiz-save">
               <Button type="submit" look="primary" isPending={isPending} isDisabled={conflict !== null}>
                 {text("quiz.save")}
               </Button>

@@ -90,21 +90,23 @@ export function GraderPage() {
                 <Checkbox isSelected={hidesNames} onChange={setHidesNames}>
                   {text("grader.hideNames")}
                 </Checkbox>
-                <IconButton
-                  icon="back"
-                  label={text("grading.previous")}
-                  isDisabled={!previousId}
-                  onPress={() => history.replace(address + previousId)}
-                />
-                <span className="number">
-                  {text("grading.place", { at: answer.place, count: answer.count })}
+                <span className="row">
+                  <IconButton
+                    icon="back"
+                    label={text("grading.previous")}
+                    isDisabled={!previousId}
+                    onPress={() => history.replace(address + previousId)}
+                  />
+                  <span className="number">
+                    {text("grading.place", { at: answer.place, count: answer.count })}
+                  </span>
+                  <IconButton
+                    icon="next"
+                    label={text("grading.next")}
+                    isDisabled={!nextId}
+                    onPress={() => history.replace(address + nextId)}
+                  />
                 </span>
-                <IconButton
-                  icon="next"
-                  label={text("grading.next")}
-                  isDisabled={!nextId}
-                  onPress={() => history.replace(address + nextId)}
-                />
               </>
             }
           />

@@ -67,7 +67,7 @@ function Suspicious({ items }: { readonly items: readonly Item[] }) {
   return (
     <section className="section" aria-labelledby="suspicious">
       <h2 id="suspicious">{text("statistics.suspicious", { count: found.length })}</h2>
-      <ul className="list">
+      <ul className="list quiz-findings">
         {found.map((item) => (
           <li key={item.itemId}>
             <div className="grow">

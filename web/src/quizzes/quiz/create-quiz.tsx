@@ -1,0 +1,66 @@
+/** Asks for the title and type of a new quiz, and opens it. */
+import { useRouter } from "@tanstack/react-router";
+import { useState } from "react";
+import { useCommand } from "../../data.ts";
+import type { ListedItem } from "../../items/item-types.ts";
+import { Select } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { useText } from "../../ui/text.ts";
+import { FormDialog } from "./form-dialog.tsx";
+import { quizPath } from "./quiz-context.ts";
+import "./messages.ts";
+
+/** What differs from the server's defaults. */
+const presets = {
+  graded: {},
+  practice: { isGraded: false, attemptsMax: null, feedback: "interactive", reviewSolutions: "after_submit" },
+  exam: {
+    timeLimitMinutes: 60,
+    reviewGrade: "on_release",
+    reviewAnswers: "on_release",
+    reviewSolutions: "on_release",
+  },
+} as const;
+
+interface CreateQuizProps {
+  readonly courseId: string;
+  /** The questions that it starts with. */
+  readonly items?: readonly ListedItem[];
+  readonly onClose: () => void;
+}
+
+export function CreateQuiz({ courseId, items = [], onClose }: CreateQuizProps) {
+  const text = useText();
+  const router = useRouter();
+  const create = useCommand("quizzes.createQuiz");
+  const [preset, setPreset] = useState<keyof typeof presets>("graded");
+  const slots = items.map(({ itemId, points }) => ({ itemId, points }));
+  const sections = slots.length === 0 ? [] : [{ slots }];
+  return (
+    <FormDialog
+      title={text("quiz.create")}
+      submitLabel={text("quiz.create")}
+      draft={`quiz:new:${courseId}`}
+      onClose={onClose}
+      onSubmit={async ({ title = "" }, key) => {
+        const { quizId } = await create.run({ courseId, title, sections, ...presets[preset] }, key);
+        router.history.push(quizPath({ courseId, quizId }));
+      }}
+    >
+      <TextField label={text("title")} name="title" isRequired autoFocus />
+      <Select
+        label={text("quiz.preset")}
+        name="preset"
+        value={preset}
+        onChange={setPreset}
+        options={(["graded", "practice", "exam"] as const).map((value) => ({
+          value,
+          label: text(`quiz.preset.${value}`),
+        }))}
+      />
+      <p className="faint">
+        {text(`quiz.presetHint.${preset}`)} {text("quiz.presetLater")}
+      </p>
+    </FormDialog>
+  );
+}
