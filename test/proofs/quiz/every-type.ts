@@ -138,7 +138,7 @@ export async function everyType({ school, teach, signIn, shoot, keyOf }: Stage):
   await shows(first, "take.pointsOf", { points: 2.25, count: 3 });
   await shoot(page, "every-type", { fullPage: true });
 
-  // Like a duplicated tab, this one gets a copy of the first one's storage.
+  // Like a duplicated tab, this one gets a copy of the first tab's storage.
   const [second] = await Promise.all([page.waitForEvent("popup"), page.evaluate("void open(location.href)")]);
   await shows(second, "take.elsewhere");
   await second.close();

@@ -8,7 +8,7 @@ import { pointIn } from "./regions.ts";
 import { bestOf } from "./score.ts";
 import type { Variant } from "./variant.ts";
 
-/** An answer that gets full points, and the general feedback. If only a pattern is accepted, the pattern stands in. */
+/** An answer that gets full points, and the general feedback. If only a pattern is accepted, it's the pattern. */
 export function solutionOf(variant: Variant): ItemSolution {
   return {
     response: { optionIds: [], text: "", parts: [], fileIds: [], ...correctAnswer(variant) },

@@ -41,7 +41,7 @@ export async function tryItem(
   return { problems, trial };
 }
 
-/** Tries the content whenever people pause. The last result stays until the next one is there. */
+/** Tries the content whenever people pause. The last result stays until the next one arrives. */
 export function useTrial(courseId: string, content: ItemContent, seed: number) {
   const input = useSettled(JSON.stringify({ courseId, content, seed }));
   return useQuery({

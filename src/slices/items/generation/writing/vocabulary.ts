@@ -1,4 +1,4 @@
-/** How a text uses its words. It stands in for a dictionary, which wouldn't know the terms of a subject. */
+/** How a text uses its words. It replaces a dictionary, which wouldn't know the terms of a subject. */
 import { plainText } from "#base/plain-text.ts";
 
 export type Vocabulary = ReturnType<typeof vocabularyOf>;
