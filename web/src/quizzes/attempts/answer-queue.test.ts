@@ -58,3 +58,20 @@ test("an unsent answer survives a reload, unless another device has a later one"
   const later = openPage(device, stored(21, "phone"));
   assert.deepEqual([await later.shown(), later.requests], ["phone saved", []]);
 });
+
+test("during an outage, answers take turns to try, and the first success sends the rest", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const blank = [0, 1, 2].flatMap((position) => stored(0, "").map((each) => ({ ...each, position })));
+  const { queue, requests } = openPage(undefined, blank);
+  const sent = () => requests.map(({ text }) => text).join("");
+  for (const [position, text] of [..."abc"].entries()) queue.change(position, typed(text), { at: 10 });
+  for (const expected of ["abca", "abcab"]) {
+    for (const request of requests) request.reject("offline");
+    await turn();
+    t.mock.timers.tick(3_000);
+    assert.equal(sent(), expected);
+  }
+  requests.at(-1)?.resolve();
+  await turn();
+  assert.equal(sent(), "abcabac");
+});

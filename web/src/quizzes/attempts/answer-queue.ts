@@ -32,6 +32,8 @@ export class AnswerQueue {
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
   readonly #sending = new Map<number, Promise<void>>();
   #entries: readonly Entry[] = [];
+  #isRetryPlanned = false;
+  #retries = 0;
 
   constructor(parts: QueueParts) {
     this.#parts = parts;
@@ -116,7 +118,32 @@ export class AnswerQueue {
     // The tick is only for the answer that is on the screen.
     const applies = entry.answer.sequence === sequence || outcome.state === "waiting";
     this.#set({ answer: entry.answer, ...(applies ? outcome : { state: "saving" }) });
-    if (outcome.state === "waiting") this.#sendAfter(position, retryMs * (0.5 + Math.random()));
+    if (outcome.state === "waiting") this.#planRetry();
+    else if (outcome.state === "saved") for (const other of this.#waiting()) void this.#send(other);
+  }
+
+  /** The positions of the answers that failed and aren't on their way again. */
+  #waiting(): number[] {
+    return this.#entries.flatMap(({ state }, position) =>
+      state === "waiting" && !this.#sending.has(position) ? position : [],
+    );
+  }
+
+  /** One answer at a time. If a whole room retried all of them, it would be over its rate limit when the school is back. */
+  #planRetry(): void {
+    if (this.#isRetryPlanned) return;
+    this.#isRetryPlanned = true;
+    setTimeout(
+      () => {
+        this.#isRetryPlanned = false;
+        const waiting = this.#waiting();
+        const position = waiting[this.#retries++ % waiting.length];
+        if (position === undefined) return;
+        void this.#send(position);
+        this.#planRetry();
+      },
+      retryMs * (0.5 + Math.random()),
+    );
   }
 
   #sendAfter(position: number, delayMs: number): void {
