@@ -1,11 +1,12 @@
 /** Files that Lyceum makes itself. */
 import { Readable } from "node:stream";
 import { present } from "#base/assert.ts";
-import type { BlobStore, FinishedUpload } from "#engines/blobs/port.ts";
+import type { FinishedUpload } from "#engines/blobs/port.ts";
+import type { Services } from "../declare/services.ts";
 
-/** Stores the bytes as a blob. It's kept for a day, and for good once a row holds it. */
+/** Stores the bytes on a majority of the nodes. The file is kept for a day, and for good once a row holds it. */
 export async function storeBytes(
-  blobs: BlobStore,
+  { blobs, replicateFile }: Pick<Services, "blobs" | "replicateFile">,
   owner: string,
   bytes: Uint8Array,
 ): Promise<FinishedUpload> {
@@ -13,5 +14,7 @@ export async function storeBytes(
   const { finished } =
     bytes.length === 0 ? upload : await blobs.appendToUpload(upload.id, 0, Readable.from([bytes]));
   await blobs.abandonUpload(upload.id);
-  return present(finished, "the upload has all of its bytes");
+  const stored = present(finished, "the upload has all of its bytes");
+  await replicateFile?.(stored);
+  return stored;
 }

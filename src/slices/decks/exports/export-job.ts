@@ -22,7 +22,7 @@ export const exportJob = job({
   where: "anyNode",
   attemptsMax: 2,
   inputSchema: z.object({ exportId: z.string(), deckId: z.string(), ...exportFields }),
-  async run({ input, read, services: { blobs }, now, signal, progress }) {
+  async run({ input, read, services, now, signal, progress }) {
     const { deck, slides, warnings, rows } = await read(async (db) => {
       const deck = await findDeck(db, input.deckId);
       if (deck === undefined) throw new FinalFailure("The deck was deleted.");
@@ -34,7 +34,7 @@ export const exportJob = job({
     for (const [id, row] of rows)
       images.set(id, {
         ...row,
-        path: await blobs.localPath(row.sha256),
+        path: await services.blobs.localPath(row.sha256),
         mediaType: row.media_type.replace("apng", "png"),
       });
     const format = input.format === "pptx" ? "pptx" : "pdf";
@@ -47,7 +47,7 @@ export const exportJob = job({
       warnings.push(
         `The PDF can't show some characters, such as ${rendered.missing.slice(0, 10).join(" ")}. Use the PowerPoint file for those.`,
       );
-    const { sha256, bytes } = await storeBytes(blobs, "system:decks", rendered.bytes);
+    const { sha256, bytes } = await storeBytes(services, "system:decks", rendered.bytes);
     const fileName = cleanFileName(`${deck.title.replace(/[/\\]/g, "-")}.${format}`);
     return { file: { fileName, mediaType: mediaTypes[format], sha256, bytes }, warnings };
   },

@@ -62,8 +62,7 @@ export async function previewItems(context: Context): Promise<readonly string[]>
 
 /** The preview shows the images too. Those of a canceled import expire, like any that no item uses. */
 async function keepImage({ row, services, write }: Context, bytes: Uint8Array): Promise<void> {
-  const stored = await storeBytes(services.blobs, "system:items", bytes);
-  await services.replicateFile?.(stored);
+  const stored = await storeBytes(services, "system:items", bytes);
   await write(async (step) => {
     const current = await step.tx
       .selectFrom("item_imports")

@@ -34,7 +34,7 @@ export const readDocument = job<{ sha256: string }, Converted>({
       if (!(error instanceof UnreadableFile) || signal.aborted) throw error;
       return { state: "failed", problem: error.message };
     }
-    const html = await storeBytes(services.blobs, "system:materials", Buffer.from(document.html));
+    const html = await storeBytes(services, "system:materials", Buffer.from(document.html));
     return {
       state: "ready",
       html_sha256: html.sha256,
