@@ -88,12 +88,23 @@ export function poolQuery(database: Database, courseId: string, pool: ItemPool, 
     .where("archived_at", isArchived ? "is not" : "is", null)
     // Not LIKE, which ignores case in SQLite but not in PostgreSQL.
     .where(sql<boolean>`substr(category, 1, length(${path})) = ${path}`);
+  // The same as a range of `items_by_category`. A path ends with "\n", and "\v" is the next character.
+  if (pool.category.length > 0)
+    select = select.where(
+      sql<boolean>`substr(category, 1, 200) between substr(${path}, 1, 200) and substr(${`${path.slice(0, -1)}\v`}, 1, 200)`,
+    );
   for (const tag of tidyTags(pool.tags)) select = select.where(has("tags", joinNames([tag])));
   if (pool.difficulty !== undefined) select = select.where("difficulty", "=", pool.difficulty);
   return pool.type === undefined ? select : select.where("type", "=", pool.type);
 }
 
 /** What a quiz can draw from, oldest first. Archived items are left out. */
-export function itemsInPool(database: Database, courseId: string, pool: ItemPool): Promise<VersionRef[]> {
-  return poolQuery(database, courseId, pool).select(["id as itemId", "version"]).orderBy("id").execute();
+export async function itemsInPool(
+  database: Database,
+  courseId: string,
+  pool: ItemPool,
+): Promise<VersionRef[]> {
+  const items = await poolQuery(database, courseId, pool).select(["id as itemId", "version"]).execute();
+  // With ORDER BY, the database would rather read the whole bank in order than use the category's index.
+  return items.sort((one, other) => (one.itemId < other.itemId ? -1 : 1));
 }

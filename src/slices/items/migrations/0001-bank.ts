@@ -1,4 +1,5 @@
 /** Items, their versions and their images. */
+import { sql } from "kysely";
 import type { Migration } from "#engines/store/port.ts";
 
 export const bank: Migration = {
@@ -22,6 +23,8 @@ export const bank: Migration = {
       .addColumn("updated_at", "integer", (column) => column.notNull())
       .addColumn("search_key", "text", (column) => column.notNull()),
     schema.createIndex("items_by_course").on("items").columns(["course_id", "id"]),
+    // Only the start of the category, because PostgreSQL limits the size of a key.
+    schema.createIndex("items_by_category").on("items").expression(sql`course_id, substr(category, 1, 200)`),
     schema.createIndex("items_by_fingerprint").on("items").columns(["course_id", "fingerprint"]),
     schema
       .createTable("item_versions")

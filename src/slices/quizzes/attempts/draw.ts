@@ -40,10 +40,11 @@ export async function drawItems(
       const free = (await itemsInPool(db, quiz.course_id, draw.pool)).filter(
         (item) => !fixed.has(item.itemId),
       );
-      pools.set(
-        key,
-        shuffled(free, random).sort((one, other) => timesSeen(one) - timesSeen(other)),
-      );
+      // However pools overlap, none needs more candidates than the quiz has questions.
+      const candidates = [...Map.groupBy(free, timesSeen)]
+        .sort(([one], [other]) => one - other)
+        .flatMap(([, items]) => shuffled(items, random, places.length));
+      pools.set(key, candidates);
     }
     wishes.push(pools.get(key) ?? [fixed.get(itemId ?? "") ?? []].flat());
   }
@@ -92,10 +93,12 @@ export function distinctChoices<Item extends { readonly itemId: string }>(
   return chosen;
 }
 
-function shuffled<Value>(values: readonly Value[], random: Bytes): Value[] {
-  const keys = Buffer.from(random(values.length * 4));
-  return values
-    .map((value, at) => ({ value, key: keys.readUInt32BE(at * 4) }))
-    .sort((one, other) => one.key - other.key)
-    .map(({ value }) => value);
+/** Up to `count` of the values, in random order. */
+function shuffled<Value>(values: readonly Value[], random: Bytes, count = values.length): Value[] {
+  const left = [...values];
+  const numbers = Buffer.from(random(count * 4));
+  const taken: Value[] = [];
+  while (taken.length < count && left.length > 0)
+    taken.push(...left.splice(numbers.readUInt32BE(taken.length * 4) % left.length, 1));
+  return taken;
 }
