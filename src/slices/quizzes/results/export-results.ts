@@ -6,9 +6,10 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import { variantOf } from "#slices/items/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { teachesQuiz } from "../policy.ts";
+import { sectionsOf } from "../quiz/quizzes.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { askedItems, loadContents, submittedAnswers } from "./answers.ts";
+import { askedItems, loadContents } from "./answers.ts";
 import { gradeOfAttempt, pointsOf } from "./grade.ts";
 import { responseText } from "./response-text.ts";
 import { loadStandings } from "./standing.ts";
@@ -16,7 +17,7 @@ import { loadStandings } from "./standing.ts";
 const studentsAtOnce = 100;
 const titles = ["Name", "Email", "Grade", "Out of", "Attempt", "Started", "Submitted", "Points"];
 
-/** A line for each attempt, and one for each student who has none. Questions that weren't drawn stay empty. */
+/** A line for each attempt, and one for each student who has none. A drawn question is named next to its answer. */
 export const exportResults = operation({
   name: "quizzes.exportResults",
   summary: "Exports the results of a quiz as CSV, with the answer and points for each question.",
@@ -27,8 +28,15 @@ export const exportResults = operation({
   output: TextFile,
   policy: teachesQuiz,
   async handle({ found: { row: quiz }, db, now }) {
-    const items = await askedItems(db, quiz);
-    const itemTitles = items.flatMap(({ title }, at) => [`${at + 1}. ${title}`, `${at + 1}. Points`]);
+    const titleOf = new Map((await askedItems(db, quiz)).map(({ itemId, title }) => [itemId, title]));
+    // A column for each item of a pool would make thousands, nearly all empty.
+    const places = sectionsOf(quiz)
+      .flatMap(({ slots }) => slots)
+      .flatMap((slot) => Array.from({ length: slot.draw?.count ?? 1 }, (_, index) => ({ ...slot, index })));
+    const itemTitles = places.flatMap(({ itemId }, at) => {
+      const own = itemId === null ? ["Question", "Answer"] : [titleOf.get(itemId) ?? "Answer"];
+      return [...own, "Points"].map((title) => `${at + 1}. ${title}`);
+    });
     const pieces = [csvText([[...titles, ...itemTitles]], { bom: true })];
     let cursor: string | undefined;
     do {
@@ -37,20 +45,34 @@ export const exportResults = operation({
       if (studentIds.length === 0) break;
       const people = await peopleByIds(db, studentIds);
       const standingOf = await loadStandings(db, [quiz], studentIds, now);
-      const rows = await submittedAnswers(db, quiz.id)
-        .selectAll()
+      const submitted = db
+        .selectFrom("quiz_attempts")
+        .select("id")
+        .where("quiz_id", "=", quiz.id)
         .where("student_id", "in", studentIds)
+        .where("submitted_at", "is not", null);
+      const rows = await db
+        .selectFrom("quiz_answers")
+        .selectAll()
+        .where("attempt_id", "in", submitted)
+        .orderBy("attempt_id")
+        .orderBy("position")
         .execute();
       const contentOf = await loadContents(db, rows);
-      const cells = new Map(
-        rows.map((row) => [
-          `${row.attempt_id} ${row.item_id}`,
-          [
-            responseText(variantOf(contentOf(row), row.seed), responseOf(row)),
-            pointsOf(row.points_hundredths),
-          ],
-        ]),
-      );
+      const bySlot = Map.groupBy(rows, (row) => `${row.attempt_id} ${row.slot_id}`);
+      const cellsOf = (attemptId: string) =>
+        places.flatMap(({ slotId, index, draw }) => {
+          const row = bySlot.get(`${attemptId} ${slotId}`)?.[index];
+          const cells =
+            row === undefined
+              ? [null, null, null]
+              : [
+                  titleOf.get(row.item_id) ?? null,
+                  responseText(variantOf(contentOf(row), row.seed), responseOf(row)),
+                  pointsOf(row.points_hundredths),
+                ];
+          return draw === null ? cells.slice(1) : cells;
+        });
       const lines = page.items.flatMap(({ personId, name }) => {
         const { attempts, hundredths } = standingOf(quiz, personId);
         const student = [
@@ -66,7 +88,7 @@ export const exportResults = operation({
           timeText(attempt.started_at),
           timeText(attempt.submitted_at),
           pointsOf(gradeOfAttempt(quiz, attempt)),
-          ...items.flatMap(({ itemId }) => cells.get(`${attempt.id} ${itemId}`) ?? [null, null]),
+          ...cellsOf(attempt.id),
         ]);
       });
       pieces.push(csvText(lines));
