@@ -1,6 +1,6 @@
 /**
  * The audit trail has one row for each command, also for refused ones: who, what, when, from where, and the outcome.
- * The row is written in the command's transaction, so one never exists without the other.
+ * The row is written in the command's transaction, so one never exists without the other. Only autosaves can skip it.
  */
 import type { Database, Migration } from "#engines/store/port.ts";
 import type { Origin } from "../declare/operation.ts";

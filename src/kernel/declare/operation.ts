@@ -94,6 +94,8 @@ export interface CommandContext<Tables, Input, Facts, Found = unknown>
   readonly slices: readonly Slice[];
   /** Tells the audit trail who is asking, if only the command itself finds that out. */
   readonly identified: (who: Identified) => void;
+  /** For autosaves that follow a recorded one: leaves this call out of the audit trail, unless it's refused. */
+  readonly skipAudit: () => void;
 }
 
 /** Someone without a session who has proved who they are. */

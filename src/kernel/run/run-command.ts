@@ -58,28 +58,29 @@ export async function runCommand(
       await mayMintAgain(tx, one, actor);
       return { outcome: earlier, replayed: true };
     }
-    const { outcome, events, who } = await runHandler(parts, kernel, tx, one, actor, prepared);
+    const { outcome, events, who, isAudited } = await runHandler(parts, kernel, tx, one, actor, prepared);
     if (key !== null) await keepIdempotencyRecord(tx.database, name, inputHash, outcome, now);
-    await audit(tx.database, {
-      id: kernel.newId(now),
-      at: now,
-      actor: who?.isSignedIn === true ? `person:${who.personId}` : actorKey(actor),
-      operation: operation.name,
-      subject: {
-        ...seenAs(actor),
-        ...(who === null ? {} : { personId: who.personId }),
-        ...subjectOf(one.input, events),
-      },
-      outcome: "refusal" in outcome ? outcome.refusal.code : "done",
-      requestId: request.requestId,
-      origin: request.origin,
-      // A name with a time would tell whose anonymous question or request appeared at that time.
-      ...(operation.isPrivate && {
-        actor: actorKey({ kind: "system", name: operation.name }),
-        subject: {},
-        origin: { ...request.origin, address: null, agent: null },
-      }),
-    });
+    if (isAudited)
+      await audit(tx.database, {
+        id: kernel.newId(now),
+        at: now,
+        actor: who?.isSignedIn === true ? `person:${who.personId}` : actorKey(actor),
+        operation: operation.name,
+        subject: {
+          ...seenAs(actor),
+          ...(who === null ? {} : { personId: who.personId }),
+          ...subjectOf(one.input, events),
+        },
+        outcome: "refusal" in outcome ? outcome.refusal.code : "done",
+        requestId: request.requestId,
+        origin: request.origin,
+        // A name with a time would tell whose anonymous question or request appeared at that time.
+        ...(operation.isPrivate && {
+          actor: actorKey({ kind: "system", name: operation.name }),
+          subject: {},
+          origin: { ...request.origin, address: null, agent: null },
+        }),
+      });
     if (events.length > 0) await appendEvents(tx, events, now);
     return { outcome, replayed: false };
   });
@@ -154,10 +155,11 @@ async function runHandler(
   one: Call,
   actor: Actor,
   prepared: Prepared,
-): Promise<{ outcome: Outcome; events: readonly NewEvent[]; who: Identified | null }> {
+): Promise<{ outcome: Outcome; events: readonly NewEvent[]; who: Identified | null; isAudited: boolean }> {
   const { operation, input, now, request } = one;
   const events: NewEvent[] = [];
   let who: Identified | null = null;
+  let isAudited = true;
   const context: Omit<CommandContext<never, JsonObject, unknown>, "found"> = {
     input,
     actor,
@@ -167,6 +169,9 @@ async function runHandler(
     slices: parts.slices,
     identified: (person) => {
       who = person;
+    },
+    skipAudit: () => {
+      isAudited = false;
     },
     ...stepIn<never>(tx.database, {
       now,
@@ -181,10 +186,10 @@ async function runHandler(
       const found = await authorize(operation, { actor, input, database: tx.database, now });
       return storedOutput(operation, await operation.handle({ ...context, found } as never));
     });
-    return { outcome: { output }, events, who };
+    return { outcome: { output }, events, who, isAudited };
   } catch (error) {
     if (!(error instanceof Refusal) || !isWritten(error)) throw error;
-    return { outcome: { refusal: toFailure(error) }, events: [], who: null };
+    return { outcome: { refusal: toFailure(error) }, events: [], who: null, isAudited: true };
   }
 }
 

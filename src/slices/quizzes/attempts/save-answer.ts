@@ -14,6 +14,9 @@ import { certaintyField, heldFields, positionField } from "./schema.ts";
 
 type Saved = Pick<QuizAnswersTable, "id" | "response" | "certainty" | "flagged" | "sequence" | "saved_at">;
 
+/** An essay is saved every few seconds. The audit trail only gets an answer's first save in each of these periods. */
+const auditPeriodOf = (at: number) => Math.floor(at / (5 * 60_000));
+
 const save = preparedForRow<QuizzesTables, Saved & { key_scores: string }>()((db, { id, ...columns }) =>
   db.updateTable("quiz_answers").set(columns).where("id", "=", id),
 );
@@ -47,6 +50,7 @@ export const saveAnswer = operation({
       now,
     } = context;
     const answer = await answerAt(tx, input);
+    if (auditPeriodOf(answer.saved_at ?? 0) === auditPeriodOf(now)) context.skipAudit();
     const marking = markingOf(attempt);
     const { response } = input;
     const next: Saved = {
