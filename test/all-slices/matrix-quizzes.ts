@@ -39,6 +39,7 @@ export async function quizInputs(
     setAccommodation,
     removeAccommodation: { accommodationId },
     listAccommodations: { courseId },
+    addTime: { quizId, minutes: 5 },
     getMyAttempts: { quizId },
     startAttempt: { quizId },
     resumeAttempt: { attemptId },

@@ -1,6 +1,7 @@
 /** Quizzes, attempts and results. */
 import type { Slice } from "#kernel/declare/slice.ts";
 import { copyChoice } from "#slices/courses/api.ts";
+import { addTime, reopenJob } from "./accommodations/add-time.ts";
 import { listAccommodations } from "./accommodations/list-accommodations.ts";
 import { removeAccommodation } from "./accommodations/remove-accommodation.ts";
 import { setAccommodation } from "./accommodations/set-accommodation.ts";
@@ -49,6 +50,7 @@ export const quizzesSlice = {
     setAccommodation,
     removeAccommodation,
     listAccommodations,
+    addTime,
     ...attemptOperations,
     listResults,
     exportResults,
@@ -66,7 +68,7 @@ export const quizzesSlice = {
   person: quizzesPerson,
   things: [quizThing],
   schedules: [submitOverdue],
-  jobs: [regradeJob],
+  jobs: [regradeJob, reopenJob],
   contributes: [
     ...quizNotifications,
     quizActs,

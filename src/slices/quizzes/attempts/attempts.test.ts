@@ -5,6 +5,8 @@ import { test } from "node:test";
 import type * as Re2 from "re2js";
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { AuditTables } from "#kernel/audit/audit.ts";
 import { attemptedWork } from "#slices/courses/api.ts";
 import type { BuiltCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
@@ -126,6 +128,9 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
       await kernel.must(student.token, "quizzes.submitAttempt", input);
     }
     assert.equal(asked.sort().join(""), "AABCDEFG");
+    const { text } = (await teach("quizzes.exportResults", { quizId })) as { text: string };
+    assert.match(text, /,3\. Question,3\. Answer,3\. Points,4\. A,4\. Points\r\n/);
+    assert.match(text, /(,[B-G],,0){3},,0\r\n/);
   });
 
   test("another device needs the password and ends the first one's turn; guessing is limited", async () => {
@@ -176,6 +181,50 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     clock.advance(2_000);
     await kernel.settle();
     assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });
+  });
+
+  test("after an outage, added time reopens what ran out of time, unless it's been graded", async () => {
+    const { clock, kernel } = built().test;
+    const settings = { timeLimitMinutes: 1, closesAt: clock.now() + 60_000 };
+    const { save, review, quizId, itemId } = await sit(built(), settings);
+    await buildAttempt(built(), quizId, { as: "classmate" });
+    async function addTimeAfter(waitMs: number, minutes: number) {
+      clock.advance(waitMs);
+      await kernel.settle();
+      const output = await teach("quizzes.addTime", { quizId, minutes });
+      await kernel.settle();
+      return output;
+    }
+    assert.deepEqual(await addTimeAfter(150_000, 1), { reopened: 0 });
+    assert.deepEqual(await addTimeAfter(0, 1), { reopened: 1 });
+    assert.equal(await save(1, "Mars"), "done");
+    assert.deepEqual(await addTimeAfter(40_000, 0), { reopened: 0 });
+    assert.partialDeepStrictEqual(await review(), { ranOutOfTime: true, points: 3 });
+    const { answerId } = (await teach("quizzes.getAnswerToGrade", { quizId, itemId })) as {
+      answerId: string;
+    };
+    await teach("quizzes.gradeAnswer", { answerId, version: 0, points: 2 });
+    assert.deepEqual(await addTimeAfter(0, 5), { reopened: 0 });
+  });
+
+  test("typing an answer doesn't fill the audit trail", async () => {
+    const { clock, kernel } = built().test;
+    const { save, attemptId } = await sit(built());
+    for (const sequence of [1, 2, 3, 2]) await save(sequence, "Mars");
+    clock.advance(5 * 60_000);
+    await save(4, "Venus");
+    const { value } = await kernel.store.read((database) =>
+      tablesOf<AuditTables>(database)
+        .selectFrom("audit_entries")
+        .select("outcome")
+        .where("subject", "like", `%${attemptId}%`)
+        .orderBy("id")
+        .execute(),
+    );
+    assert.deepEqual(
+      value.map(({ outcome }) => outcome),
+      ["done", "answer_outdated", "done"],
+    );
   });
 
   test("no key or score appears before the rules allow it", async () => {

@@ -30,9 +30,11 @@ export function ReviewPage() {
       .map((position) => Number(position) + 1)
       .join(", "),
   );
+  // An attempt that ran out of time can be reopened, and then these answers are still sent.
+  const isFinal = isSubmitted && found.data?.ranOutOfTime === false;
   useEffect(() => {
-    if (isSubmitted) forgetDraft(draftNameOf(attemptId));
-  }, [isSubmitted, attemptId]);
+    if (isFinal) forgetDraft(draftNameOf(attemptId));
+  }, [isFinal, attemptId]);
   return (
     <Loaded of={found}>
       {(review) => (

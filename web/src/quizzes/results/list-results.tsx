@@ -15,6 +15,7 @@ import { dateTimeText, EmptyState } from "../../ui/pieces.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { type Column, Table } from "../../ui/table.tsx";
 import { text, useText } from "../../ui/text.ts";
+import { AddTime } from "../accommodations/add-time.tsx";
 import { timeLimitText } from "../accommodations/rules-text.ts";
 import { AccommodationDialog } from "../accommodations/set-accommodation.tsx";
 import { type Quiz, quizPath, useQuiz } from "../quiz/quiz-context.ts";
@@ -103,6 +104,9 @@ export function ResultsPage() {
           onChange={setFilter}
           options={filters.map((value) => ({ value, label: text(`results.filter.${value}`) }))}
         />
+        <IfOpen>
+          <AddTime />
+        </IfOpen>
         <Button icon="download" isPending={isExporting} onPress={download}>
           {text("results.export")}
         </Button>

@@ -1,0 +1,105 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { lanes } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { isRunning } from "../attempts/holder.ts";
+import { accommodationGranted, quizUpdated } from "../events.ts";
+import { quizRows, teachesQuiz } from "../policy.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
+import { minutesMax } from "../quiz/settings-schema.ts";
+import { quizIdField } from "../schema.ts";
+import { job, operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
+import { loadClassRules } from "./rules.ts";
+
+const reopenedTogether = 200;
+
+/** After an outage, add the minutes since it began. Then everyone has at least the time that they had left. */
+export const addTime = operation({
+  name: "quizzes.addTime",
+  summary: "Extends a quiz's time limit and closing date, and reopens the attempts that now have time left.",
+  kind: "command",
+  input: z.strictObject({
+    quizId: quizIdField,
+    minutes: z
+      .int()
+      .min(0)
+      .max(minutesMax)
+      .describe("0 only reopens attempts, for example after an accommodation."),
+  }),
+  output: z.object({ reopened: z.int().describe("How many attempts will reopen in a moment.") }),
+  policy: teachesQuiz,
+  async handle({ input: { quizId, minutes }, found: { row, courseId }, actor, tx, now, emit, enqueue }) {
+    const limit = row.time_limit_minutes === null ? null : row.time_limit_minutes + minutes;
+    if (limit !== null && limit > minutesMax)
+      throw invalidField("minutes", `A time limit can be at most ${minutesMax} minutes. Add fewer.`);
+    const addedMs = minutes * 60_000;
+    const quiz = await quizRows.update({ tx, actor, now }, row, {
+      time_limit_minutes: limit,
+      closes_at: row.closes_at === null ? null : row.closes_at + addedMs,
+    });
+    await tx
+      .updateTable("quiz_accommodations")
+      .set((each) => ({ closes_at: each("closes_at", "+", addedMs) }))
+      .where("course_id", "=", courseId)
+      .where("scope_id", "=", quizId)
+      .execute();
+    emit(quizUpdated, { quizId, courseId });
+    const reopened = (await attemptsToReopen(tx, quiz, now)).length;
+    if (reopened > 0) await enqueue(reopenJob, { quizId }, { courseId });
+    return { reopened };
+  },
+});
+
+/** A large class has too many attempts for one command. */
+export const reopenJob = job({
+  name: "quizzes.reopenAttempts",
+  title: "Reopen quiz attempts",
+  lane: lanes.quick,
+  inputSchema: z.object({ quizId: z.string() }),
+  async run({ input: { quizId }, write }) {
+    let hasMore = true;
+    while (hasMore) hasMore = await write((step) => reopenSome(step, quizId));
+    return {};
+  },
+});
+
+async function reopenSome({ tx, now, emit }: Step<QuizzesTables>, quizId: string): Promise<boolean> {
+  const [quiz] = await quizzesByIds(tx, [quizId]);
+  if (quiz === undefined) return false;
+  const attempts = await attemptsToReopen(tx, quiz, now);
+  for (const { id, student_id: studentId } of attempts.slice(0, reopenedTogether)) {
+    await tx
+      .updateTable("quiz_attempts")
+      .set({ submitted_at: null, submitted_by: null, points_hundredths: null, ungraded: 0 })
+      .where("id", "=", id)
+      .execute();
+    emit(accommodationGranted, { quizId, courseId: quiz.course_id, studentId });
+  }
+  return attempts.length > reopenedTogether;
+}
+
+/** Only a student's latest attempt, so that they never have two open. A person's grade must keep its answer. */
+async function attemptsToReopen(db: Kysely<QuizzesTables>, quiz: QuizzesTable, now: number) {
+  const attempts = await db
+    .selectFrom("quiz_attempts")
+    .select(["id", "student_id", "started_at", "submitted_by"])
+    .where("quiz_id", "=", quiz.id)
+    .orderBy("id")
+    .execute();
+  const graded = await db
+    .selectFrom("quiz_answers")
+    .select("attempt_id")
+    .where("quiz_id", "=", quiz.id)
+    .where("manual_hundredths", "is not", null)
+    .execute();
+  const gradedIds = new Set(graded.map((row) => row.attempt_id));
+  const rules = await loadClassRules(db, [quiz.course_id]);
+  const latest = new Map(attempts.map((row) => [row.student_id, row]));
+  return [...latest.values()].filter(
+    (row) =>
+      row.submitted_by === "deadline" &&
+      !gradedIds.has(row.id) &&
+      isRunning({ ...row, submitted_at: null }, rules.of(quiz, row.student_id), now),
+  );
+}
