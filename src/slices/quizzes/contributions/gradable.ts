@@ -22,8 +22,8 @@ import { writeAnswerComment, writeAnswerGrade } from "../results/write-answer-gr
 import { quizSubject } from "../subjects.ts";
 import type { ManualGradeColumns, QuizzesTables } from "../tables.ts";
 
-/** A submitted answer never changes. */
-const edition = "1";
+/** An answer can change if its attempt is reopened. */
+const editionOf = ({ sequence }: { readonly sequence: number }) => String(sequence);
 
 export const gradableQuestions = gradableWork(async (database, { courseId, workId, partId: itemId }) => {
   const db = tablesOf<QuizzesTables>(database);
@@ -55,7 +55,7 @@ export const gradableQuestions = gradableWork(async (database, { courseId, workI
 
     async answers(ids) {
       const rows = await submitted
-        .select(["id", "student_id", "grade_version", "manual_hundredths", "levels", "comment"])
+        .select(["id", "student_id", "sequence", "grade_version", "manual_hundredths", "levels", "comment"])
         .where("response", "is not", null)
         // What the key accepts needs no second look.
         .where((row) =>
@@ -76,7 +76,7 @@ export const gradableQuestions = gradableWork(async (database, { courseId, workI
         authorIds: [row.student_id],
         label: people.get(row.student_id)?.name ?? "",
         path: `${path}/grade/${itemId}?answer=${row.id}`,
-        edition,
+        edition: editionOf(row),
         // Versions in the API start at 1.
         version: row.grade_version + 1,
         grade: givenIn(row),
@@ -123,7 +123,7 @@ export const gradableQuestions = gradableWork(async (database, { courseId, workI
         seen.allowed && (await loadOwnReview(db, quiz, { studentId: answer.student_id, now })).grade
           ? givenIn(answer)
           : null;
-      return grade && { ...grade, edition, by: answer.graded_by ?? "" };
+      return grade && { ...grade, edition: editionOf(answer), by: answer.graded_by ?? "" };
     },
   };
 });
