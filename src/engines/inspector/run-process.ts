@@ -25,6 +25,8 @@ const readable = [
   dirname(fileURLToPath(import.meta.resolve("#base/plain-text.ts"))),
   librariesAround(fileURLToPath(import.meta.resolve("mammoth"))),
   librariesAround(fileURLToPath(import.meta.resolve("pdfjs-dist/legacy/build/pdf.mjs"))),
+  // If it's a symbolic link, imports pass through it on their way to the folders above.
+  join(import.meta.dirname, "../../../node_modules"),
   fileURLToPath(import.meta.resolve("../../../package.json")),
   fileURLToPath(import.meta.resolve("../../../bin")),
 ];
