@@ -286,8 +286,12 @@ export async function command(kernel: Kernel, parts: CallParts, asked: Forwarded
     });
   }
   const operation = operationOf(kernel, asked.request);
-  if (operation.accepts === null || leadership.isLeader) return router.run(asked);
-  return router.run({ ...asked, upload: await lookUpUpload(kernel, parts, operation, asked) });
+  try {
+    if (operation.accepts === null || leadership.isLeader) return await router.run(asked);
+    return await router.run({ ...asked, upload: await lookUpUpload(kernel, parts, operation, asked) });
+  } catch (error) {
+    return refuseIfUpdating(parts, error);
+  }
 }
 
 /** Without a key, the command isn't retried: the client decides. */

@@ -6,13 +6,15 @@ import { migrationsOf } from "../tables.ts";
 
 /** SQLite's words. PostgreSQL is migrated before new code runs. */
 const missingSchema = /^no such (?:table|column)|has no column named/;
+/** What a leader of an older version says about a new command. */
+const missingOperation = /^There is no operation named/;
 
 /** Throws a refusal if the error comes from a migration that is still waiting. Otherwise throws the error. */
 export async function refuseIfUpdating(
   { store, slices }: { readonly store: Pick<Store, "read">; readonly slices: readonly Slice[] },
   error: unknown,
 ): Promise<never> {
-  if (error instanceof Error && missingSchema.test(error.message))
+  if (error instanceof Error && (missingSchema.test(error.message) || missingOperation.test(error.message)))
     await store.read(async (database) => {
       for (const { name } of migrationsOf(slices))
         if (!(await hasMigration(database, name))) throw beingUpdated();
