@@ -4,7 +4,8 @@
  */
 import type { Kysely } from "kysely";
 
-const rowsAtOnce = 300;
+/** For rows that can hold a whole essay. Deleted rows go into the log, where an entry has at most 32 MiB. */
+export const largeRowsAtOnce = 40;
 
 /** The tables whose rows have these columns. */
 export type TablesWith<Tables, Columns> = {
@@ -22,6 +23,7 @@ export async function dropRowsOfCourse<Tables>(
   tx: Kysely<Tables>,
   tables: readonly TablesWith<Tables, OfCourse>[],
   courseId: string,
+  rowsAtOnce = 300,
 ): Promise<boolean> {
   const db = tx as unknown as Kysely<Record<string, OfCourse>>;
   for (const table of tables as readonly string[]) {

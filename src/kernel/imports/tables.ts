@@ -32,7 +32,7 @@ export interface ImportLineColumns {
   skipped: string | null;
 }
 
-const linesDroppedAtOnce = 300;
+const linesDroppedAtOnce = 200;
 
 /** The queries that an importer's operations and jobs share. */
 export function importTables<Tables, Row extends ImportColumns, Line extends ImportLineColumns>(names: {

@@ -2,7 +2,9 @@
  * Erases a person from all slices in small steps, table by table: first their own rows, then rows that name them
  * without an id, then their name in what stays. Starts with the last slice, because it refers to those before it.
  */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { largeRowsAtOnce } from "../declare/drop-rows.ts";
 import {
   type EraseStep,
   erasedPersonId,
@@ -47,7 +49,7 @@ type AnyRow = Record<string, unknown>;
 type Plan = PersonTableSpec<AnyRow>;
 
 /** The number of rows that a step deletes or changes, to keep transactions small. */
-const rowsPerStep = 200;
+const rowsPerStep = largeRowsAtOnce;
 
 /** Names and addresses of the person in their own rows, in addition to their id. */
 export async function wordsOf({

@@ -1,7 +1,7 @@
 /** Copies the newest version of each item with a course, and deletes the bank with it. */
 
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
+import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import { itemImages } from "./bank/images.ts";
 import { itemVersions } from "./bank/look-ups.ts";
 import { insertVersion } from "./bank/rows.ts";
@@ -50,7 +50,12 @@ export const itemsLife = courseLifeFor<ItemsTables>()({
   async purge(step, courseId) {
     if (await itemImporter.purge(step, courseId)) return true;
     if ((await itemImages.drop(step, { course_id: courseId })) > 0) return true;
-    return dropRowsOfCourse(step.tx, ["item_generations", "item_drafts", "item_versions", "items"], courseId);
+    return dropRowsOfCourse(
+      step.tx,
+      ["item_generations", "item_drafts", "item_versions", "items"],
+      courseId,
+      largeRowsAtOnce,
+    );
   },
   async bytes(db, courseIds) {
     const rows = await db

@@ -1,6 +1,6 @@
 /** Copies quizzes with a course, with new dates and without attempts, and deletes them with it. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
+import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
 import { sectionsOf } from "./quiz/quizzes.ts";
 import type { QuizzesTables } from "./tables.ts";
@@ -51,6 +51,7 @@ export const quizzesLife = courseLifeFor<QuizzesTables>()({
       step.tx,
       ["quiz_grade_history", "quiz_answers", "quiz_attempts", "quiz_accommodations", "quizzes"],
       courseId,
+      largeRowsAtOnce,
     );
   },
   async bytes(db, courseIds) {
