@@ -4,12 +4,14 @@ import { ChosenLevel } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type ItemScore, solutionOf, variantOf } from "#slices/items/api.ts";
+import { loadRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { markingOf, responseOf } from "./attempts.ts";
+import { isRunning } from "./holder.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import { type FoundAttempt, seesAttempt } from "./policy.ts";
 import { answeredQuestions, imagesOf, summaryOf } from "./questions.ts";
@@ -36,6 +38,7 @@ export const reviewAttempt = operation({
     marking: Marking,
     questionCount: z.int(),
     answeredCount: z.int(),
+    canContinue: z.boolean().describe("Whether it's yours and has time left, as after it was reopened."),
     showsSolutions: z.boolean(),
     questions: z.array(ReviewedQuestion).describe("Empty while you can't review them."),
     images: z.array(ItemImage),
@@ -65,6 +68,8 @@ export const reviewAttempt = operation({
       marking: markingOf(attempt),
       questionCount: all.length,
       answeredCount: all.filter(({ response }) => response !== null).length,
+      canContinue:
+        !teaches(found.access) && isRunning(attempt, await loadRules(db, quiz, attempt.student_id), now),
       showsSolutions: review.solutions,
       questions: shown.map(({ graderId, ...question }) => ({
         ...question,

@@ -7,11 +7,13 @@ import { useRead } from "../../data.ts";
 import { draftOf, forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
+import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { quizPath } from "../quiz/quiz-context.ts";
 import { AnswerFileList } from "./answer-files.tsx";
 import { outcomeText } from "./my-attempts.tsx";
 import { BackToQuiz, Feedback, QuestionCard } from "./pieces.tsx";
@@ -53,6 +55,13 @@ export function ReviewPage() {
               <Notice tone="warm" title={text("take.unconfirmed", { numbers })} />
             )}
             <Receipt review={review} />
+            {review.canContinue && (
+              <div>
+                <PlaceLink look="primary" href={`${quizPath(params)}/take/${attemptId}`}>
+                  {text("take.continue")}
+                </PlaceLink>
+              </div>
+            )}
             {review.questions.map((question) => (
               <ReviewedQuestion key={question.position} review={review} question={question} />
             ))}
