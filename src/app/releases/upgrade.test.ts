@@ -8,6 +8,7 @@ import { test } from "node:test";
 import type { JsonValue } from "#base/json.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { refuseIfUpdating } from "#kernel/run/during-update.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
@@ -66,6 +67,8 @@ test("until the last node is updated, old features work, new ones say so, and no
       { name: "Refusal", message: /being updated/ },
       name,
     );
+  const fromOldLeader = await school.must(token, "talks.unknown", {}).catch((error: unknown) => error);
+  await assert.rejects(refuseIfUpdating({ store, slices }, fromOldLeader), /being updated/);
   const now = school.clock.now();
   const inputs = [
     {},
