@@ -35,13 +35,19 @@ function pie({ categories, series }: SlideChart, box: Box): Mark[] {
   const values = series[0]?.values ?? [];
   const radius = box.height / 2 - 8;
   const [x, y] = [box.x + box.width * 0.3, box.y + box.height / 2];
-  const rim = (share: number) => point(x + radius * Math.sin(2 * Math.PI * share), y - radius * Math.cos(2 * Math.PI * share));
+  const rim = (share: number) =>
+    point(x + radius * Math.sin(2 * Math.PI * share), y - radius * Math.cos(2 * Math.PI * share));
   return values.flatMap((value, at): Mark[] => {
     const [from, share] = [sum(values.slice(0, at)) / sum(values), value / sum(values)];
     // Several short arcs, because one can't make a whole circle.
     const ends = [0, 1, 2, 3].map((third) => rim(from + (share * third) / 3));
     const arcs = ends.filter((end, third) => end !== ends[third - 1]).join(`A${radius} ${radius} 0 0 1 `);
-    const entry = { x: box.x + box.width * 0.6, y: y + (at - values.length / 2) * 48, width: box.width * 0.4, height: 48 };
+    const entry = {
+      x: box.x + box.width * 0.6,
+      y: y + (at - values.length / 2) * 48,
+      width: box.width * 0.4,
+      height: 48,
+    };
     return [
       { kind: "path", path: `M${point(x, y)}L${arcs}Z`, color: colorAt(at), stroke: 0 },
       ...legendEntry(`${categories[at]}: ${Math.round(share * 100)}%`, at, entry, 18),
@@ -70,12 +76,23 @@ function plot({ type, categories, series }: SlideChart, box: Box): Mark[] {
   const band = area.width / categories.length;
   const grid = ticks.flatMap((tick) => [
     shape({ ...area, y: yOf(tick) - 0.5, height: 1 }, tick === 0 ? "muted" : "panel"),
-    fitted(tickFormat.format(tick), { x: box.x, y: yOf(tick) - 10, width: 56, height: 20 }, { size: chartTextSize, color: "muted", align: "right" }),
+    fitted(
+      tickFormat.format(tick),
+      { x: box.x, y: yOf(tick) - 10, width: 56, height: 20 },
+      { size: chartTextSize, color: "muted", align: "right" },
+    ),
   ]);
-  const longestWord = Math.max(...categories.flatMap((name) => [...wordsOf(name)]).map((word) => widthOf(word, "regular")));
-  const size = sizeThatFits(chartTextSize, 10, (each) => longestWord * each <= (band - 4) * usableWidth) ?? 10;
+  const longestWord = Math.max(
+    ...categories.flatMap((name) => [...wordsOf(name)]).map((word) => widthOf(word, "regular")),
+  );
+  const size =
+    sizeThatFits(chartTextSize, 10, (each) => longestWord * each <= (band - 4) * usableWidth) ?? 10;
   const labels = categories.map((name, at) =>
-    fitted(name, { x: area.x + at * band + 2, y: area.y + area.height + 8, width: band - 4, height: 42 }, { size, align: "center", anchor: "top" }),
+    fitted(
+      name,
+      { x: area.x + at * band + 2, y: area.y + area.height + 8, width: band - 4, height: 42 },
+      { size, align: "center", anchor: "top" },
+    ),
   );
   const legend = series.flatMap(({ name }, at) => {
     const width = area.width / Math.max(3, series.length);

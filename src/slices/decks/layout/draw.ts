@@ -3,7 +3,19 @@ import { sum } from "simple-statistics";
 import type { Theme } from "../content/themes.ts";
 import { chartMarks, type Mark } from "./chart.ts";
 import type { Drawing, DrawnLine, DrawnPart } from "./drawing.ts";
-import { type Block, cellPadding, heightOf, inset, lineHeight, type Page, pageSize, shape, type TableBlock, type TextBlock, textOf } from "./page.ts";
+import {
+  type Block,
+  cellPadding,
+  heightOf,
+  inset,
+  lineHeight,
+  type Page,
+  pageSize,
+  shape,
+  type TableBlock,
+  type TextBlock,
+  textOf,
+} from "./page.ts";
 
 /** From the top of a line to its baseline, as a multiple of the size. */
 const ascent = 0.97;
@@ -27,7 +39,9 @@ function partsOf(block: Block, theme: Theme): DrawnPart[] {
     case "shape":
       return [part("decoration", "", [block])];
     case "text":
-      return [part(block.role === "title" ? "title" : "text", block.paragraphs.map(textOf).join("\n"), [block])];
+      return [
+        part(block.role === "title" ? "title" : "text", block.paragraphs.map(textOf).join("\n"), [block]),
+      ];
     case "chart":
       return [part("figure", block.alt, chartMarks(block.chart, block.box))];
     case "image":
@@ -43,7 +57,13 @@ function rowsOf({ box, rows, widths }: TableBlock): { spoken: string; marks: Mar
     const y = box.y + sum(rows.slice(0, at).map((row) => row.height));
     const texts = cells.map((cell, column): TextBlock => {
       const outer = { x: box.x + sum(widths.slice(0, column)), y, width: widths[column] ?? 0, height };
-      return { kind: "text", role: "label", anchor: "middle", box: inset(outer, cellPadding.x, cellPadding.y), paragraphs: [cell] };
+      return {
+        kind: "text",
+        role: "label",
+        anchor: "middle",
+        box: inset(outer, cellPadding.x, cellPadding.y),
+        paragraphs: [cell],
+      };
     });
     const spoken = at === 0 ? header : cells.map((cell, column) => `${header[column]}: ${textOf(cell)}`);
     return { spoken: spoken.join("; "), marks: [shape({ ...box, y, height }, fill), ...texts] };
@@ -55,7 +75,13 @@ function pathsOf(mark: Mark, theme: Theme): DrawnPart["paths"] {
   const color = theme[mark.color];
   if (mark.kind === "path") return [{ path: mark.path, color, stroke: mark.stroke }];
   const { x, y, width, height } = mark.box;
-  return [{ path: `M${round(x)} ${round(y)}H${round(x + width)}V${round(y + height)}H${round(x)}Z`, color, stroke: 0 }];
+  return [
+    {
+      path: `M${round(x)} ${round(y)}H${round(x + width)}V${round(y + height)}H${round(x)}Z`,
+      color,
+      stroke: 0,
+    },
+  ];
 }
 
 function linesOf({ box, anchor, paragraphs }: TextBlock, theme: Theme): DrawnLine[] {
@@ -64,7 +90,16 @@ function linesOf({ box, anchor, paragraphs }: TextBlock, theme: Theme): DrawnLin
   for (const [at, { lines, size, face, color, align, isRtl, depth, gap }] of paragraphs.entries()) {
     const add = (text: string, indent: number) => {
       const x = box.x + { left: indent, center: box.width / 2, right: box.width - indent }[align];
-      drawn.push({ text, x: round(x), y: round(top + size * ascent), size, face, color: theme[color], align, isRtl });
+      drawn.push({
+        text,
+        x: round(x),
+        y: round(top + size * ascent),
+        size,
+        face,
+        color: theme[color],
+        align,
+        isRtl,
+      });
     };
     if (at > 0) top += gap;
     if (depth > 0) add("•", (depth - 1) * size);

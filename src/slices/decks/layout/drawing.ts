@@ -10,7 +10,9 @@ export const DrawnLine = z.object({
   size: z.number(),
   face: z.enum(faces),
   color: z.string(),
-  align: z.enum(["left", "center", "right"]).meta({ description: "Which point of the baseline is at x and y." }),
+  align: z
+    .enum(["left", "center", "right"])
+    .meta({ description: "Which point of the baseline is at x and y." }),
   isRtl: z.boolean(),
 });
 export type DrawnLine = z.output<typeof DrawnLine>;

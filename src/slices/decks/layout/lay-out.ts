@@ -1,7 +1,16 @@
 /** The one layout. PowerPoint files, PDFs and the browser all show the pages that it makes of a slide. */
 import { present } from "#base/assert.ts";
 import type { Slide, SlideChart, SlideRepair } from "../content/slide.ts";
-import { type Body, bodyBox, bulletsBody, codeBody, columnsBody, figureBlocks, quizBlocks, quoteBlocks } from "./bodies.ts";
+import {
+  type Body,
+  bodyBox,
+  bulletsBody,
+  codeBody,
+  columnsBody,
+  figureBlocks,
+  quizBlocks,
+  quoteBlocks,
+} from "./bodies.ts";
 import { missingIn } from "./fonts.ts";
 import { type Block, type Page, pageSize, paragraphsIn, type Size, shape, textOf } from "./page.ts";
 import { tableBody } from "./table.ts";
@@ -50,17 +59,23 @@ function bodyOf(slide: Slide, images: ReadonlyMap<string, Size>, isRtl: boolean)
   if (columns) return columnsBody(columns);
   if (code) return codeBody(code);
   if (table) return tableBody(table, isRtl);
-  if (figure) return fixed(figureBlocks(figure, present(images.get(figure.imageId), "the deck has the image")));
-  if (chart) return fixed([{ kind: "chart", box: bodyBox, chart, alt: `${chart.alt} ${dataOf(chart)}`.trim() }]);
+  if (figure)
+    return fixed(figureBlocks(figure, present(images.get(figure.imageId), "the deck has the image")));
+  if (chart)
+    return fixed([{ kind: "chart", box: bodyBox, chart, alt: `${chart.alt} ${dataOf(chart)}`.trim() }]);
   if (quote) return fixed(quoteBlocks(quote));
   if (quiz) return fixed(...[false, true].map((isAnswer) => quizBlocks(quiz, { isAnswer, isRtl })));
   const box = { x: 80, y: 344, width: 700, height: 130 };
-  return fixed([fitted(cover?.subtitle ?? "", box, { size: 24, color: "paper", role: "body", anchor: "top" })]);
+  return fixed([
+    fitted(cover?.subtitle ?? "", box, { size: 24, color: "paper", role: "body", anchor: "top" }),
+  ]);
 }
 
 function dataOf({ series, categories }: SlideChart): string {
   return series
-    .map(({ name, values }) => `${name}: ${values.map((value, at) => `${categories[at]} ${value}`).join(", ")}.`)
+    .map(
+      ({ name, values }) => `${name}: ${values.map((value, at) => `${categories[at]} ${value}`).join(", ")}.`,
+    )
     .join(" ");
 }
 
@@ -71,7 +86,9 @@ function contentFrame(title: string): Omit<Page, "isAnswer"> {
       shape({ x: 0, y: 0, width: 12, height: pageSize.height }, "accent1"),
       shape({ x: titleBox.x, y: 110, width: 56, height: 4 }, "accent2"),
     ],
-    blocks: [fitted(title, titleBox, { size: 34, face: "bold", color: "accent1", role: "title", anchor: "bottom" })],
+    blocks: [
+      fitted(title, titleBox, { size: 34, face: "bold", color: "accent1", role: "title", anchor: "bottom" }),
+    ],
   };
 }
 
@@ -98,9 +115,13 @@ function mirrored<Placed extends Block>(block: Placed): Placed {
 
 function repairsOf({ shrunkTo }: Body, parts: number, smallest: number): SlideRepair[] {
   const repairs: SlideRepair[] = [];
-  if (parts > 1) repairs.push({ what: `Split into ${parts} pages`, why: "It didn't fit on one at a readable size." });
+  if (parts > 1)
+    repairs.push({ what: `Split into ${parts} pages`, why: "It didn't fit on one at a readable size." });
   if (smallest < readableSize)
-    repairs.push({ what: `Some text reduced to ${smallest} pt`, why: "It can't be split. Shorten it so that people can read it." });
+    repairs.push({
+      what: `Some text reduced to ${smallest} pt`,
+      why: "It can't be split. Shorten it so that people can read it.",
+    });
   else if (parts === 1 && shrunkTo !== null)
     repairs.push({ what: `Text reduced to ${shrunkTo} pt`, why: "It didn't fit at the usual size." });
   return repairs;

@@ -94,7 +94,10 @@ export function inset(box: Box, x: number, y: number): Box {
 export const textOf = (paragraph: Paragraph) => paragraph.lines.join("");
 
 export function heightOf(paragraphs: readonly Paragraph[]): number {
-  return paragraphs.reduce((sum, { lines, size, gap }, at) => sum + lines.length * size * lineHeight + (at > 0 ? gap : 0), 0);
+  return paragraphs.reduce(
+    (sum, { lines, size, gap }, at) => sum + lines.length * size * lineHeight + (at > 0 ? gap : 0),
+    0,
+  );
 }
 
 export function paragraphsIn(block: Block): readonly Paragraph[] {

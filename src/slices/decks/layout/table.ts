@@ -10,9 +10,13 @@ const sizes = { usual: 20, split: 16, smallest: 14 };
 const rowsHeight = (rows: readonly TableRow[]) => sum(rows.map((row) => row.height));
 
 export function tableBody(table: NonNullable<Slide["table"]>, isRtl: boolean): Body {
-  const texts = [table.header, ...table.rows.map((row) => row.cells)].map((row) => (isRtl ? row.toReversed() : row));
+  const texts = [table.header, ...table.rows.map((row) => row.cells)].map((row) =>
+    isRtl ? row.toReversed() : row,
+  );
   const columns = table.header.map((_, at) => texts.map((row) => row[at] ?? ""));
-  const isNumeric = columns.map((cells, at) => at > 0 && cells.slice(1).every((cell) => /^[\d\s.,%+−$€£-]*$/.test(cell)));
+  const isNumeric = columns.map(
+    (cells, at) => at > 0 && cells.slice(1).every((cell) => /^[\d\s.,%+−$€£-]*$/.test(cell)),
+  );
   const set = (size: number) => {
     const widths = columnWidths(columns, size);
     const rows = texts.map((row, at): TableRow => {
@@ -59,5 +63,7 @@ function columnWidths(columns: readonly (readonly string[])[], size: number): nu
   const least = sum(needs.map((need) => need.least));
   const most = sum(needs.map((need) => need.most));
   if (most <= bodyBox.width) return needs.map((need) => (need.most * bodyBox.width) / most);
-  return needs.map((need) => need.least + ((need.most - need.least) * (bodyBox.width - least)) / (most - least));
+  return needs.map(
+    (need) => need.least + ((need.most - need.least) * (bodyBox.width - least)) / (most - least),
+  );
 }

@@ -56,20 +56,38 @@ export function paragraph(text: string, width: number, style: Style): Paragraph 
 }
 
 /** The largest size from `largest` down that fits, or null if not even `smallest` does. */
-export function sizeThatFits(largest: number, smallest: number, fits: (size: number) => boolean): number | null {
+export function sizeThatFits(
+  largest: number,
+  smallest: number,
+  fits: (size: number) => boolean,
+): number | null {
   for (let size = largest; size >= smallest; size -= size > 14 ? 2 : 1) if (fits(size)) return size;
   return null;
 }
 
 /** A text that can't continue on another page, such as a title. It gets as small as it has to. */
-export function fitted(text: string, box: Box, style: Style & Partial<Pick<TextBlock, "role" | "anchor">>): TextBlock {
+export function fitted(
+  text: string,
+  box: Box,
+  style: Style & Partial<Pick<TextBlock, "role" | "anchor">>,
+): TextBlock {
   const at = (size: number) => [paragraph(text, box.width, { ...style, size })];
   const size = sizeThatFits(style.size, 1, (each) => heightOf(at(each)) <= box.height) ?? 1;
-  return { kind: "text", role: style.role ?? "label", anchor: style.anchor ?? "middle", box, paragraphs: at(size) };
+  return {
+    kind: "text",
+    role: style.role ?? "label",
+    anchor: style.anchor ?? "middle",
+    box,
+    paragraphs: at(size),
+  };
 }
 
 /** Puts items on as few pages as possible, evenly, so that the last page doesn't get a single one. */
-export function paginate<Item>(items: readonly Item[], height: number, measure: (page: readonly Item[]) => number): Item[][] {
+export function paginate<Item>(
+  items: readonly Item[],
+  height: number,
+  measure: (page: readonly Item[]) => number,
+): Item[][] {
   const fill = (limit: number) => {
     const pages: Item[][] = [];
     for (const item of items) {

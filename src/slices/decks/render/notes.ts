@@ -5,7 +5,9 @@ import type { Slide, SlideSource } from "../content/slide.ts";
 /** The notes of a slide, and then each statement with its source. */
 export function notesOf({ notes, sources }: Slide): string {
   const listed = sources.map((source) =>
-    [source.statement, `Source: ${nameOf(source)}`, source.quote && `“${source.quote}”`].filter(Boolean).join("\n"),
+    [source.statement, `Source: ${nameOf(source)}`, source.quote && `“${source.quote}”`]
+      .filter(Boolean)
+      .join("\n"),
   );
   return [notes, ...listed].filter(Boolean).join("\n\n");
 }

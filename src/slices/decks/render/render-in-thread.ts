@@ -3,7 +3,11 @@ import { on } from "node:events";
 import { Worker } from "node:worker_threads";
 import type { Rendered, RenderTask } from "./render.ts";
 
-export async function renderInThread(task: RenderTask, signal: AbortSignal, onProgress: (slidesDone: number) => void): Promise<Rendered> {
+export async function renderInThread(
+  task: RenderTask,
+  signal: AbortSignal,
+  onProgress: (slidesDone: number) => void,
+): Promise<Rendered> {
   const worker = new Worker(new URL("./render-worker.ts", import.meta.url), {
     workerData: task,
     resourceLimits: { maxOldGenerationSizeMb: 1024 },

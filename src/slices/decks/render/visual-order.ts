@@ -21,12 +21,19 @@ export function visualRuns({ text, face, isRtl }: Pick<DrawnLine, "text" | "face
   }
   return spans.flatMap(({ level, from, to }) => {
     const goesLeft = level % 2 === 1;
-    const characters = Array.from(text.slice(from, to), (each) => (goesLeft && bidi.getMirroredCharacter(each)) || each);
+    const characters = Array.from(
+      text.slice(from, to),
+      (each) => (goesLeft && bidi.getMirroredCharacter(each)) || each,
+    );
     // pdfkit sets word after word from the left, so each word is its own run.
-    const runs = characters.join("").split(/( )/).flatMap((word) => runsOf(word, face));
+    const runs = characters
+      .join("")
+      .split(/( )/)
+      .flatMap((word) => runsOf(word, face));
     // fontkit chooses the direction by the script, which is wrong for punctuation and Arabic digits.
     for (const run of runs)
-      if ((run.font.layout(run.text).direction === "rtl") !== goesLeft) run.text = [...run.text].reverse().join("");
+      if ((run.font.layout(run.text).direction === "rtl") !== goesLeft)
+        run.text = [...run.text].reverse().join("");
     return goesLeft ? runs.reverse() : runs;
   });
 }

@@ -31,8 +31,14 @@ const id = z.string().max(40);
 export const ItemResponse = z
   .strictObject({
     optionIds: listOf(id).describe("The chosen options or region, or all options in order."),
-    text: z.string().max(essayLengthMax).default("").describe("A short text, a number with its unit, or an essay."),
-    parts: listOf(z.strictObject({ id, value: z.string().max(typedLengthMax) })).describe("For each prompt or gap, the id of an option or what was typed."),
+    text: z
+      .string()
+      .max(essayLengthMax)
+      .default("")
+      .describe("A short text, a number with its unit, or an essay."),
+    parts: listOf(z.strictObject({ id, value: z.string().max(typedLengthMax) })).describe(
+      "For each prompt or gap, the id of an option or what was typed.",
+    ),
     point: ImagePoint.optional(),
     fileIds: listOf(id, responseFilesMax),
   })
@@ -41,7 +47,10 @@ export type ItemResponse = z.output<typeof ItemResponse>;
 
 export const ItemScore = z
   .object({
-    fraction: z.number().nullable().describe("The share of the points, from -1 to 1. Null if a person has to grade it."),
+    fraction: z
+      .number()
+      .nullable()
+      .describe("The share of the points, from -1 to 1. Null if a person has to grade it."),
     parts: z
       .array(z.object({ id: z.string(), fraction: z.number(), feedback: z.string() }))
       .describe("For each chosen or ordered option, prompt or gap: 1 if it's correct."),

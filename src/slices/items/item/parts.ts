@@ -10,14 +10,17 @@ export const typedLengthMax = 500;
 export const partIdField = z
   .string()
   .regex(/^[\w-]{1,40}$/, "Use up to 40 letters, digits and dashes.")
-  .describe("Stays the same in all versions. Name a new part as you like: it gets a random id when it's saved.");
+  .describe(
+    "Stays the same in all versions. Name a new part as you like: it gets a random id when it's saved.",
+  );
 const markdown = z.string().max(partTextLengthMax);
 const feedback = markdown.default("").describe("Markdown, for students who give this answer.");
 const credit = z.number().min(-1).max(1).describe("The share of the points, from -1 to 1.");
 const formula = z.string().max(500);
 
 /** A list that is empty by default. */
-export const listOf = <Part extends z.ZodType>(part: Part, max = partsMax) => z.array(part).max(max).default([]);
+export const listOf = <Part extends z.ZodType>(part: Part, max = partsMax) =>
+  z.array(part).max(max).default([]);
 
 export const ItemOption = z
   .strictObject({ id: partIdField, text: markdown, credit: credit.default(0), feedback })
@@ -35,7 +38,9 @@ export const AcceptedText = z
     match: z
       .enum(["exact", "wildcard", "pattern"])
       .default("exact")
-      .describe("In a wildcard, * is any text and \\* is a star. A pattern (RE2) must match the whole answer."),
+      .describe(
+        "In a wildcard, * is any text and \\* is a star. A pattern (RE2) must match the whole answer.",
+      ),
     credit: credit.default(1),
     feedback,
   })
@@ -49,7 +54,11 @@ export const AcceptedNumber = z
       .enum(["absolute", "relative", "range", "digits", "any"])
       .default("absolute")
       .describe("Within the tolerance, from `value` to `upTo`, equal in significant digits, or any number."),
-    tolerance: z.number().min(0).default(0).describe("An amount, a percentage if relative, or a count of digits."),
+    tolerance: z
+      .number()
+      .min(0)
+      .default(0)
+      .describe("An amount, a percentage if relative, or a count of digits."),
     upTo: formula.default(""),
     credit: credit.default(1),
     feedback,
@@ -97,7 +106,11 @@ export const ItemRegion = z
     id: partIdField,
     shape: z.enum(["rectangle", "ellipse", "polygon"]),
     points: listOf(ImagePoint).describe("A polygon's corners, or two opposite corners of the shape's box."),
-    label: z.string().max(200).default("").describe("For students who choose from a list instead of pointing."),
+    label: z
+      .string()
+      .max(200)
+      .default("")
+      .describe("For students who choose from a list instead of pointing."),
     credit: credit.default(1),
     feedback,
   })

@@ -3,7 +3,11 @@ import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import { courseRow, idField, teaches } from "#slices/courses/api.ts";
 import { operation, type QuizzesTables } from "../tables.ts";
 
-const accommodationRows = courseRow<QuizzesTables>()({ table: "quiz_accommodations", noun: "accommodation", idField: "accommodationId" });
+const accommodationRows = courseRow<QuizzesTables>()({
+  table: "quiz_accommodations",
+  noun: "accommodation",
+  idField: "accommodationId",
+});
 
 /** An open attempt loses its extra time too. */
 export const removeAccommodation = operation({

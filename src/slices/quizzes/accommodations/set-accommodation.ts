@@ -22,10 +22,16 @@ export const setAccommodation = operation({
     if ((await roleOf(tx, courseId, studentId)) !== "student")
       throw invalidField("studentId", "This course doesn't have this student.");
     const [quiz] = await quizzesByIds(tx, quizId === null ? [] : [quizId]);
-    if (quizId !== null && quiz?.course_id !== courseId) throw invalidField("quizId", "This course doesn't have this quiz.");
+    if (quizId !== null && quiz?.course_id !== courseId)
+      throw invalidField("quizId", "This course doesn't have this quiz.");
     requireUseful(input, quiz);
     const scope = { course_id: courseId, scope_id: quizId ?? courseId };
-    const others = await tx.selectFrom("quiz_accommodations").select("id").where((each) => each.and(scope)).where("student_id", "!=", studentId).execute();
+    const others = await tx
+      .selectFrom("quiz_accommodations")
+      .select("id")
+      .where((each) => each.and(scope))
+      .where("student_id", "!=", studentId)
+      .execute();
     if (quizId !== null && others.length >= accommodationsMax)
       throw invalidField("studentId", `A quiz can have at most ${accommodationsMax} accommodations.`);
     const columns = {
@@ -55,7 +61,13 @@ function requireUseful(given: z.output<typeof Input>, quiz: QuizzesTable | undef
     throw invalidField("timeFactor", "Enter more time or more attempts.");
   if (hasDates && quiz === undefined) throw invalidField("quizId", "Choose the quiz that the dates are for.");
   if (opensAt !== null && opensAt >= (quiz?.opens_at ?? 0))
-    throw invalidField("opensAt", "The quiz has opened for everyone by then. Choose an earlier time, or leave this empty.");
+    throw invalidField(
+      "opensAt",
+      "The quiz has opened for everyone by then. Choose an earlier time, or leave this empty.",
+    );
   if (closesAt !== null && closesAt <= (quiz?.closes_at ?? Infinity))
-    throw invalidField("closesAt", "The quiz hasn't closed by then. Choose a later time, or leave this empty.");
+    throw invalidField(
+      "closesAt",
+      "The quiz hasn't closed by then. Choose a later time, or leave this empty.",
+    );
 }

@@ -15,8 +15,16 @@ export const deleteQuiz = operation({
   policy: teachesQuiz,
   refusals: { quiz_has_attempts: "failed_precondition" },
   async handle({ input: { quizId }, found: { courseId }, tx, emit }) {
-    await requireUnattempted(tx, quizId, "you can't delete it. To remove it from the gradebook, make it a practice quiz.");
-    await tx.deleteFrom("quiz_accommodations").where("course_id", "=", courseId).where("scope_id", "=", quizId).execute();
+    await requireUnattempted(
+      tx,
+      quizId,
+      "you can't delete it. To remove it from the gradebook, make it a practice quiz.",
+    );
+    await tx
+      .deleteFrom("quiz_accommodations")
+      .where("course_id", "=", courseId)
+      .where("scope_id", "=", quizId)
+      .execute();
     await tx.deleteFrom("quizzes").where("id", "=", quizId).execute();
     emit(quizDeleted, { quizId, courseId });
     return {};

@@ -61,7 +61,10 @@ export async function summariesOf(
       itemCount: quiz.item_count,
       pointsMax: fromHundredths(quiz.points_max_hundredths),
       rules: own?.rules ?? rulesFor(quiz, []),
-      mine: own === undefined ? null : { state: own.state, points: own.isReleased ? pointsOf(own.hundredths) : null },
+      mine:
+        own === undefined
+          ? null
+          : { state: own.state, points: own.isReleased ? pointsOf(own.hundredths) : null },
       counts: countsOf?.(quiz.id) ?? null,
     };
   });
@@ -72,7 +75,11 @@ async function loadCounts(db: Kysely<QuizzesTables>, courseId: string, quizzes: 
   const rows = await db
     .selectFrom("quiz_attempts")
     .select(["quiz_id", "student_id", "submitted_at", "ungraded"])
-    .where("quiz_id", "in", quizzes.map(({ id }) => id))
+    .where(
+      "quiz_id",
+      "in",
+      quizzes.map(({ id }) => id),
+    )
     .execute();
   const byQuiz = Map.groupBy(rows, (row) => row.quiz_id);
   return (quizId: string): z.output<typeof QuizCounts> => {

@@ -51,8 +51,13 @@ export const listResults = operation({
     const page = await studentsByName(db, quiz.course_id, { ...input, among });
     const studentIds = page.items.map(({ personId }) => personId);
     const standingOf = await loadStandings(db, [quiz], studentIds, now);
-    const open = studentIds.flatMap((id) => standingOf(quiz, id).attempts).filter((row) => row.submitted_at === null);
-    const answered = await countAnswered(db, open.map(({ id }) => id));
+    const open = studentIds
+      .flatMap((id) => standingOf(quiz, id).attempts)
+      .filter((row) => row.submitted_at === null);
+    const answered = await countAnswered(
+      db,
+      open.map(({ id }) => id),
+    );
     const items = page.items.map(({ personId: studentId, name }) => {
       const { state, hundredths, rules, attempts } = standingOf(quiz, studentId);
       return {
@@ -82,14 +87,19 @@ async function studentsWith(db: Kysely<QuizzesTables>, quiz: QuizzesTable, filte
     .selectFrom("quiz_attempts")
     .select("student_id")
     .where("quiz_id", "=", quiz.id)
-    .$if(filter !== "not_started", (query) => query.where("submitted_at", filter === "submitted" ? "is not" : "is", null))
+    .$if(filter !== "not_started", (query) =>
+      query.where("submitted_at", filter === "submitted" ? "is not" : "is", null),
+    )
     .execute();
   const found = new Set(rows.map((row) => row.student_id));
   if (filter !== "not_started") return found;
   return new Set([...(await studentIdsOf(db, quiz.course_id))].filter((id) => !found.has(id)));
 }
 
-async function countAnswered(db: Kysely<QuizzesTables>, attemptIds: readonly string[]): Promise<Map<string, number>> {
+async function countAnswered(
+  db: Kysely<QuizzesTables>,
+  attemptIds: readonly string[],
+): Promise<Map<string, number>> {
   if (attemptIds.length === 0) return new Map();
   const rows = await db
     .selectFrom("quiz_answers")

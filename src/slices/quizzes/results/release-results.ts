@@ -17,7 +17,9 @@ export const releaseResults = operation({
   output: SavedQuiz,
   policy: managesQuiz,
   async handle({ input: { quizId, released }, found: { row, courseId }, actor, tx, now, emit }) {
-    const saved = await quizRows.update({ tx, actor, now }, row, { released_at: released ? (row.released_at ?? now) : null });
+    const saved = await quizRows.update({ tx, actor, now }, row, {
+      released_at: released ? (row.released_at ?? now) : null,
+    });
     const before = await loadReview(tx, row, now);
     const after = await loadReview(tx, saved, now);
     if ((["grade", "answers", "solutions"] as const).some((part) => after[part] && !before[part]))

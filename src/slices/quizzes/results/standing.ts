@@ -38,12 +38,18 @@ export async function loadStandings(
           .selectFrom("quiz_attempts")
           .select(["id", "quiz_id", "student_id", "started_at", "submitted_at"])
           .select(["points_hundredths", "points_max_hundredths", "ungraded"])
-          .where("quiz_id", "in", quizzes.map(({ id }) => id))
+          .where(
+            "quiz_id",
+            "in",
+            quizzes.map(({ id }) => id),
+          )
           .where("student_id", "in", studentIds)
           .orderBy("id")
           .execute();
   const byKey = Map.groupBy(rows, (row) => markKey(row.quiz_id, row.student_id));
-  const shown = new Set(quizzes.filter((quiz) => gradeShownFrom(quiz, classRules) <= now).map(({ id }) => id));
+  const shown = new Set(
+    quizzes.filter((quiz) => gradeShownFrom(quiz, classRules) <= now).map(({ id }) => id),
+  );
   return (quiz, studentId) => {
     const attempts = byKey.get(markKey(quiz.id, studentId)) ?? [];
     const rules = classRules.of(quiz, studentId);
@@ -60,7 +66,10 @@ export async function loadStandings(
   };
 }
 
-function stateOf({ rules, attempts, isReleased, isExpected }: Omit<Standing, "state">, now: number): WorkState {
+function stateOf(
+  { rules, attempts, isReleased, isExpected }: Omit<Standing, "state">,
+  now: number,
+): WorkState {
   if (attempts.some((row) => row.submitted_at === null)) return "draft";
   if (attempts.length > 0) return isReleased ? "graded" : "handed_in";
   const window = windowAt(rules, now);
