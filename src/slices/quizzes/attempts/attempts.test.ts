@@ -293,12 +293,13 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
   });
 
   test("a teaching assistant can't release results through the settings", async () => {
-    const { quizId } = await sit(built(), { reviewGrade: "after_close" });
+    const closesAt = built().test.clock.now() + 3_600_000;
+    const { quizId } = await sit(built(), { reviewGrade: "after_close", closesAt });
     const change = (input: JsonObject) =>
       outcomeOf(built(), built().people.assistant.token, "updateQuiz", { quizId, version: 1, ...input });
     assert.equal(await change({ reviewGrade: "after_submit" }), "forbidden");
     assert.equal(await change({ closesAt: built().test.clock.now() }), "forbidden");
-    assert.equal(await change({ title: "Moons", reviewGrade: "after_close" }), "done");
+    assert.equal(await change({ closesAt: closesAt + 1, reviewGrade: "after_close" }), "done");
   });
 
   test("certainty raises the stakes, and can't be withdrawn after the check", async () => {

@@ -48,9 +48,10 @@ export async function requireSameRelease(
   quizId: string,
   { before, after }: { readonly before: QuizSettings; readonly after: QuizSettings },
 ): Promise<void> {
-  const datesGrades =
-    before.reviewGrade === "after_close" && before.closesAt === null && after.closesAt !== null;
-  if (!datesGrades && reviewSettings.every((name) => before[name] === after[name])) return;
+  const showsEarlier =
+    reviewSettings.some((name) => before[name] === "after_close") &&
+    (after.closesAt ?? Infinity) < (before.closesAt ?? Infinity);
+  if (!showsEarlier && reviewSettings.every((name) => before[name] === after[name])) return;
   if ((await anyAttempt(db, quizId).executeTakeFirst()) !== undefined)
     throw new Refusal(
       "forbidden",
