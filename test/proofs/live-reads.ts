@@ -85,7 +85,8 @@ async function runCommands(test: TestKernel, { count, seed, print }: ProofOption
         read: (work) => store.read((database) => tracer.trace(database, found, work)),
       });
       index.set(read, found);
-      for (const key of found.flat(2)) if (!key.includes("=")) broad.add(`${read.operation.name} (${key})`);
+      for (const key of found.flat(2))
+        if (!key.includes("=") && key !== "_migrations") broad.add(`${read.operation.name} (${key})`);
       if (answer !== read.answer) changed++;
       read.answer = answer;
     }

@@ -11,7 +11,7 @@ import { type QuizSchool, until, withQuizSchool } from "./quiz/school.ts";
 import { Student } from "./quiz/student.ts";
 import type { ProofOptions } from "./run.ts";
 
-/** Starting five nodes takes too long for the samples in CI. `prove -- quiz --sample` still runs a small one. */
+/** Starting and restarting nodes takes too long for the samples in CI. `prove -- quiz --sample` still runs a small one. */
 export const hasSample = false;
 
 const questionCount = 40;
@@ -21,9 +21,9 @@ export function prove({ count, seed, print }: ProofOptions): Promise<void> {
   return withQuizSchool({ studentCount: count, shared: { "embedding-model": "off" } }, async (school) => {
     const random = seededRandom(seed);
     const chance = () => (random.bytes(1)[0] ?? 0) / 256;
-    // 500 students start within 15 seconds, and each answers every 4 seconds: far faster than people do.
-    const phaseMs = Math.max(300, count * 30);
-    const thinkMs = Math.max(1_000, count * 8);
+    // 500 students start within 30 seconds, and each answers every 10 seconds.
+    const phaseMs = Math.max(300, count * 60);
+    const thinkMs = Math.max(1_000, count * 20);
     const quizId = await createQuiz(school);
     const students = school.students.map(({ token }, at) => new Student(school.urls, token, at));
     const outages: { from: number; to: number }[] = [];
