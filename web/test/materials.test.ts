@@ -98,11 +98,15 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
     .waitFor();
   await dialog.getByRole("button", { name: say("close") }).click();
 
-  // Remove an assignment, add it again, move it up with the keyboard, and undo the move.
+  // Remove an assignment, add the quiz and then the assignment again, move it up with the keyboard, and undo the move.
   await choose(teacher, "Measure the Earth", say("materials.takeOut"));
   await rowOf(teacher, "Measure the Earth").waitFor({ state: "detached" });
   await teacher.getByRole("button", { name: say("place.open") }).click();
-  await dialog.getByRole("button", { name: say("place.one", { title: "Measure the Earth" }) }).click();
+  for (const title of ["Stars and planets", "Measure the Earth"]) {
+    const add = dialog.getByRole("button", { name: say("place.one", { title }) });
+    await add.click();
+    await add.waitFor({ state: "detached" });
+  }
   await dialog.getByText(say("place.allPlaced")).waitFor();
   await dialog.getByRole("button", { name: say("close") }).click();
   const module = teacher.getByRole("list", { name: "Measuring with a stick" }).getByRole("listitem");
