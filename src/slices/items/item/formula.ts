@@ -14,17 +14,33 @@ export const tidyNumber = (value: number): number =>
 type Calculation = (...numbers: number[]) => number;
 const table = (entries: Record<string, Calculation>) => new Map(Object.entries(entries));
 
+/** The shortest number that the result could be, given the noise in a number as large as `scale`. */
+function withoutNoise(result: number, scale: number): number {
+  if (Number.isInteger(result) || !Number.isFinite(scale)) return result;
+  const candidates = [0, ...[3, 6, 9, 12].map((digits) => Number(result.toPrecision(digits)))];
+  return candidates.find((each) => Math.abs(each - result) <= 4 * Number.EPSILON * Math.abs(scale)) ?? result;
+}
+
+/** 80 - 80.1 is -0.099999999999994 in binary, which is too far off to tidy afterward. */
+const sum = (a: number, b: number) => withoutNoise(a + b, Math.max(Math.abs(a), Math.abs(b)));
+
+/** 0.3 % 0.1 is nearly 0.1 in binary. */
+function remainder(a: number, b: number): number {
+  const rest = withoutNoise(a % b, a);
+  return Math.abs(rest) === Math.abs(b) ? 0 : rest;
+}
+
 const operators = table({
-  "+": (a, b) => a + b,
-  "-": (a, b) => a - b,
+  "+": sum,
+  "-": (a, b) => sum(a, -b),
   "*": (a, b) => a * b,
   "/": (a, b) => a / b,
-  "%": (a, b) => a % b,
+  "%": remainder,
   "^": Math.pow,
 });
 
 const fromMath =
-  "abs acos acosh asin asinh atan atan2 atanh cbrt ceil cos cosh exp expm1 floor hypot log10 log1p log2 max min pow sign sin sinh sqrt tan tanh";
+  "abs acos acosh asin asinh atan atan2 atanh cbrt cosh exp expm1 hypot log10 log1p log2 max min pow sign sinh sqrt tanh";
 
 const factorial = (n: number): number =>
   !Number.isInteger(n) || n < 0 || n > 170 ? Number.NaN : n === 0 ? 1 : n * factorial(n - 1);
@@ -32,12 +48,17 @@ const factorial = (n: number): number =>
 /** The names are those of Moodle's calculated questions, and a few of Canvas's. */
 const functions = table({
   ...Object.fromEntries(fromMath.split(" ").map((name) => [name, Reflect.get(Math, name)])),
+  floor: (x) => Math.floor(withoutNoise(x, x)),
+  ceil: (x) => Math.ceil(withoutNoise(x, x)),
+  sin: (x) => withoutNoise(Math.sin(x), x),
+  cos: (x) => withoutNoise(Math.cos(x), x),
+  tan: (x) => withoutNoise(Math.tan(x), x),
   ln: Math.log,
   log: (x, base = Math.E) => Math.log(x) / Math.log(base),
   round: (x, decimals = 0) =>
     (Math.sign(x) * Math.round(tidyNumber(Math.abs(x) * 10 ** decimals))) / 10 ** decimals,
   sigfig: (x, digits) => (digits >= 1 && digits <= 15 ? Number(x.toPrecision(digits)) : Number.NaN),
-  fmod: (a, b) => a % b,
+  fmod: remainder,
   deg2rad: (x) => (x * Math.PI) / 180,
   rad2deg: (x) => (x * 180) / Math.PI,
   fact: factorial,

@@ -193,6 +193,17 @@ test("formulas follow the rules of arithmetic, and run nothing else", () => {
     "round (1.005, 2)": 1.01,
     "log(e)+cos(pi())": 0,
     "0.1+0.2": 0.3,
+    "80-80.1": -0.1,
+    "2.8*6.9-19.28": 0.04,
+    "0.1+0.2-0.3": 0,
+    "(1+1/a)*a": 4,
+    "9007199254740991-9007199254740990": 1,
+    "floor(4.35*100)": 435,
+    "ceil(0.07*100)": 7,
+    "0.3%0.1": 0,
+    "fmod(-7.5, 2)": -1.5,
+    "cos(deg2rad(90))": 0,
+    "sin(1e-20)": 1e-20,
   };
   for (const [formula, value] of Object.entries(results))
     assert.equal(calculate(formula, values).value, value, formula);
@@ -206,6 +217,7 @@ test("formulas follow the rules of arithmetic, and run nothing else", () => {
     "(1,5)*a",
     "1,250",
     "9^9^9",
+    "1/0+1",
     "(".repeat(500),
   ])
     assert.notEqual(calculate(bad, values).problem, null, bad);
