@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import { courseRow, idField, teaches } from "#slices/courses/api.ts";
+import { withoutEarlyResults } from "../quiz/changes.ts";
 import { operation, type QuizzesTables } from "../tables.ts";
 
 const accommodationRows = courseRow<QuizzesTables>()({
@@ -19,8 +20,10 @@ export const removeAccommodation = operation({
   policy: accommodationRows.policy("teaches the accommodation's course", ({ access }) =>
     teaches(access) ? allow : denyNotFound("accommodation"),
   ),
-  async handle({ input, tx }) {
-    await tx.deleteFrom("quiz_accommodations").where("id", "=", input.accommodationId).execute();
+  async handle({ input, found, tx, now }) {
+    await withoutEarlyResults({ tx, now, found }, () =>
+      tx.deleteFrom("quiz_accommodations").where("id", "=", input.accommodationId).execute(),
+    );
     return {};
   },
 });

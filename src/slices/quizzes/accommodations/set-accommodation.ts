@@ -3,6 +3,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
 import { accommodationGranted } from "../events.ts";
+import { withoutEarlyResults } from "../quiz/changes.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { operation, type QuizzesTable } from "../tables.ts";
 import { accommodationFields, accommodationsMax } from "./accommodation-schema.ts";
@@ -17,7 +18,7 @@ export const setAccommodation = operation({
   input: Input,
   output: z.object({ accommodationId: z.string() }),
   policy: teachesCourse,
-  async handle({ input, actor, tx, now, newId, emit }) {
+  async handle({ input, found, actor, tx, now, newId, emit }) {
     const { courseId, quizId, studentId, timeFactor } = input;
     if ((await roleOf(tx, courseId, studentId)) !== "student")
       throw invalidField("studentId", "This course doesn't have this student.");
@@ -44,12 +45,14 @@ export const setAccommodation = operation({
       updated_at: now,
     };
     if (quizId !== null) emit(accommodationGranted, { quizId, courseId, studentId });
-    return tx
-      .insertInto("quiz_accommodations")
-      .values({ id: newId(), student_id: studentId, ...scope, ...columns })
-      .onConflict((conflict) => conflict.columns(["student_id", "scope_id"]).doUpdateSet(columns))
-      .returning("id as accommodationId")
-      .executeTakeFirstOrThrow();
+    return withoutEarlyResults({ tx, now, found }, () =>
+      tx
+        .insertInto("quiz_accommodations")
+        .values({ id: newId(), student_id: studentId, ...scope, ...columns })
+        .onConflict((conflict) => conflict.columns(["student_id", "scope_id"]).doUpdateSet(columns))
+        .returning("id as accommodationId")
+        .executeTakeFirstOrThrow(),
+    );
   },
 });
 

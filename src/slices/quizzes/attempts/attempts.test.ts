@@ -302,6 +302,21 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     assert.equal(await change({ closesAt: closesAt + 1, reviewGrade: "after_close" }), "done");
   });
 
+  test("nor by taking away the extra time that they wait for", async () => {
+    const { test: kernel, people, course } = built();
+    const { quizId } = await sit(built(), { closesAt: kernel.clock.now() + 60_000, timeLimitMinutes: 10 });
+    const extra = { courseId: course.courseId, quizId, studentId: people.classmate.id, timeFactor: 3 };
+    const given = await kernel.must<JsonObject>(people.assistant.token, "quizzes.setAccommodation", extra);
+    const change = (name: string, input: JsonObject) =>
+      outcomeOf(built(), people.assistant.token, name, input);
+    kernel.clock.advance(15 * 60_000);
+    assert.equal(await change("removeAccommodation", given), "forbidden");
+    assert.equal(await change("setAccommodation", { ...extra, timeFactor: 2 }), "forbidden");
+    assert.equal(await change("updateQuiz", { quizId, version: 1, timeLimitMinutes: null }), "forbidden");
+    kernel.clock.advance(15 * 60_000);
+    assert.equal(await change("removeAccommodation", given), "done");
+  });
+
   test("certainty raises the stakes, and can't be withdrawn after the check", async () => {
     for (const [text, certainty, points] of [
       ["Mars", 2, 2],

@@ -67,6 +67,13 @@ export function gradeShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
   return shownFrom(quiz.review_grade, quiz, rules);
 }
 
+/** The same for the grade, the answers and the solutions. */
+export function partsShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number[] {
+  return [quiz.review_grade, quiz.review_answers, quiz.review_solutions].map((time) =>
+    shownFrom(time, quiz, rules),
+  );
+}
+
 /** Whether grades stay hidden until an instructor releases them. */
 export function gradeAwaitsRelease(quiz: ReviewedQuiz): boolean {
   return quiz.released_at === null && needsRelease(quiz.review_grade, quiz);

@@ -4,7 +4,13 @@ import { quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
 import { publishedField, quizIdField, SavedQuiz } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { changedSettings, requireFair, requireSameRelease, requireUnattempted } from "./changes.ts";
+import {
+  changedSettings,
+  requireFair,
+  requireSameRelease,
+  requireUnattempted,
+  withoutEarlyResults,
+} from "./changes.ts";
 import { columnsOfSettings, settingsOf } from "./quizzes.ts";
 import { requireReady } from "./sections.ts";
 import { QuizSettings } from "./settings-schema.ts";
@@ -27,17 +33,20 @@ export const updateQuiz = operation({
     quiz_not_ready: "failed_precondition",
     quiz_has_attempts: "failed_precondition",
   },
-  async handle({ input, found: { row, courseId, access }, actor, tx, now, emit }) {
+  async handle({ input, found, actor, tx, now, emit }) {
+    const { row, courseId, access } = found;
     const { quizId, version, published = row.published === 1, ...changes } = input;
     await quizRows.requireVersion(tx, row, version);
     const before = settingsOf(row);
     const after = changedSettings(before, changes);
     if (!manages(access)) await requireSameRelease(tx, quizId, { before, after });
     await requireFair(tx, quizId, { before, after });
-    const saved = await quizRows.update({ tx, actor, now }, row, {
-      ...columnsOfSettings(after),
-      published: published ? 1 : 0,
-    });
+    const saved = await withoutEarlyResults({ tx, now, found }, () =>
+      quizRows.update({ tx, actor, now }, row, {
+        ...columnsOfSettings(after),
+        published: published ? 1 : 0,
+      }),
+    );
     emit(quizUpdated, { quizId, courseId });
     // A draw that has run short must not keep anyone from moving a date.
     if (saved.published > row.published || saved.graded > row.graded) await requireReady(tx, saved);
