@@ -142,6 +142,7 @@ test("groups never join answers that differ by a negation, a number, an opposite
     ["23", "-23"],
     ["the sun", "two suns"],
     ["rises", "falls"],
+    ["rises", "barely rises"],
     ["land warms the air", "air warms the land"],
   ] as const;
   const same = [base, `${base.toUpperCase()}!`, base.replace("hemisphere", "hemisphre")];
@@ -155,6 +156,21 @@ test("groups never join answers that differ by a negation, a number, an opposite
   );
   assert.deepEqual(groups[0]?.toSorted(), ["id0", "id1", "id2"]);
   assert.equal(groups.length, 1 + changes.length + 2);
+});
+
+test("groups don't overlook small words", async () => {
+  const sentence = (words: string) =>
+    `After ten minutes in the salty solution, ${words} membrane of the cell`;
+  for (const pair of [
+    ["water moves into the", "water moves out of the"],
+    ["all ions pass the", "some ions pass the"],
+    ["the pump is on in the", "the pump is off in the"],
+    ["water can pass the", "water must pass the"],
+    ["it flows from the wall to the", "it flows to the wall from the"],
+  ])
+    assert.equal((await groupAnswers(await spaceOf(pair.map(sentence)))).length, 2, pair[0]);
+  const same = ["water passes the", "the water passes through a"];
+  assert.equal((await groupAnswers(await spaceOf(same.map(sentence)))).length, 1);
 });
 
 test("different answers are offered first, and nothing is proposed before 8 grades", async () => {

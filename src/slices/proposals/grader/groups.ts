@@ -4,6 +4,7 @@ import { searchTerms } from "#engines/text-index/ranking/terms.ts";
 import { type AnswerSpace, type Point, similarity } from "./answer-space.ts";
 import { negatedIn } from "./features.ts";
 import { pacer } from "./pace.ts";
+import { wordsIn } from "./quotes.ts";
 
 const similarityMin = 0.7;
 /** Longer texts can look alike and still differ in what matters. */
@@ -57,13 +58,33 @@ function looksAlike(one: Point, other: Point): boolean {
 function differs(one: Point, other: Point): boolean {
   if (one.decisive !== other.decisive || negatedIn(one.text) !== negatedIn(other.text)) return true;
   if (operatorsIn(one.text) !== operatorsIn(other.text)) return true;
-  const [shorter = [], longer = []] = [one, other]
-    .map(({ text }) => searchTerms(text))
-    .sort((a, b) => a.length - b.length);
-  // Words may be added, but not replaced ("rises", "falls") or swapped ("A causes B", "B causes A").
-  let found = 0;
-  for (const term of longer) if (isSameTerm(term, shorter[found] ?? "")) found++;
-  return found < shorter.length;
+  if (String(one.text.toLowerCase().match(hedge)) !== String(other.text.toLowerCase().match(hedge)))
+    return true;
+  const [ones, others] = [wordListsOf(one.text), wordListsOf(other.text)];
+  return !hasAllOf(ones, others) && !hasAllOf(others, ones);
+}
+
+/** Adding one of these takes the statement back. */
+const hedge = /\b(?:almost|barely|nearly|scarcely|seldom)\b/g;
+/** Search ignores these, but "into" isn't "out of", and "some" isn't "all". */
+const smallWords = new Set(
+  "any between both by can could from he her him his if in into may might must on she should some to with".split(
+    " ",
+  ),
+);
+
+const wordListsOf = (text: string) => [
+  searchTerms(text),
+  wordsIn(text).filter((word) => smallWords.has(word)),
+];
+
+/** Words may be added, but not replaced ("rises", "falls") or swapped ("A causes B", "B causes A"). */
+function hasAllOf(longer: readonly string[][], shorter: readonly string[][]): boolean {
+  return shorter.every((wanted, at) => {
+    let found = 0;
+    for (const term of longer[at] ?? []) if (isSameTerm(term, wanted[found] ?? "")) found++;
+    return found >= wanted.length;
+  });
 }
 
 /** The operators that are also punctuation or stop words. */
