@@ -162,6 +162,13 @@ function keyOf(cell: Cell, rich: (markdown: string) => string, reading: Reading)
         reading.note(
           `The answer ${cell("answer")} is read as the text of option ${correct[0]}, not as a position.`,
         );
+      const spelled = letters.find((letter) => cell(`option ${letter}`) === cell("answer"));
+      if (spelled !== undefined && !correct.includes(spelled))
+        reading.note(
+          `The answer ${cell("answer")} is read as a letter, not as the text of option ${spelled}.`,
+        );
+      if (type === "single_choice" && correct.length > 1)
+        reading.note("Students choose one option, and each of the correct ones earns full points.");
       const [right, wrong] = type === "single_choice" ? [1, 0] : [1 / correct.length, -1 / correct.length];
       return {
         type,

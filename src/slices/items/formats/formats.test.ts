@@ -172,6 +172,9 @@ test("what scores or reads differently isn't called exact", async () => {
   const files = [
     "Which is true? {=2+2=4 ~2+2=5}",
     "Solve it. {=x = 3}",
+    "Week 1\nWhy?\nA. So\nB. No\nANSWER: A",
+    "question,a,b,c,answer\nWhich blood group?,O,AB,A,A",
+    'type,question,a,b,c,answer\nMC,Which?,x,y,z,"A,B"',
     moodle("cloze", "{1:MC:=a~%-100%b}"),
     ...[
       "<ol reversed><li>a</li></ol>",
@@ -193,4 +196,27 @@ test("what scores or reads differently isn't called exact", async () => {
   for (const file of ["Which? {~a=b~c}", "Which? {= a = b}"])
     assert.equal((await read(file))?.fidelity, "exact", file);
   assert.equal((await read("Who made it? {=C# -> Microsoft =Go -> Google}"))?.item?.content.type, "matching");
+});
+
+test("Aiken's extra lines stay out of the next question", async () => {
+  const question = "Why?\nA. So\nB. No\nANSWER: A\nFEEDBACK: It's so.\nPoints: 2\n";
+  const { items } = await readFile(Buffer.from(question.repeat(2)));
+  assert.deepEqual(
+    items.map(({ item, notes }) => [item?.content.text, ...notes]),
+    Array(2).fill(["Why?", "Not imported: FEEDBACK: It's so.", "Not imported: Points: 2"]),
+  );
+});
+
+test("formatting adds no signs to a text, and takes none away", async () => {
+  for (const [html, text, fidelity] of [
+    ["<b>con</b><strong>tinue</strong> <code>a</code><code>b</code>", "**continue** `ab`", "exact"],
+    ["<b><i>Title<br></i></b>Why?", "***Title***  \nWhy?", "exact"],
+    ["a[1]<span>(x)</span>", "a[1]\\(x)", "exact"],
+    ["2<i>(x)</i>3 * 4", "2(x)3 * 4", "degraded"],
+    ["这是<b>“重点”</b>内容", "这是“重点”内容", "degraded"],
+    ["<b><p>One</p><p>Two</p></b>", "One\n\nTwo", "degraded"],
+  ]) {
+    const [read] = (await readFile(Buffer.from(`[html]${html} {}`))).items;
+    assert.deepEqual([read?.item?.content.text, read?.fidelity], [text, fidelity]);
+  }
 });

@@ -10,11 +10,13 @@ import type { Reading } from "../reading.ts";
 import { mathmlToLatex, turndown } from "./libraries.ts";
 import { escapeMarkdown, texOf, texPattern } from "./markdown.ts";
 import { depthMax, escaped, tag } from "./tags.ts";
+import { htmlWriter } from "./to-html.ts";
 
 type Node = Element["children"][number];
 
 const converted =
-  /^(p|div|span|font|h[1-6]|b|strong|i|em|del|s|strike|ul|li|blockquote|center|section|article|header|footer|figure|figcaption|dl|dt|dd|address|label|small|big|bdi|nobr|wbr|html|body|o:p)$/;
+  /^(p|div|h[1-6]|b|strong|i|em|del|s|strike|ul|li|blockquote|center|section|article|header|footer|figure|figcaption|dl|dt|dd|address|label|small|big|bdi|nobr|wbr|html|body|o:p)$/;
+const usualNames: Record<string, string> = { b: "strong", i: "em", s: "del", strike: "del" };
 const embedded =
   /^(script|style|iframe|object|embed|applet|audio|video|svg|canvas|input|select|textarea|button|include|link|template)$/;
 /** Styles that can carry meaning, as in "the red word". Fonts, sizes and spacing don't. */
@@ -55,8 +57,25 @@ function keepTex(text: string, reading: Reading): string {
   return text.replaceAll(new RegExp(texPattern, "g"), (typed) => reading.formula(texOf(typed)));
 }
 
+const emphasisTags = /<\/?(?:strong|em|del)>/g;
+const toHtml = htmlWriter(() => "");
+
+/** Markdown can't emphasize everything: `2*(x)*3` keeps its stars. So we look at the result. */
 function markdownOf(nodes: readonly Node[], reading: Reading): string {
-  const html = simplified(nodes, reading);
+  const html = simplified(nodes, reading)
+    .replaceAll(/((?:<br>\s*){1,9})((?:<\/(?:strong|em|del)>)+)/g, "$2$1")
+    .replaceAll(/<\/(strong|em|del|code)><\1>/g, "");
+  const markdown = convert(html);
+  const withoutEmphasis = html.replaceAll(emphasisTags, "");
+  if (withoutEmphasis === html) return markdown;
+  const plain = convert(withoutEmphasis);
+  const marksShownBy = (text: string) => toHtml(reading.restore(text)).match(/[*~]/g)?.length ?? 0;
+  if (marksShownBy(markdown) <= marksShownBy(plain)) return markdown;
+  reading.note("Formatting is removed: bold, italics or strikethrough.");
+  return plain;
+}
+
+function convert(html: string): string {
   // Most options are only a few words, and Turndown builds a whole document each time.
   const words = /^(?:<p>)?([^<&]*)(?:<\/p>)?$/.exec(html)?.[1];
   if (words !== undefined) return escapeMarkdown(words.replaceAll(/[ \t\r\n]+/g, " ").trim());
@@ -92,7 +111,9 @@ function simplifiedElement(element: Element, reading: Reading): string {
   if ("reversed" in attribs || (name === "li" && "value" in attribs))
     reading.note("A list may be numbered differently.");
   if (attribs.class === "multilang") reading.note("The text is shown in all of its languages.");
-  if (converted.test(name)) return tag(name, {}, inner());
+  // Text is escaped piece by piece, so a wrapper could hide that `[1]` and `(x)` make a link.
+  if (/^(span|font)$/.test(name)) return inner();
+  if (converted.test(name)) return tag(usualNames[name] ?? name, {}, inner());
   if (name === "object" && attribs.type?.startsWith("image/"))
     return reading.image(attribs.data ?? "", textOf(element));
   switch (name) {
