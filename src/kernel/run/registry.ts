@@ -36,7 +36,16 @@ export interface Registry {
   byName(name: string): RegisteredOperation | undefined;
 }
 
+/** Walking and compiling all schemas takes a tenth of a second, and a registry never changes. */
+const created = new WeakMap<readonly Slice[], Registry>();
+
 export function createRegistry(slices: readonly Slice[]): Registry {
+  const registry = created.get(slices) ?? registryOf(slices);
+  created.set(slices, registry);
+  return registry;
+}
+
+function registryOf(slices: readonly Slice[]): Registry {
   const byName = new Map<string, RegisteredOperation>();
   const tableOwners = new Map<string, string>();
   const withKinds = createKindFiller(slices);

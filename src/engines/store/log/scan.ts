@@ -141,9 +141,14 @@ function scanSegment(
   return { ...header, name, bytes: content.length, end, last, tornBytes, marks, terms };
 }
 
+const zeros = Buffer.alloc(16 << 10);
+
 /** How far after `end` there is anything but zeros. */
 function lengthOfRubbish(content: Buffer, end: number): number {
   let length = content.length - end;
+  // Most of a new segment is empty, and blocks are much faster to compare than bytes.
+  while (length >= zeros.length && zeros.compare(content, end + length - zeros.length, end + length) === 0)
+    length -= zeros.length;
   while (length > 0 && content[end + length - 1] === 0) length--;
   return Math.max(0, length);
 }

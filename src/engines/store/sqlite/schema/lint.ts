@@ -38,7 +38,9 @@ export function schemaFindings(database: DatabaseSync): string[] {
 
 function objectsOf(database: DatabaseSync): SchemaObject[] {
   return database
-    .prepare("SELECT type, name, sql FROM main.sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\'")
+    .prepare(
+      "SELECT type, name, sql FROM main.sqlite_schema WHERE type <> 'index' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'",
+    )
     .all() as unknown as SchemaObject[];
 }
 

@@ -82,7 +82,13 @@ export function pendingMigrations(
   };
 }
 
+/** A first start compares all migrations after each one. */
+const hashes = new WeakMap<CompiledMigration, string>();
+
 /** Tells two versions of a migration's text apart. */
 export function hashOf(migration: CompiledMigration): string {
-  return createHash("sha256").update(migration.statements.join(";\n")).digest("hex");
+  const hash =
+    hashes.get(migration) ?? createHash("sha256").update(migration.statements.join(";\n")).digest("hex");
+  hashes.set(migration, hash);
+  return hash;
 }
