@@ -31,6 +31,11 @@ const cases: readonly { readonly name: string; readonly text: string; readonly s
     says: /ended before its tests did/,
   },
   {
+    name: "an error that no test catches",
+    text: `${good} test("bad", () => new Promise(() => setInterval(() => { throw new Error("uncaught"); }, 1)));`,
+    says: /Error: uncaught/,
+  },
+  {
     name: "a process that ends in a hook",
     text: `import { before } from "node:test"; ${good} before(() => process.exit(0));`,
     says: /ended before its tests did/,

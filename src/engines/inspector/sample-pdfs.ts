@@ -1,5 +1,5 @@
 /** Handwritten PDFs for tests and proofs: valid ones of any size, locked ones and malicious ones. */
-import { deflateSync } from "node:zlib";
+import { constants, deflateSync } from "node:zlib";
 import { seededRandom } from "#base/random.ts";
 
 /** A valid PDF of `pages` pages, each with `pageBytes` of content that does not compress. */
@@ -63,7 +63,7 @@ export function lockedPdf(): Buffer {
 
 /** A small PDF whose list of objects unpacks to `bytes`. */
 export function bombPdf(bytes: number): Buffer {
-  let packed = deflateSync(Buffer.alloc(bytes));
+  let packed = deflateSync(Buffer.alloc(bytes), { strategy: constants.Z_RLE });
   // Compressed again, so that the file stays small.
   packed = deflateSync(packed);
   const head = "%PDF-1.5\n1 0 obj\n<< /Type /Catalog /Pages 2 0 R >>\nendobj\n";
