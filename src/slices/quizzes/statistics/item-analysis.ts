@@ -22,7 +22,8 @@ const typedAnswersMax = 8;
 const discriminationMin = 0.2;
 
 /** An item is only said to discriminate badly if chance is an unlikely explanation. */
-export function analyzeItem(item: ItemContent, observed: readonly Observation[]): Analysis {
+export function analyzeItem(content: ItemContent, given: readonly Observation[]): Analysis {
+  const { item, observed } = withoutLoneGap(content, given);
   const answers = observed.length;
   const facility = answers === 0 ? null : mean(observed.map(({ share }) => share));
   const discrimination = discriminationOf(observed);
@@ -37,6 +38,23 @@ export function analyzeItem(item: ItemContent, observed: readonly Observation[])
       ? remarksOn(facts).map((remark) => ({ ...remark, isSuspicious: false }))
       : [{ ...suspicion, isSuspicious: true }];
   return { ...numbers, findings };
+}
+
+const typeOfGap = { dropdown: "single_choice", text: "short_text", number: "numeric" } as const;
+
+/** A text with one gap, like most generated questions, is a choice or a typed answer in another form. */
+function withoutLoneGap(item: ItemContent, observed: readonly Observation[]) {
+  const [gap, second] = item.gaps;
+  if (gap === undefined || second !== undefined) return { item, observed };
+  const { id, kind, options, isCaseSensitive } = gap;
+  const unwrapped = (response: ItemResponse): ItemResponse => {
+    const value = response.parts.find((part) => part.id === id)?.value ?? "";
+    return { ...response, optionIds: [value], text: value };
+  };
+  return {
+    item: { ...item, type: typeOfGap[kind], options, isCaseSensitive },
+    observed: observed.map((each) => ({ ...each, response: each.response && unwrapped(each.response) })),
+  };
 }
 
 interface Facts extends Pick<Analysis, "answers" | "choices"> {

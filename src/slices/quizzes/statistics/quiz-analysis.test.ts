@@ -10,7 +10,9 @@ const weights = [100, 200, 100, 300, 100];
 const options = [..."abc"].map((id) => ({ id, text: id, credit: Number(id === "a") }));
 const content = ItemContent.parse({ type: "single_choice", text: "Which?", options });
 
-function analyze(chosen: readonly string[], corrections = {}) {
+const asChoice = { content, responseTo: (id: string): object => ({ optionIds: [id] }) };
+
+function analyze(chosen: readonly string[], corrections = {}, { content, responseTo } = asChoice) {
   const attempts = chosen.map((sheet) => {
     const answers = weights.map((weight, at) => ({
       slot_id: `${at}`,
@@ -18,7 +20,7 @@ function analyze(chosen: readonly string[], corrections = {}) {
       points_max_hundredths: weight,
       fraction: Number(sheet[at] === "a"),
       manual_hundredths: null,
-      response: sheet[at] === undefined ? null : JSON.stringify({ optionIds: [sheet[at]] }),
+      response: sheet[at] === undefined ? null : JSON.stringify(responseTo(sheet[at])),
     }));
     const points_hundredths = answers.reduce(
       (sum, each) => sum + each.fraction * each.points_max_hundredths,
@@ -66,6 +68,22 @@ test("only the question with the wrong key is named, with the option that is pro
     analyze(sheets).items.map(({ findings }) => findings),
     [[], [], [], [], [{ kind: "other_key", choice: "b", isSuspicious: true }]],
   );
+});
+
+test("a text with one gap is analyzed like a choice or a short answer", () => {
+  const withGap = (gap: object) =>
+    analyze(
+      sheets,
+      {},
+      {
+        content: ItemContent.parse({ type: "gap_text", text: "It's [[1]].", gaps: [{ id: "1", ...gap }] }),
+        responseTo: (value) => ({ parts: [{ id: "1", value }] }),
+      },
+    ).items[4];
+  const dropdown = withGap({ kind: "dropdown", options });
+  assert.deepEqual(dropdown, { ...analyze(sheets).items[4], type: "gap_text" });
+  const typed = withGap({ kind: "text", answers: [{ text: "a" }] });
+  assert.deepEqual(typed?.findings, [{ kind: "common_answer", choice: "b", isSuspicious: true }]);
 });
 
 test("a question that most students didn't reach isn't blamed on its key", () => {

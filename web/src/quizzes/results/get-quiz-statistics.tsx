@@ -155,7 +155,8 @@ function Items({ statistics }: { readonly statistics: Statistics }) {
 
 function ItemCell({ item }: { readonly item: Item }) {
   const text = useText();
-  const isTyped = item.type === "short_text" || item.type === "numeric";
+  // What students type is never Markdown, and a gap can hold either that or an option.
+  const isTyped = ["short_text", "numeric", "gap_text"].includes(item.type);
   return (
     <div className="quiz-item-cell">
       <p className="item-title">
