@@ -355,7 +355,9 @@ function gradeClass(built: () => BuiltCourse): void {
       { points: 2, grades: [{ comment: "Why?" }] },
     );
     assert.equal(await originFor(1), null);
+    assert.equal((await task()).showsGrades, false);
     await teacher("quizzes.releaseResults", { quizId });
+    assert.equal((await task()).showsGrades, true);
     assert.partialDeepStrictEqual(await originFor(1), { source: "group", isChanged: false });
   });
 }

@@ -41,6 +41,7 @@ export const gradableAssignments = gradableWork(async (database, { courseId, wor
     criteria: rubric === null ? [] : (await rubricOf(db, rubric)).criteria,
     pointsMax: fromHundredths(assignment.points_max_hundredths),
     byHandBecause: (await gradingRow(db, assignment)).marking === "single" ? null : "two_graders",
+    showsGrades: async () => false,
     answers: (ids) => answersOf(db, assignment, ids),
 
     async contentOf(id) {

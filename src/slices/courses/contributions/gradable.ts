@@ -69,6 +69,8 @@ export interface GradableTask {
   readonly pointsMax: number;
   /** Why nothing may be proposed: two graders must each form their own opinion, and variants can't be compared. */
   readonly byHandBecause: "two_graders" | "variants" | null;
+  /** Whether students see a new grade without anyone releasing it. */
+  showsGrades(now: number): Promise<boolean>;
   /** All that can be graded, or those of `ids`, which is never empty. */
   answers(ids?: readonly string[]): Promise<readonly GradableAnswer[]>;
   contentOf(id: string): Promise<{ readonly text: string; readonly files: readonly FileReference[] }>;

@@ -30,6 +30,7 @@ export const getTask = operation({
     pointsMax: z.number(),
     hasRubric: z.boolean(),
     byHandBecause: z.enum(["two_graders", "variants"]).meta({ id: "ByHandReason" }).nullable(),
+    showsGrades: z.boolean().meta({ description: "Whether students see new grades without a release." }),
     notes: z.string(),
     reference: z.string(),
     version: z.int(),
@@ -49,7 +50,7 @@ export const getTask = operation({
     answers: z.array(AnswerLine).meta({ description: `Up to ${answersMax}, by name.` }),
   }),
   policy: teachesTask,
-  async handle({ found: { row }, db, slices, actor }) {
+  async handle({ found: { row }, db, slices, actor, now }) {
     const task = await loadTask(db, slices, row);
     const { owner, sorting } = task;
     const all = await loadEntries(db, task);
@@ -64,6 +65,7 @@ export const getTask = operation({
       pointsMax: owner.pointsMax,
       hasRubric: owner.criteria.length > 0,
       byHandBecause: owner.byHandBecause,
+      showsGrades: await owner.showsGrades(now),
       notes: row.notes,
       reference: row.reference,
       version: row.version,

@@ -16,7 +16,7 @@ import {
 import { answerFiles } from "../attempts/answer-files.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { seesQuiz } from "../policy.ts";
-import { loadOwnReview } from "../quiz/review.ts";
+import { loadOwnReview, loadReview } from "../quiz/review.ts";
 import { submittedAnswers } from "../results/answers.ts";
 import { writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
 import { quizSubject } from "../subjects.ts";
@@ -52,6 +52,7 @@ export const gradableQuestions = gradableWork(async (database, { courseId, workI
     criteria: scaledCriteria(item.content, hundredthsMax),
     pointsMax: fromHundredths(hundredthsMax),
     byHandBecause: item.content.parameters.length > 0 || worths.length > 1 ? "variants" : null,
+    showsGrades: async (now) => (await loadReview(db, quiz, now)).grade,
 
     async answers(ids) {
       const rows = await submitted

@@ -5,6 +5,7 @@ import { IfOpen } from "../../courses/if-open.tsx";
 import { refresh } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { Verdict } from "../task/agreement.tsx";
@@ -38,6 +39,7 @@ export function AcceptProposals({ task }: { readonly task: Task }) {
         onConfirm={accept}
       >
         <p>{text("ai.acceptText")}</p>
+        {task.showsGrades && <Notice tone="warm" title={text("ai.shownAtOnce")} />}
         <Verdict task={task} />
       </ConfirmDialog>
     </IfOpen>

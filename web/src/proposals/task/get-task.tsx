@@ -134,7 +134,9 @@ function Steps({ task }: { readonly task: Task }) {
       isOpen: count("proposed") > 0,
       body: (isNext) => (
         <>
-          <p className="soft">{text("ai.reviewHint", { count: count("flagged") })}</p>
+          <p className="soft">
+            {text("ai.reviewHint", { count: count("flagged") })} {task.showsGrades && text("ai.shownAtOnce")}
+          </p>
           <div className="row">
             {link(queueOf(task)[0], isNext, text("ai.review"))}
             <AcceptProposals task={task} />
@@ -147,7 +149,7 @@ function Steps({ task }: { readonly task: Task }) {
       isOpen: false,
       body: () => (
         <>
-          <p className="soft">{text("ai.releaseHint")}</p>
+          <p className="soft">{text(task.showsGrades ? "ai.releasedHint" : "ai.releaseHint")}</p>
           <div>
             <PlaceLink look="primary" href={task.path}>
               {text("ai.release")}
@@ -157,6 +159,9 @@ function Steps({ task }: { readonly task: Task }) {
       ),
     },
   };
+  // Releasing a quiz that already shows grades would only give its correct answers away.
+  const titleOf = (name: (typeof names)[number]) =>
+    text(name === "release" && task.showsGrades ? "ai.step.see" : `ai.step.${name}`);
   const next = names.find((name) => !steps[name].isDone);
   const canRepeat = (name: string) =>
     (name === "calibrate" && hasExamples) || (name === "propose" && isCalibrated && toReview > 0);
@@ -173,8 +178,7 @@ function Steps({ task }: { readonly task: Task }) {
             </span>
             <div className="stack-tight">
               <h2>
-                {text(`ai.step.${name}`)}{" "}
-                {isDone && <span className="visually-hidden">{text("ai.done")}</span>}
+                {titleOf(name)} {isDone && <span className="visually-hidden">{text("ai.done")}</span>}
               </h2>
               {isShown && <div className="stack">{body(name === next)}</div>}
               {!isShown && canRepeat(name) && (
