@@ -32,6 +32,7 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
   // Past the end, it shows the last draft until the next one arrives.
   const [wantedAt, setAt] = useState(() => nextWaiting(-1) ?? 0);
   const [isEditing, setEditing] = useState(false);
+  const [decidedAt, setDecidedAt] = useState(-1);
   const heading = useRef<HTMLHeadingElement>(null);
   const at = Math.min(wantedAt, drafts.length - 1);
   const draft = drafts[at];
@@ -41,13 +42,19 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
   }, [waitingId]);
   if (draft === undefined) return null;
   const { draftId, state, item, source, model, itemId } = draft;
-  const offered: Action[] = state === "waiting" ? ["accept", "edit", "replace", "reject"] : ["undo"];
+  // A decision moves on to the next draft, and people notice their slip there.
+  const undoAt = state === "waiting" ? decidedAt : at;
+  const toUndo = drafts[undoAt]?.state === "waiting" ? undefined : drafts[undoAt];
+  const offered: Action[] = state === "waiting" ? ["accept", "edit", "replace", "reject"] : [];
+  if (toUndo !== undefined) offered.push("undo");
   const actions = isOpen ? offered : [];
 
   async function decide(decision: Decision, edited?: NewItem) {
-    await run({ draftId, decision, ...(edited && { item: edited }) });
+    const isUndo = decision === "undo" && toUndo !== undefined;
+    await run({ draftId: isUndo ? toUndo.draftId : draftId, decision, ...(edited && { item: edited }) });
     setEditing(false);
-    setAt(decision === "undo" ? at : (nextWaiting(at) ?? drafts.length));
+    setDecidedAt(isUndo ? -1 : at);
+    setAt(isUndo ? undoAt : (nextWaiting(at) ?? drafts.length));
   }
 
   function act(action: Action) {
