@@ -54,9 +54,14 @@ export function useTrial(courseId: string, content: ItemContent, seed: number) {
 }
 
 export function ProblemList({ problems }: Pick<Tried, "problems">) {
+  const text = useText();
+  // The messages about a rubric's fields don't name them.
+  const messages = problems.map(({ field, message }) =>
+    /^content\.rubric\b.*\.(title|points)$/.test(field) ? text("bank.rubricUnfinished") : message,
+  );
   return (
     <ul className="bank-problems">
-      {[...new Set(problems.map(({ message }) => message))].map((message) => (
+      {[...new Set(messages)].map((message) => (
         <li key={message}>{message}</li>
       ))}
     </ul>
