@@ -50,3 +50,38 @@ function readAs(text: string, thousands: string, decimal: string): number | null
   const value = Number(`${digits.replaceAll(/\D/g, "")}.${decimals}`);
   return sign === "-" ? -value : value;
 }
+
+/** NFKC alone would turn 10³ into 103, and 1½ into 11/2. */
+export const plainDigits = (text: string) =>
+  text
+    .replaceAll(/[⁺⁻⁰¹²³⁴-⁹]+/g, "^$&")
+    .replaceAll(/[¼-¾⅐-⅞]/g, " $&")
+    .normalize("NFKC")
+    .replaceAll(/[−–]/g, "-")
+    .replaceAll("⁄", "/")
+    .replaceAll(/\s+/g, " ")
+    .trim()
+    .replace(/^- /, "-");
+
+function decimals(text: string): number[] {
+  const read = readNumber(text);
+  if (read.kind !== "ambiguous") return read.kind === "number" ? [read.value] : [];
+  // 3.142 must not pass for 3142.
+  return text.includes(".") ? [read.readings[0]] : [...read.readings];
+}
+
+/** What a student's answer can mean: nothing, one number, or two for 1,250. Also reads 1e3, 2×10⁻³, 3/4 and 1½. */
+export function readingsOf(typed: string): number[] {
+  const text = plainDigits(typed).replace(/^(-?)10 ?\^/, (_, sign) => `${sign}1*10^`);
+  const fraction = /^([+-]?)(?:(\d+) (?=[1-9]))?(\d+) ?\/ ?(-?\d+)$/.exec(text);
+  if (fraction !== null) {
+    const [, sign, whole = 0, above, below] = fraction;
+    return [(sign === "-" ? -1 : 1) * (Number(whole) + Number(above) / Number(below))].filter(
+      Number.isFinite,
+    );
+  }
+  const [, digits, power] =
+    /^([+-]?[\d.,]+) ?(?:e|[x×*·] ?10 ?(?:\^|\*\*)) ?\(?([+-]?\d+)\)?$/i.exec(text) ?? [];
+  if (digits === undefined) return decimals(text).filter(Number.isFinite);
+  return [Number(`${digits.replace(",", ".")}e${power}`)].filter(Number.isFinite);
+}

@@ -1,6 +1,6 @@
 /** Arithmetic with parameters. jsep only parses, and nothing but the operators and functions below can run. */
 import jsep from "jsep";
-import { readingsOf } from "./typed-quantity.ts";
+import { readingsOf } from "#base/typed-number.ts";
 
 jsep.addBinaryOp("^", 11, true);
 

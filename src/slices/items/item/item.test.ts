@@ -174,6 +174,8 @@ test("numbers as people type them", () => {
   typed(number({ value: "1", upTo: "2", match: "range" }), { "2": 1, "2.01": 0 });
   typed(number({ value: "2.675", match: "digits", tolerance: 3 }), { "2.68": 1, "2.67": 0 });
   const units = [{ name: "m²" }, { name: "cm²", multiplier: 10_000 }];
+  const unnamed = number({ value: "0.07" }, { units: units.slice(1), unitPenalty: 0 });
+  assert(show(variantOf(unnamed, 1), { shuffle: false }).needsUnit);
   typed(number({ value: "0.07" }, { units, unitPenalty: 0.25 }), {
     "0,07m^2": 1,
     "700 cm²": 1,

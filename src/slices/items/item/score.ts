@@ -1,4 +1,6 @@
 /** Scores an answer. In a regrade it may name options that no longer exist: they count for nothing. */
+
+import { readingsOf } from "#base/typed-number.ts";
 import type { ItemResponse, ItemScore } from "./answering.ts";
 import { isGradedByHand } from "./content.ts";
 import { calculate } from "./formula.ts";
@@ -7,7 +9,7 @@ import { matchText } from "./match-text.ts";
 import { type ItemGap, type ItemOption, typedLengthMax } from "./parts.ts";
 import { contains, listedRegions } from "./regions.ts";
 import { isBlank } from "./response.ts";
-import { quantityIn, readingsOf } from "./typed-quantity.ts";
+import { quantityIn } from "./typed-quantity.ts";
 import type { Variant } from "./variant.ts";
 
 type Scored = ItemScore & { fraction: number };

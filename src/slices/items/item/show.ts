@@ -33,7 +33,9 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
     return mixed ?? listed(variant.options, false).reverse();
   }
 
-  const needsUnit = variant.units.length > 0 && variant.unitPenalty > 0;
+  const unit = variant.units.find(({ multiplier }) => multiplier === 1)?.name ?? "";
+  // If the key's own unit has no name, students can't know what a bare number means.
+  const needsUnit = variant.units.length > 0 && (variant.unitPenalty > 0 || unit === "");
   return {
     type,
     text: variant.text,
@@ -45,7 +47,7 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
       kind: gap.kind,
       options: gap.kind === "dropdown" ? listed(gap.options, gap.shuffle, gap.id) : [],
     })),
-    unit: needsUnit ? "" : (variant.units.find(({ multiplier }) => multiplier === 1)?.name ?? ""),
+    unit: needsUnit ? "" : unit,
     needsUnit,
     image: imageIn(variant.image),
     template: variant.template,

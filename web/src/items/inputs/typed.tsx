@@ -1,5 +1,6 @@
 /** Answers that people type: a short text, a number or an essay. */
 import { useId, useState } from "react";
+import { readingsOf } from "../../../../src/base/typed-number.ts";
 import { useText } from "../../ui/text.ts";
 import { type ControlProps, typedLengthMax, unaided } from "./control.tsx";
 
@@ -9,22 +10,41 @@ const words = new Intl.Segmenter(undefined, { granularity: "word" });
 /** Numbers get the full keyboard too, because a phone's number pad has no minus sign or units. */
 export function ShortAnswer({ item, response, answer, questionId }: ControlProps) {
   const text = useText();
+  const hintId = useId();
+  const [isTyping, setTyping] = useState(false);
   if (answer === null) return <Written value={response.text} />;
   const label = item.unit === "" ? text("input.answer") : text("input.answerIn", { unit: item.unit });
+  const isNumeric = item.type === "numeric";
+  const isUnreadable =
+    isNumeric && !isTyping && response.text.trim() !== "" && !hasNumber(item, response.text);
   return (
-    <label className="field answer-short">
-      <span className="field-label">{item.needsUnit ? text("input.answerWithUnit") : label}</span>
-      <input
-        {...unaided}
-        className="input"
-        dir="auto"
-        aria-describedby={questionId}
-        maxLength={typedLengthMax}
-        value={response.text}
-        onChange={({ target }) => answer({ text: target.value })}
-      />
-    </label>
+    <div className="field">
+      <label className="field answer-short">
+        <span className="field-label">{item.needsUnit ? text("input.answerWithUnit") : label}</span>
+        <input
+          {...unaided}
+          className="input"
+          dir="auto"
+          aria-describedby={isNumeric ? `${questionId} ${hintId}` : questionId}
+          maxLength={typedLengthMax}
+          value={response.text}
+          onChange={({ target }) => answer({ text: target.value })}
+          onFocus={() => setTyping(true)}
+          onBlur={() => setTyping(false)}
+        />
+      </label>
+      {isNumeric && (
+        <p id={hintId} aria-live="polite" className={isUnreadable ? "field-error" : "field-hint"}>
+          {text(isUnreadable ? "input.notANumber" : "input.numberHint")}
+        </p>
+      )}
+    </div>
   );
+}
+
+/** Only the server knows all units, so with units any digit will do. */
+function hasNumber({ unit, needsUnit }: ControlProps["item"], typed: string): boolean {
+  return unit !== "" || needsUnit ? /\p{N}/u.test(typed) : readingsOf(typed).length > 0;
 }
 
 export function Essay({ item, response, answer, questionId }: ControlProps) {
