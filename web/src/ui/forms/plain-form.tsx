@@ -30,6 +30,8 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
     if (!(target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement)) return;
     const { name } = target;
     if (name in validationErrors) setEdited([...edited, name]);
+    // A field's own check only runs again on "change", which browsers send when people leave the field.
+    else if (target.ariaInvalid === "true") target.dispatchEvent(new Event("change"));
   }
 
   async function submit(event: FormEvent<HTMLFormElement>) {
