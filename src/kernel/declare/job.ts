@@ -14,6 +14,10 @@ export interface Lane {
   readonly name: string;
   /** How many of its jobs a node runs at the same time. */
   readonly runningMax: number;
+  /** The default for its jobs. */
+  readonly quietMsMax?: number;
+  /** Its jobs don't start while a restored school is closed. */
+  readonly waitsWhileClosed?: true;
 }
 
 /** The lanes that slices share. A slice can also make its own. */
@@ -25,8 +29,11 @@ export const lanes = {
   bulk: { name: "bulk", runningMax: 2 },
   /** Each keeps a processor busy. */
   documents: { name: "documents", runningMax: 2 },
-  /** Each mostly waits for a chat model or the embedding model. */
-  inference: { name: "inference", runningMax: 3 },
+  /**
+   * Each mostly waits for a chat model or the embedding model. One step can take several calls, and each call waits for
+   * its turn. A copy of the school must not send people's work to a model again, or pay for it twice.
+   */
+  inference: { name: "inference", runningMax: 3, quietMsMax: 30 * 60_000, waitsWhileClosed: true },
 } as const satisfies Record<string, Lane>;
 
 export interface JobType<Input extends JsonObject> {
@@ -79,7 +86,7 @@ interface Spec<Tables, Input, Result> {
   readonly lane?: Lane;
   /** After this many failures, the job is parked. Default: 5. */
   readonly attemptsMax?: number;
-  /** An attempt is stuck, and fails, after this long without a read, a write or progress. Default: 5 minutes. */
+  /** An attempt is stuck, and fails, after this long without a read, a write or progress. Default: its lane's, or 5 minutes. */
   readonly quietMsMax?: number;
   /** Starts the job with an empty input, once in each period of this length. Days begin at midnight UTC. */
   readonly everyMs?: number;
@@ -134,7 +141,7 @@ export function jobFor<Tables>() {
     where: "leader",
     lane: lanes.quick,
     attemptsMax: 5,
-    quietMsMax: 5 * 60_000,
+    quietMsMax: spec.lane?.quietMsMax ?? 5 * 60_000,
     ...spec,
   });
 }

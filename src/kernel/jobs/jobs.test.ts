@@ -8,7 +8,7 @@ import { NoDiskSpace } from "#engines/errors.ts";
 import { type Migration, type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { eventType } from "../declare/event.ts";
-import { type EnqueueOptions, type Job, type JobRun, jobFor } from "../declare/job.ts";
+import { type EnqueueOptions, type Job, type JobRun, jobFor, lanes } from "../declare/job.ts";
 import type { Services } from "../declare/services.ts";
 import { readEvents } from "../events/event-log.ts";
 import { jobQueuesMigration } from "../events/event-log-tables.ts";
@@ -64,7 +64,9 @@ async function setUp(t: TestContext, engine: TestEngine, schema = migrations) {
   const logged: string[] = [];
   let runners = 0;
   let enqueued = 0;
+  const restored = { closedSince: null as number | null };
   return {
+    restored,
     store,
     clock,
     logged,
@@ -83,6 +85,7 @@ async function setUp(t: TestContext, engine: TestEngine, schema = migrations) {
         log,
         leadership: null,
         peers: null,
+        restoredCopy: { closedSince: () => restored.closedSince, discardBefore: () => null },
       });
       t.after(() => runner.close());
       return runner;
@@ -414,6 +417,18 @@ eachEngine("jobs", (engine) => {
     await store.write((tx) => requeueJob(tx.database, id, clock.now()));
     await worker.settle();
     assert.equal((await job(id)).state, "done");
+    assert.deepEqual(await results(), [2]);
+  });
+
+  test("jobs that call a model wait until a restored school is opened", async (t) => {
+    const { restored, runner, enqueue, results } = await setUp(t, engine);
+    await enqueue(1);
+    restored.closedSince = 0;
+    const worker = runner({ ...doubling(), lane: lanes.inference });
+    await worker.settle();
+    assert.deepEqual(await results(), []);
+    restored.closedSince = null;
+    await worker.settle();
     assert.deepEqual(await results(), [2]);
   });
 

@@ -104,10 +104,11 @@ export function createWorker(options: WorkerOptions): Background {
       isHeldDiscarded = true;
     }
     if (writes) await enqueueScheduled();
-    // Jobs that reach people outside only start where the held ones were discarded first.
-    const request = await look((job) =>
-      job.discard === undefined ? writes || job.where === "anyNode" : writes && !isClosed,
-    );
+    const request = await look((job) => {
+      if (isClosed && job.lane.waitsWhileClosed) return false;
+      // Jobs that reach people outside only start where the held ones were discarded first.
+      return job.discard === undefined ? writes || job.where === "anyNode" : writes && !isClosed;
+    });
     if (request === null) return false;
     const { claims } = await forAttempts.dispatch(request);
     for (const each of claims) begin(each);

@@ -8,6 +8,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { Slide } from "./content/slide.ts";
 import { findDeck } from "./deck/decks.ts";
+import { outlineJob, slidesJob } from "./deck/writing-jobs.ts";
 import { exportedSlides } from "./exports/exported-slides.ts";
 import { assertSoundPackage, hardSlides, sampleImage } from "./fixtures.ts";
 import { widthOf } from "./layout/fonts.ts";
@@ -97,6 +98,11 @@ test("PowerPoint files have native parts, and a PDF says which characters it lac
     assert(xml.includes(part), part);
   assert(!xml.includes("a planet.") && !xml.includes("A & B"));
   assert.deepEqual((await render({ ...task, slides: hard.slice(-1), format: "pdf" })).missing, ["별"]);
+});
+
+test("writing isn't stuck while a slow model serves other jobs first", () => {
+  // A call takes up to 3 minutes and waits for 2 others. A repair doubles that.
+  for (const { quietMsMax } of [outlineJob, slidesJob]) assert(quietMsMax > 18 * 60_000);
 });
 
 eachCourse("decks", slicesForDecks, (school) => {

@@ -35,8 +35,6 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
   lane: lanes.inference,
   where: "anyNode",
   inputSchema: Order,
-  // One question takes up to six calls, and each waits for its turn.
-  quietMsMax: 30 * 60_000,
   async run(run) {
     const { input, read, save, progress, signal } = run;
     const row = await read((db) => findGeneration(db, input.generationId));

@@ -32,8 +32,6 @@ export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Piece>({
   where: "anyNode",
   inputSchema: StepInput,
   attemptsMax,
-  // One answer takes several calls, and each may wait for those of other jobs.
-  quietMsMax: 30 * 60_000,
 
   async run(run: Run) {
     // An admin can run an old job again, but then no one could follow or cancel it.
