@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import JSZip from "jszip";
 import { present } from "#base/assert.ts";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { Slide } from "./content/slide.ts";
@@ -209,5 +210,20 @@ eachCourse("decks", slicesForDecks, (school) => {
     const copy = { deckId: items[0]?.deckId ?? "" };
     assert.equal((await call("decks.drawSlides", copy)).items[1]?.slide.figure?.alt, "Seven stars");
     await assert.rejects(call("decks.addSlide", { ...copy, slide }), invalid);
+  });
+
+  test("each slide says so if it was made while the chat model was down", async (t) => {
+    const { test: kernel, people } = school();
+    const { call, writeDeck } = instructorOf(school());
+    const server = await startModelServer(() => ({ status: 429 }));
+    t.after(() => server.close());
+    await kernel.must(people.admin.token, "models.setServer", { kind: "chat", url: server.url, name: "m" });
+    for (const title of ["The model fails", "The model has failed"]) {
+      const { slides } = await call("decks.getDeck", { deckId: await writeDeck({ title, outline }) });
+      assert.deepEqual(
+        slides.map(({ repairs }) => repairs[0]?.what),
+        Array(3).fill("Made this slide without the chat model"),
+      );
+    }
   });
 });

@@ -1,9 +1,11 @@
 /** The jobs that write an outline and slides. Each slide is saved as soon as it's written. */
 import { z } from "zod";
+import { chatModel } from "#engines/chat/chat-model.ts";
+import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { nextVersion } from "#slices/courses/api.ts";
-import { modelsForJob } from "#slices/models/api.ts";
+import { modelsForJob, type NoModelReason } from "#slices/models/api.ts";
 import { passagesOfMaterials } from "#slices/search/api.ts";
 import { deckFailed, deckWritten } from "../events.ts";
 import { slideIn, slidesOf } from "../slides/slides.ts";
@@ -22,8 +24,18 @@ async function begin(run: Run): Promise<{ deck: DeckRow; writer: Writer } | null
   if (deck?.job_id !== run.jobId) return null;
   run.progress(0, "Reading the materials");
   const passages = await passagesOfMaterials(run, { courseId, materialIds: JSON.parse(deck.material_ids) });
-  const { chat } = await modelsForJob(run, { personId, courseId, purpose: "slides" });
+  const models = await modelsForJob(run, { personId, courseId, purpose: "slides" });
+  const chat = models.chat ?? failingModel(models.reason);
   return { deck, writer: { chat, passages, prompt: deck.prompt, signal: run.signal } };
+}
+
+/** Replaces a model that is down or over its budget, so that each slide says why it was made without it. */
+function failingModel(reason: NoModelReason | null): ChatModel | null {
+  if (reason !== "down" && reason !== "limit_reached") return null;
+  const refuse = () => {
+    throw new ModelFailure(reason === "down" ? "down" : "not_allowed");
+  };
+  return chatModel(refuse, { name: "", seesImages: false });
 }
 
 async function fail({
