@@ -7,6 +7,7 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { retryDelayMs } from "#kernel/jobs/dispatcher.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
@@ -175,6 +176,21 @@ function gradeClass(built: () => BuiltCourse): void {
       assert.doesNotMatch(request, /zelda|quimby|2041977/i);
       assert(request.split(texts[leaning] ?? "").length <= 2);
     }
+  });
+
+  test("a step continues after the model has refused one call", async () => {
+    const { clock, kernel } = built().test;
+    const trials = (await task()).trials.length;
+    server.reply = (request) => (server.requests.length === 1 ? { status: 429 } : replyByKeyWords(request));
+    await call("startStep", { step: "calibrate", usesChatModel: true });
+    for (const attempt of [1, 2, 3]) {
+      await kernel.settle();
+      clock.advance(retryDelayMs(attempt));
+    }
+    await kernel.settle();
+    sent();
+    const state = await task();
+    assert.deepEqual([state.problem, state.trials.length], [null, trials + 1]);
   });
 
   test("a canceled step continues where it was, and a hosted model gets only allowed work", async () => {

@@ -1,5 +1,6 @@
 /** What the steps of the job share. */
 import { z } from "zod";
+import { ModelFailure } from "#engines/chat/port.ts";
 import type { AnyNodeRun } from "#kernel/declare/job.ts";
 import { modelsForJob } from "#slices/models/api.ts";
 import { answerSpace } from "../grader/answer-space.ts";
@@ -75,6 +76,8 @@ export async function chatFor(run: Run) {
     purpose: "grading",
     quotesOthers: true,
   });
+  // A failed server is left alone for a while. The job's next attempts must outlast that.
+  if (reason === "down" && run.attempt > 1) throw new ModelFailure("down");
   if (chat === null) throw new StepStopped(reason ?? "down");
   async function allowed(copies: readonly Copy[]): Promise<Copy[]> {
     const refused = await refusing();
