@@ -24,6 +24,7 @@ export function modelsOn(
   return createModels(host, {
     clock,
     defaultName: modelFile === null ? (modelName ?? unnamed) : basename(modelFile, ".gguf"),
-    onOutage: (server, problem) => log("warn", "the tutor can't use a server", { server, problem }),
+    onOutage: (server, problem) =>
+      log("warn", "a chat model or web search can't be used", { server, problem }),
   });
 }

@@ -5,6 +5,7 @@ import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { ModelFailure } from "#engines/chat/port.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { Unavailable } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import type { Persona } from "../courses/fixtures.ts";
@@ -234,11 +235,11 @@ eachCourse("models", [{ ...modelsSlice, operations: [...modelsSlice.operations, 
     const { test: school, people, course } = built();
     await admin("setServer", hosted);
     await admin("updateRules", { ...defaultRules, studentAnswers: 1, courseAnswers: 1, courseBudget: 1.27 });
-    const forJob = () =>
+    const forJob = (command = school.kernel.services.command) =>
       modelsForJob(
         {
           read: async (work) => (await school.kernel.store.read(work)).value,
-          services: school.kernel.services,
+          services: { ...school.kernel.services, command },
           now: school.clock.now(),
         },
         { personId: people.student.id, courseId: course.courseId, purpose: "test" },
@@ -250,6 +251,12 @@ eachCourse("models", [{ ...modelsSlice, operations: [...modelsSlice.operations, 
       signal: new AbortController().signal,
     };
     const call = async () => (await forJob()).chat?.text(request);
+    const onFullDisk = await forJob(() => Promise.reject(new Unavailable("The disk is full.")));
+    await assert.rejects(
+      async () => onFullDisk.chat?.text(request),
+      Unavailable,
+      "it isn't the model's fault",
+    );
     assert.deepEqual([await call(), await call()], ["Yes.", "Yes."]);
     await assert.rejects(call(), { kind: "not_allowed" });
     assert.equal(await ask(), "Yes.");

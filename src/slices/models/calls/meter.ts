@@ -56,9 +56,9 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
             },
           }
         : {};
-      const begun = await command(beginCall, { ...account, answers, cost, ...record }, everyTime).catch(
-        nullIfUnavailable,
-      );
+      const beginning = command(beginCall, { ...account, answers, cost, ...record }, everyTime);
+      // A job runs again later. If it blamed the model, it would finish without it.
+      const begun = await (account.isBatch ? beginning : beginning.catch(nullIfUnavailable));
       // Without a leader nothing can be counted, so nothing is sent.
       if (begun === null) throw new ModelFailure("down");
       if (!begun.isAllowed) throw new ModelFailure("not_allowed");
