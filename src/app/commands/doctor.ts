@@ -44,7 +44,8 @@ export async function doctor(
 
 export async function examine(config: Config): Promise<Finding[]> {
   const paths = dataPathsOf(config);
-  const runs = await isNodeRunning(paths.data);
+  // A node on PostgreSQL has no control socket, so there is no way to tell.
+  const runs = config.databaseUrl === null ? await isNodeRunning(paths.data) : null;
   const isSchool = config.databaseUrl !== null || existsSync(paths.store);
   return [
     nodeFinding(),
@@ -288,7 +289,7 @@ async function certificateFindings({ tlsCert, tlsKey }: Config): Promise<Finding
   }
 }
 
-async function portFinding(name: string, host: string, port: number, runs: boolean): Promise<Finding> {
+async function portFinding(name: string, host: string, port: number, runs: boolean | null): Promise<Finding> {
   if (port === 0) return { level: "ok", message: `${name} uses any free port.` };
   const problem = await listenProblem(host, port);
   // The service may have permission for a port that this account doesn't have.
@@ -300,7 +301,10 @@ async function portFinding(name: string, host: string, port: number, runs: boole
     case "EADDRINUSE":
       return {
         level: "warn",
-        message: `Port ${port} (${name}) is used by another program. Stop it, or choose another port.`,
+        message:
+          runs === null
+            ? `Port ${port} (${name}) is in use. That's fine if this node is running. Otherwise, choose another port.`
+            : `Port ${port} (${name}) is used by another program. Stop it, or choose another port.`,
       };
     case "EACCES":
       return {
