@@ -18,12 +18,12 @@ function analyze(chosen: readonly string[], corrections = {}, { content, respons
       slot_id: `${at}`,
       item_id: `${at}`,
       points_max_hundredths: weight,
-      fraction: Number(sheet[at] === "a"),
+      fraction: sheet[at] === "?" ? null : Number(sheet[at] === "a"),
       manual_hundredths: null,
       response: sheet[at] === undefined ? null : JSON.stringify(responseTo(sheet[at])),
     }));
     const points_hundredths = answers.reduce(
-      (sum, each) => sum + each.fraction * each.points_max_hundredths,
+      (sum, each) => sum + (each.fraction ?? 0) * each.points_max_hundredths,
       0,
     );
     return {
@@ -31,7 +31,7 @@ function analyze(chosen: readonly string[], corrections = {}, { content, respons
       submitted_at: 1,
       points_hundredths,
       points_max_hundredths: 800,
-      ungraded: 0,
+      ungraded: answers.filter(({ fraction }) => fraction === null).length,
       answers,
     };
   });
@@ -89,6 +89,16 @@ test("a text with one gap is analyzed like a choice or a short answer", () => {
 test("a question that most students didn't reach isn't blamed on its key", () => {
   const { items } = analyze(sheets.map((sheet) => sheet.slice(0, 4)));
   assert.deepEqual(items[4]?.findings, [{ kind: "skipped", choice: "", isSuspicious: true }]);
+});
+
+test("blank answers don't stand for a class whose other answers aren't graded yet", () => {
+  const early = analyze(sheets.map((sheet, at) => sheet.slice(0, 4) + (at === 0 ? "" : "?")));
+  assert.partialDeepStrictEqual(early, { ungraded: 11, mean: null, median: null, reliability: null });
+  assert(early.distribution.every((count) => count === 0));
+  assert.partialDeepStrictEqual(early.items[4], { answers: 1, ungraded: 11, facility: null });
+  assert.deepEqual(early.items[0], analyze(sheets, { 4: "dropped" }).items[0]);
+  const oneLate = analyze([...sheets, "aaaa?"]);
+  assert.equal(rounded([oneLate.mean, oneLate.items[4]?.facility ?? null]), "4.250000 0.416667");
 });
 
 test("nothing is claimed about too few students, or about students who all did the same", () => {

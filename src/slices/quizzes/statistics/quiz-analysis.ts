@@ -15,6 +15,9 @@ type Answer = Pick<
   "slot_id" | "item_id" | "points_max_hundredths" | "fraction" | "manual_hundredths" | "response"
 >;
 
+/** Blank answers need no grader, so the first grades are the worst. Numbers wait until 9 in 10 are in. */
+const isMostlyGraded = (ungraded: number, all: number) => ungraded <= all / 10;
+
 /** Items are measured by the key or the grader alone, without what certainty and further tries add or cost. */
 export function analyzeQuiz(
   quiz: Pick<QuizzesTable, "sections" | "corrections" | "grade_method" | "points_max_hundredths">,
@@ -22,13 +25,26 @@ export function analyzeQuiz(
   attempts: readonly (ScoredAttempt & { readonly answers: readonly Answer[] })[],
 ): QuizStatistics {
   const corrections = correctionsOf(quiz);
-  const sheets = attempts.map(({ answers }) => sheetOf(answers, corrections));
+  const given = Map.groupBy(
+    attempts.flatMap(({ answers }) => answers),
+    (row) => row.item_id,
+  );
+  const countsOf = (itemId: string) => {
+    const rows = given.get(itemId) ?? [];
+    const ungraded = rows.filter((row) => row.fraction === null && row.manual_hundredths === null).length;
+    return { answers: rows.length - ungraded, ungraded, waits: !isMostlyGraded(ungraded, rows.length) };
+  };
+  const waiting = [...given.keys()].filter((itemId) => countsOf(itemId).waits);
+  const weightless = new Set([...corrections.keys(), ...waiting]);
+  const sheets = attempts.map(({ answers }) => sheetOf(answers, weightless));
   const byItem = Map.groupBy(sheets.flat(), ({ itemId }) => itemId);
-  const grades = attempts.flatMap((attempt) => gradeOfAttempt(quiz, attempt) ?? []);
+  const students = attempts.length;
+  const known = attempts.flatMap((attempt) => gradeOfAttempt(quiz, attempt) ?? []);
+  const hasTotals = isMostlyGraded(students - known.length, students);
+  const grades = hasTotals ? known : [];
   const tenths = grades.map((grade) =>
     Math.min(9, Math.floor((10 * grade) / (quiz.points_max_hundredths || 1))),
   );
-  const students = attempts.length;
   const pointsByPlace = sheets.map(
     (sheet) =>
       new Map(
@@ -37,24 +53,28 @@ export function analyzeQuiz(
   );
   return {
     students,
-    ungraded: students - grades.length,
+    ungraded: students - known.length,
     sample: students >= studentsEnough ? "enough" : students >= studentsMin ? "small" : "too_small",
     hasDraws: sectionsOf(quiz).some(({ slots }) => slots.some(({ draw }) => draw !== null)),
     ...spreadOf(grades.map(fromHundredths)),
-    reliability: reliabilityOf(pointsByPlace),
+    reliability: hasTotals ? reliabilityOf(pointsByPlace) : null,
     distribution: Array.from({ length: 10 }, (_, at) => tenths.filter((tenth) => tenth === at).length),
-    items: items.map(({ itemId, title, content }) => ({
-      itemId,
-      title,
-      type: content.type,
-      correction: corrections.get(itemId) ?? null,
-      ...analyzeItem(content, byItem.get(itemId) ?? []),
-    })),
+    items: items.map(({ itemId, title, content }) => {
+      const { waits, ...counts } = countsOf(itemId);
+      return {
+        itemId,
+        title,
+        type: content.type,
+        correction: corrections.get(itemId) ?? null,
+        ...analyzeItem(content, waits ? [] : (byItem.get(itemId) ?? [])),
+        ...counts,
+      };
+    }),
   };
 }
 
-/** The graded answers of one attempt. Corrected items weigh nothing, because they say nothing about the student. */
-function sheetOf(answers: readonly Answer[], corrected: ReadonlyMap<string, unknown>) {
+/** The graded answers of one attempt. Items that are corrected or still being graded can't rank students. */
+function sheetOf(answers: readonly Answer[], weightless: ReadonlySet<string>) {
   const graded = [...Map.groupBy(answers, (row) => row.slot_id)].flatMap(([slotId, drawn]) =>
     drawn.flatMap((row, at) => {
       const { manual_hundredths: manual, points_max_hundredths: possible } = row;
@@ -65,7 +85,7 @@ function sheetOf(answers: readonly Answer[], corrected: ReadonlyMap<string, unkn
         // Students get different items from a draw, so reliability compares its first, its second and so on.
         place: `${slotId}/${at}`,
         share: Math.max(0, share),
-        weight: corrected.has(row.item_id) ? 0 : possible,
+        weight: weightless.has(row.item_id) ? 0 : possible,
         response: responseOf(row),
       };
     }),

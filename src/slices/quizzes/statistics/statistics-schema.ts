@@ -39,6 +39,9 @@ const ItemStatistics = z
     type: ItemType,
     correction: Correction.nullable(),
     answers: z.int().meta({ description: "Graded answers. Blank ones count as wrong." }),
+    ungraded: z
+      .int()
+      .meta({ description: "Answers that wait for a grader. Above a tenth, nothing is measured." }),
     facility: z.number().nullable().meta({ description: "The mean share of the points, 0 to 1." }),
     discrimination: z.number().nullable().meta({ description: "Its correlation with the other questions." }),
     choices: z.array(Choice).meta({ description: "All options, or the most frequent typed answers." }),
@@ -50,7 +53,9 @@ export type ItemStatistics = z.output<typeof ItemStatistics>;
 export const QuizStatistics = z
   .object({
     students: z.int().meta({ description: "Students with a submitted attempt. Only their first is used." }),
-    ungraded: z.int().meta({ description: "How many of those still wait for a grader." }),
+    ungraded: z.int().meta({
+      description: "How many of those still wait for a grader. Above a tenth, there are no totals.",
+    }),
     sample: z.enum(["too_small", "small", "enough"]).meta({ description: "Under 10, under 30, or more." }),
     hasDraws: z.boolean(),
     mean: z.number().nullable().meta({ description: "In points, like the median and the deviation." }),

@@ -1,4 +1,5 @@
 /** How the class did, and which questions look wrong. */
+
 import { useEffect } from "react";
 import { pointsText } from "../../assignments/grading/points-text.ts";
 import type { ReadOutput } from "../../contract.ts";
@@ -12,7 +13,7 @@ import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { Table } from "../../ui/table.tsx";
 import { locale, text, useText } from "../../ui/text.ts";
-import { useQuiz } from "../quiz/quiz-context.ts";
+import { quizPath, useQuiz } from "../quiz/quiz-context.ts";
 import { Regrade } from "./regrade-item.tsx";
 import "./messages.ts";
 
@@ -87,7 +88,20 @@ function Suspicious({ items }: { readonly items: readonly Item[] }) {
 
 function Grades({ statistics }: { readonly statistics: Statistics }) {
   const text = useText();
-  const { distribution, reliability, students, ungraded } = statistics;
+  const quiz = useQuiz();
+  const { distribution, mean, reliability, students, ungraded } = statistics;
+  if (mean === null)
+    return (
+      <section className="section" aria-labelledby="grades">
+        <h2 id="grades">{text("statistics.grades")}</h2>
+        <p className="soft prose">{text("statistics.waiting", { count: ungraded })}</p>
+        <div>
+          <PlaceLink look="plain" href={`${quizPath(quiz)}/grading`}>
+            {text("results.gradeAnswers")}
+          </PlaceLink>
+        </div>
+      </section>
+    );
   const bars = distribution.map((count, at) => ({ count, from: at * 10 }));
   return (
     <section className="section" aria-labelledby="grades">
@@ -105,23 +119,19 @@ function Grades({ statistics }: { readonly statistics: Statistics }) {
           </div>
         ))}
       </dl>
-      {ungraded < students && (
-        <ol className="quiz-histogram" aria-label={text("statistics.distribution")}>
-          {bars.map(({ count, from }) => (
-            <li key={from}>
-              <span className="visually-hidden">
-                {text("statistics.bar", { count, from, to: from + 10 })}
-              </span>
-              <span aria-hidden="true">{count || ""}</span>
-              <span
-                className="quiz-bar"
-                style={{ blockSize: `${(6 * count) / Math.max(...distribution)}rem` }}
-              />
-              <span aria-hidden="true">{percent.format(from / 100)}</span>
-            </li>
-          ))}
-        </ol>
-      )}
+      <ol className="quiz-histogram" aria-label={text("statistics.distribution")}>
+        {bars.map(({ count, from }) => (
+          <li key={from}>
+            <span className="visually-hidden">{text("statistics.bar", { count, from, to: from + 10 })}</span>
+            <span aria-hidden="true">{count || ""}</span>
+            <span
+              className="quiz-bar"
+              style={{ blockSize: `${(6 * count) / Math.max(...distribution)}rem` }}
+            />
+            <span aria-hidden="true">{percent.format(from / 100)}</span>
+          </li>
+        ))}
+      </ol>
     </section>
   );
 }
@@ -140,7 +150,7 @@ function Items({ statistics }: { readonly statistics: Statistics }) {
         keyOf={(item) => item.itemId}
         columns={[
           { title: text("statistics.question"), isLead: true, cell: (item) => <ItemCell item={item} /> },
-          { title: text("statistics.answers"), align: "end", cell: (item) => item.answers },
+          { title: text("statistics.answers"), align: "end", cell: (item) => item.answers + item.ungraded },
           { title: text("statistics.facility"), align: "end", cell: (item) => percentText(item.facility) },
           {
             title: text("statistics.discrimination"),
@@ -162,6 +172,9 @@ function ItemCell({ item }: { readonly item: Item }) {
       <p className="item-title">
         {item.title} {item.correction !== null && <Badge>{text(`regrade.is.${item.correction}`)}</Badge>}
       </p>
+      {item.ungraded > 0 && item.correction === null && (
+        <p className="soft">{text("statistics.toGrade", { count: item.ungraded })}</p>
+      )}
       {item.findings.length > 0 && <p className="soft">{findingsText(item)}</p>}
       {item.choices.length > 0 && (
         <details>
