@@ -78,6 +78,7 @@ export const AnswerLine = z
     points: z.number().nullable(),
     proposedPoints: z.number().nullable(),
     runId: z.string().nullable().meta({ description: "Null unless there is a current proposal." }),
+    model: z.string().nullable().meta({ description: "The chat model that made the proposal, if one did." }),
   })
   .meta({ id: "AnswerLine" });
 export type AnswerLine = z.output<typeof AnswerLine>;

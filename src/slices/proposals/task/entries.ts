@@ -148,5 +148,6 @@ export function lineOf({ id, version, label, state, concerns, grade, proposal }:
     points: grade?.points ?? null,
     proposedPoints: proposal?.grade?.points ?? null,
     runId: proposal?.runId ?? null,
+    model: proposal?.model ?? null,
   };
 }

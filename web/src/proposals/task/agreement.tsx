@@ -26,17 +26,22 @@ export function Verdict({
     trials: [trial],
     isCalibrated,
   },
+  hidesGood = false,
 }: {
   readonly task: Task;
+  readonly hidesGood?: boolean;
 }) {
   const text = useText();
   if (trial === undefined) return null;
-  const { kappa, count, tried } = trial;
+  const { kappa, count, tried, model } = trial;
   const measured = kappa === null || count < tried / 2 ? "unclear" : kappa >= kappaMin ? "good" : "weak";
   const verdict = count === 0 ? "none" : isCalibrated ? measured : "outdated";
+  if (verdict === "good" && hidesGood) return null;
+  // Without a chat model, even full agreement says nothing about a wrong fact in the next answer.
+  const said = verdict === "good" && model === null ? "goodByWording" : verdict;
   return (
-    <Notice tone={verdict === "good" ? "good" : "warm"}>
-      <p>{text(`ai.verdict.${verdict}`, { compared: count })}</p>
+    <Notice tone={said === "good" ? "good" : "warm"}>
+      <p>{text(`ai.verdict.${said}`, { compared: count })}</p>
     </Notice>
   );
 }

@@ -8,7 +8,7 @@ import { AcceptProposals } from "../decisions/accept-proposals.tsx";
 import { Agreement } from "./agreement.tsx";
 import { AnswerList } from "./answer-list.tsx";
 import { StartStep } from "./start-step.tsx";
-import { answerPath, type Line, queueOf, type Task } from "./task.ts";
+import { answerPath, isByWording, type Line, queueOf, type Task } from "./task.ts";
 import { TaskFrame } from "./task-frame.tsx";
 import { EditNotes } from "./update-notes.tsx";
 
@@ -135,7 +135,8 @@ function Steps({ task }: { readonly task: Task }) {
       body: (isNext) => (
         <>
           <p className="soft">
-            {text("ai.reviewHint", { count: count("flagged") })} {task.showsGrades && text("ai.shownAtOnce")}
+            {text(isByWording(task) ? "ai.reviewByWording" : "ai.reviewHint", { count: count("flagged") })}{" "}
+            {task.showsGrades && text("ai.shownAtOnce")}
           </p>
           <div className="row">
             {link(queueOf(task)[0], isNext, text("ai.review"))}

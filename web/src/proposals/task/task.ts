@@ -21,6 +21,10 @@ export function queueOf({ examples, examplesNeeded, gradeFirst, trials, answers 
   return trials.length === 0 && gradeFirst.length > 0 ? [] : [...idsOf("flagged"), ...idsOf("proposed")];
 }
 
+/** Whether some of the proposals that can be accepted together were made without a chat model. */
+export const isByWording = ({ answers }: Task) =>
+  answers.some(({ state, model }) => state === "proposed" && model === null);
+
 const answersPerCall = 10;
 
 /** Sends any number of answers in small commands, and returns how many were changed. It's safe to repeat. */
