@@ -225,6 +225,19 @@ test("issues count each answer once, and only with a real quotation", async () =
   }
 });
 
+test("what a strong answer says too isn't an issue, even as a part of a sentence", async () => {
+  const [isTrue, isFalse] = ["Days get longer.", "The orbit shrinks."];
+  const strong =
+    "The axis leans toward our star in June, and days get longer then; it's not that the orbit shrinks.";
+  const own = [strong, isTrue, isTrue, isTrue, isFalse, isFalse, isFalse];
+  const grades = new Map(own.map((_, at) => [`id${at}`, gradeWith(at === 0 ? 4 : 0)]));
+  const { issues } = await findIssues(await spaceOf(own), grades, null);
+  assert.deepEqual(
+    issues.map(({ title }) => title),
+    [isFalse],
+  );
+});
+
 test("the similarity report shows copied passages, but not the task or short answers", async () => {
   const copied = "my grandmother keeps a globe on her desk that leans toward the lamp all through June";
   const own = [`Well, ${copied}.`, `${copied.toUpperCase()}, you see.`, right, right];

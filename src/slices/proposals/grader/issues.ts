@@ -111,6 +111,15 @@ const similarityMin = 0.42;
 /** A sentence of a strong answer outweighs this many of weak ones. */
 const strongWeight = 3;
 
+const clauseGap = /[,;] (?:(?:and|but|while|whereas) )?| (?:and|but|while|whereas) /i;
+const bare = (text: string) => text.toLowerCase().replace(/[.!]$/, "");
+
+/** Half-right answers repeat a part of a strong sentence: one clause, often without a last word like "entirely". */
+function statementsIn(sentence: string): string[] {
+  const clauses = [sentence, ...sentence.split(clauseGap)].map(bare);
+  return clauses.flatMap((each) => [each, each.replace(/ \S+$/, "")]);
+}
+
 /** What several weak answers say and strong ones hardly do. It can't tell what they leave out. */
 async function bySentences(space: AnswerSpace, grades: Grades, onProgress?: OnProgress): Promise<Issues> {
   const { task, embedder, signal } = space;
@@ -131,8 +140,9 @@ async function bySentences(space: AnswerSpace, grades: Grades, onProgress?: OnPr
     else weak.push(...sentences.map((each) => ({ id, text: each })));
     await pause();
   }
+  const accepted = new Set([...strong].flatMap(statementsIn));
   const texts = [
-    ...weak.filter(({ text }) => !strong.has(text)),
+    ...weak.filter(({ text }) => !accepted.has(bare(text))),
     ...strong
       .values()
       .take(sentencesMax.strong)

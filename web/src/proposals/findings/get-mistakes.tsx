@@ -8,7 +8,7 @@ import { refresh, useCommand, useRead } from "../../data.ts";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { ErrorNotice } from "../../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
@@ -63,6 +63,11 @@ function Mistakes({ task }: { readonly task: Task }) {
             })}
           </p>
           {data.mistakes.length === 0 && <EmptyState icon="search" title={text("ai.noMistakes")} />}
+          {data.mistakes.length > 0 && data.model === null && (
+            <Notice tone="warm" title={text("ai.mistakesUnchecked")}>
+              <p>{text("ai.mistakesUncheckedHint")}</p>
+            </Notice>
+          )}
           {data.mistakes.map((mistake, at) => {
             const id = `${task.taskId}:${data.madeAt}:${at}`;
             return (
