@@ -14,11 +14,13 @@ import type { BuiltCourse } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { itemsSlice } from "../items/slice.ts";
+import { materialsSlice } from "../materials/slice.ts";
 import { modelsSlice } from "../models/slice.ts";
 import { buildAttempt, buildItem, buildQuiz } from "../quizzes/fixtures.ts";
 import { quizzesSlice } from "../quizzes/slice.ts";
+import { searchSlice } from "../search/slice.ts";
 import type { getMistakes } from "./findings/get-mistakes.ts";
-import { replyByKeyWords, seasons, seasonsAnswers, seasonsRubric } from "./fixtures.ts";
+import { replyByKeyWords, seasons, seasonsAnswers, seasonsLesson, seasonsRubric } from "./fixtures.ts";
 import type { AnswerLine, StepName } from "./schema.ts";
 import { proposalsSlice } from "./slice.ts";
 import type { getAnswer } from "./task/get-answer.ts";
@@ -40,7 +42,7 @@ const texts = [
 
 eachCourse(
   "grading with AI",
-  [assignmentsSlice, modelsSlice, itemsSlice, quizzesSlice, proposalsSlice],
+  [assignmentsSlice, materialsSlice, searchSlice, modelsSlice, itemsSlice, quizzesSlice, proposalsSlice],
   gradeClass,
   { isLong: true },
 );
@@ -269,6 +271,23 @@ function gradeClass(built: () => BuiltCourse): void {
       assert.equal((await call("addFeedback", { answers, text: "Not the distance." })).done, expected);
     }
     assert.equal((await counted(mistaken)).feedback, "Not the distance.");
+  });
+
+  test("a mistake's materials say whether students can open them", async () => {
+    for (const title of ["Draft", "Published"])
+      await teacher("materials.createPage", {
+        courseId: built().course.courseId,
+        title,
+        text: `${seasonsLesson} ${title}.`,
+        published: title === "Published",
+      });
+    await built().test.kernel.settle();
+    await run("mistakes", true);
+    const { mistakes } = await call<z.output<typeof getMistakes.output>>("getMistakes");
+    assert.deepEqual(
+      Object.fromEntries(mistakes[0]?.materials.map(({ title, isOpenToAll }) => [title, isOpenToAll]) ?? []),
+      { Draft: false, Published: true },
+    );
   });
 
   test("no one grades their own work, and another rubric makes proposals outdated", async () => {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { placeAddress } from "#base/place-address.ts";
 import { pathField } from "#slices/courses/api.ts";
-import { materialSubject } from "#slices/materials/api.ts";
+import { materialSubject, openToAllStudents } from "#slices/materials/api.ts";
 import { teachesTask } from "../policy.ts";
 import { AnswerLine, modelField, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -17,7 +17,13 @@ const Mistake = z
       .array(z.object({ answer: AnswerLine, quote: z.string() }))
       .meta({ description: "One for each answer." }),
     materials: z.array(
-      z.object({ title: z.string(), heading: z.string(), text: z.string(), path: pathField }),
+      z.object({
+        title: z.string(),
+        heading: z.string(),
+        text: z.string(),
+        path: pathField,
+        isOpenToAll: z.boolean().meta({ description: "Whether every student can open it now." }),
+      }),
     ),
   })
   .meta({ id: "RecurringMistake" });
@@ -42,6 +48,7 @@ export const getMistakes = operation({
     const entries = byCopy(await loadEntries(db, await loadTask(db, slices, row)));
     const ids = issues.flatMap(({ passages }) => passages.map(({ sourceId }) => sourceId));
     const seen = ids.length === 0 ? null : await materialSubject.seenBy({ database: db, actor, now }, ids);
+    const open = await openToAllStudents(db, courseId, { materialIds: ids, now });
     const mistakes = issues.map(({ title, description, examples, passages }) => ({
       title,
       description,
@@ -52,7 +59,9 @@ export const getMistakes = operation({
       materials: passages.flatMap(({ sourceId: id, place, heading, text }) => {
         const material = seen?.get(id);
         const path = placeAddress(materialSubject.path({ courseId, id }), place);
-        return material === undefined ? [] : [{ title: material.title, heading, text, path }];
+        return material === undefined
+          ? []
+          : [{ title: material.title, heading, text, path, isOpenToAll: open.has(id) }];
       }),
     }));
     return { ...about, mistakes: mistakes.filter(({ examples }) => examples.length > 0) };

@@ -34,6 +34,8 @@ const nameOf = ({ title, heading }: Mistake["materials"][number]) =>
   heading === "" || heading === title ? title : `${title} › ${heading}`;
 const linkTo = (material: Mistake["materials"][number]) =>
   `[${nameOf(material).replace(/[[\]\\]/g, "\\$&")}](${material.path})`;
+/** Students must not get links to drafts or locked materials, or passages from them. */
+const forStudents = ({ materials }: Mistake) => materials.filter(({ isOpenToAll }) => isOpenToAll);
 
 export function MistakesPage() {
   return <TaskFrame>{(task) => <Mistakes task={task} />}</TaskFrame>;
@@ -115,9 +117,10 @@ function MistakeCard(props: MistakeProps) {
       <div className="stack-tight">
         <p className="faint">{text(materials.length === 0 ? "ai.noMaterials" : "ai.materials")}</p>
         {materials.map((each) => (
-          <PlaceLink key={each.path} href={each.path}>
-            {nameOf(each)}
-          </PlaceLink>
+          <p key={each.path}>
+            <PlaceLink href={each.path}>{nameOf(each)}</PlaceLink>{" "}
+            {!each.isOpenToAll && <Badge>{text("ai.notOpen")}</Badge>}
+          </p>
         ))}
       </div>
       <IfOpen>
@@ -137,7 +140,7 @@ function AddFeedback({ task: { taskId }, mistake, id, wording }: MistakeProps) {
   const chosen = graded
     .map(({ answer }) => seenOf(answer))
     .filter(({ answerId }) => !leftOut.includes(answerId));
-  const links = mistake.materials.map((each) => text("ai.readAgain", { link: linkTo(each) }));
+  const links = forStudents(mistake).map((each) => text("ai.readAgain", { link: linkTo(each) }));
   return (
     <FormDialog
       title={text("ai.addFeedback")}
@@ -184,7 +187,7 @@ function DraftLesson({ task, mistake, id, wording }: MistakeProps) {
   const { history } = useRouter();
   const { run } = useCommand("materials.createPage");
   const { courseId } = task;
-  const passages = mistake.materials.map((each) => `${each.text.replace(/^/gm, "> ")}\n\n${linkTo(each)}`);
+  const passages = forStudents(mistake).map((each) => `${each.text.replace(/^/gm, "> ")}\n\n${linkTo(each)}`);
   return (
     <FormDialog
       title={text("ai.draftLesson")}
