@@ -135,7 +135,7 @@ eachCourse(
       const item = await buildItem(built(), { ...planet, answers: [{ text: "Venus" }] });
       const { itemId } = item;
       const quizId = await buildQuiz(built(), [{ itemId, points: 4 }, await slotOf(planet, 6)]);
-      await take(quizId, "classmate", "Marz", "Mars");
+      const attemptId = await take(quizId, "classmate", "Marz", "Mars");
       await take(quizId, "student", "Mars", "=Pluto");
       const { answerId } = await call("quizzes.getAnswerToGrade", { quizId, itemId });
       await call("quizzes.gradeAnswer", { answerId, version: 0, points: 3 });
@@ -164,6 +164,8 @@ eachCourse(
         await call("quizzes.regradeItem", { quizId, itemId, action, itemVersion });
         await settle();
         assert.deepEqual([promised, await grades()], [expected, expected], action);
+        const { unscaled } = await call("quizzes.reviewAttempt", { attemptId }, "classmate");
+        assert.deepEqual(unscaled, action === "dropped" ? { points: 6, pointsMax: 6 } : null);
       }
       assert.deepEqual(await noticesOf(quizId), ["quiz_graded", "quiz_graded", "quiz_graded"]);
       assert.match((await call("quizzes.exportResults", { quizId })).text, /,4,Mars,4,'=Pluto,0\r\n/);

@@ -178,6 +178,7 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     assert.equal(await save(2, "Venus"), "attempt_time_up");
     assert.equal(await save(1, "Mars"), "done");
     assert.equal(await limitsTutor(), false);
+    assert.partialDeepStrictEqual(await review(), { submittedAt: null, isTimeUp: true });
     clock.advance(2_000);
     await kernel.settle();
     assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });

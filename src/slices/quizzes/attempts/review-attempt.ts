@@ -1,6 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { ChosenLevel } from "#slices/assignments/api.ts";
+import { ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type ItemScore, solutionOf, variantOf } from "#slices/items/api.ts";
@@ -39,7 +39,14 @@ export const reviewAttempt = operation({
     questionCount: z.int(),
     answeredCount: z.int(),
     canContinue: z.boolean().describe("Whether it's yours and has time left, as after it was reopened."),
+    isTimeUp: z.boolean().describe("Whether its time is up, and it's about to be submitted."),
     showsSolutions: z.boolean(),
+    unscaled: z
+      .object({ points: z.number(), pointsMax: z.number() })
+      .nullable()
+      .describe(
+        "The points before they were scaled to the quiz's total. Null unless questions were dropped.",
+      ),
     questions: z.array(ReviewedQuestion).describe("Empty while you can't review them."),
     images: z.array(ItemImage),
   }),
@@ -61,15 +68,24 @@ export const reviewAttempt = operation({
       attempt.student_id,
       ...shown.flatMap(({ graderId }) => graderId ?? []),
     ]);
+    const hasTime = isRunning(attempt, await loadRules(db, quiz, attempt.student_id), now);
+    const summary = summaryOf(quiz, attempt, review.grade);
+    const isScaled = summary.points !== null && attempt.points_max_hundredths !== quiz.points_max_hundredths;
     return {
-      ...summaryOf(quiz, attempt, review.grade),
+      ...summary,
+      unscaled: isScaled
+        ? {
+            points: fromHundredths(attempt.points_hundredths ?? 0),
+            pointsMax: fromHundredths(attempt.points_max_hundredths),
+          }
+        : null,
       title: quiz.title,
       studentName: nameOf(attempt.student_id),
       marking: markingOf(attempt),
       questionCount: all.length,
       answeredCount: all.filter(({ response }) => response !== null).length,
-      canContinue:
-        !teaches(found.access) && isRunning(attempt, await loadRules(db, quiz, attempt.student_id), now),
+      canContinue: !teaches(found.access) && hasTime,
+      isTimeUp: attempt.submitted_at === null && !hasTime,
       showsSolutions: review.solutions,
       questions: shown.map(({ graderId, ...question }) => ({
         ...question,

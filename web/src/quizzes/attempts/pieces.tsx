@@ -36,6 +36,7 @@ export const anchorOf = (position: number): string => `question-${position + 1}`
 interface QuestionCardProps {
   readonly question: Question;
   readonly points?: number | null | undefined;
+  readonly isDropped?: boolean;
   readonly corner?: ReactNode;
   readonly children: ReactNode;
 }
@@ -44,6 +45,7 @@ interface QuestionCardProps {
 export function QuestionCard({
   question: { position, section, pointsMax: count },
   points,
+  isDropped,
   corner,
   children,
 }: QuestionCardProps) {
@@ -57,9 +59,11 @@ export function QuestionCard({
         <header>
           <h2>{title}</h2>
           <span className="faint grow">
-            {points == null
-              ? text("take.points", { count })
-              : text("take.pointsOf", { points: pointsText(points), count })}
+            {isDropped
+              ? text("take.dropped")
+              : points == null
+                ? text("take.points", { count })
+                : text("take.pointsOf", { points: pointsText(points), count })}
           </span>
           {corner}
         </header>
@@ -73,6 +77,7 @@ interface FeedbackProps {
   readonly question: Question;
   readonly result: Partial<NonNullable<AnsweredQuestion["result"]>>;
   readonly images: readonly ItemImage[];
+  readonly hidesVerdict?: boolean;
 }
 
 /** As much of the verdict, the hint and the solution as the server has sent. */
@@ -80,6 +85,7 @@ export function Feedback({
   question: { item, isGradedByHand },
   result: { score, hint, solution },
   images,
+  hidesVerdict,
 }: FeedbackProps) {
   const text = useText();
   const prose = (source = "") => source !== "" && <Markdown source={source} imageUrl={imageUrlOf(images)} />;
@@ -92,12 +98,12 @@ export function Feedback({
     );
   return (
     <div className="stack take-feedback">
-      {score?.fraction != null && (
+      {score?.fraction != null && !hidesVerdict && (
         <p>
           <Verdict fraction={score.fraction} />
         </p>
       )}
-      {prose(score?.feedback)}
+      {!hidesVerdict && prose(score?.feedback)}
       {titled(text("take.hint"), prose(hint))}
       {isGradedByHand && titled(text("take.modelAnswer"), prose(solution?.response.text))}
       {solution &&

@@ -6,6 +6,7 @@ import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { draftOf, forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { pointsText } from "../../grades/numbers.ts";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
@@ -76,9 +77,20 @@ function Receipt({ review }: { readonly review: Review }) {
   const text = useText();
   return (
     <section className="card stack">
-      <h2 aria-live="polite">{outcomeText(review)}</h2>
+      <h2 aria-live="polite">{review.isTimeUp ? text("take.submitting") : outcomeText(review)}</h2>
       {review.submittedAt !== null && review.showsGrade && review.points === null && (
         <p>{text("take.ungradedHint")}</p>
+      )}
+      {review.unscaled !== null && (
+        <p>
+          {text(review.unscaled.pointsMax === 0 ? "take.allDropped" : "take.scaled", {
+            earned: text("take.pointsOf", {
+              points: pointsText(review.unscaled.points),
+              count: review.unscaled.pointsMax,
+            }),
+            total: pointsText(review.pointsMax),
+          })}
+        </p>
       )}
       <dl className="facts">
         <dt>{text("take.questions")}</dt>
@@ -118,6 +130,8 @@ function ReviewedQuestion({
   const text = useText();
   // The key's verdict would contradict a person who overruled it.
   const score = name === null ? (result?.score ?? null) : null;
+  // It would also contradict the points of a question that was dropped, or that everyone gets.
+  const hidesVerdict = correction !== null;
   const corner = (
     <>
       {response === null && <Badge>{text("take.unanswered")}</Badge>}
@@ -131,9 +145,19 @@ function ReviewedQuestion({
     </>
   );
   return (
-    <QuestionCard question={question} points={result?.points} corner={corner}>
+    <QuestionCard
+      question={question}
+      points={result?.points}
+      isDropped={correction === "dropped"}
+      corner={corner}
+    >
       {correction !== null && <Notice title={text(`take.correction.${correction}`)} />}
-      <ItemInput item={question.item} images={images} response={response} score={score} />
+      <ItemInput
+        item={question.item}
+        images={images}
+        response={response}
+        score={hidesVerdict ? null : score}
+      />
       <AnswerFileList files={question.files} response={response} />
       {name !== null && (
         <div className="stack-tight take-feedback">
@@ -143,7 +167,14 @@ function ReviewedQuestion({
           <GradeOrigin answerId={question.answerId} />
         </div>
       )}
-      {result !== null && <Feedback question={question} result={{ ...result, score }} images={images} />}
+      {result !== null && (
+        <Feedback
+          question={question}
+          result={{ ...result, score }}
+          images={images}
+          hidesVerdict={hidesVerdict}
+        />
+      )}
     </QuestionCard>
   );
 }
