@@ -96,6 +96,19 @@ test("partial and negative credit", () => {
   );
 });
 
+test("a final period is forgiven, unless it could mean something", () => {
+  const answers = [
+    ...["grey", "C++", "3.", "7", "etc.", "mitosis", "No"].map((text) => ({ text })),
+    { text: "No.", credit: 0 },
+    { text: "a+b", match: "pattern" as const },
+    { text: "*", match: "wildcard" as const, credit: 0 },
+  ];
+  const right = ["Grey.", "C++.", "3.", "etc.", "aab"].map((text) => [text, 1]);
+  const wrong = ["grey...", "C", "C.", "3", "7.", "etc", "No.", "aab.", "."].map((text) => [text, 0]);
+  typed(item("short_text", { typos: 0, answers }), Object.fromEntries([...right, ...wrong]));
+  typed(item("short_text", { typos: 1, answers }), { "Mitossis.": 1 });
+});
+
 test("typos are forgiven, but not another number or a listed wrong answer", () => {
   const correct = ["mitosis", "Apollo 11", "-12345", "Louis XVIII", "vitamin C", "sixty", "typical"].map(
     (text) => ({ text }),

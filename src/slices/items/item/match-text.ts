@@ -25,6 +25,12 @@ export function matchText(
     return typeof pattern !== "string" && pattern.testExact(straight(typed));
   });
   const isCatchAll = found?.match !== "exact" && /^(\*|\.[*+])$/.test(found?.text ?? "*");
+  // People end an answer like a sentence. After a digit, a period can mean something: "3." is a float or "third".
+  if (isCatchAll && /[^\d.\s]\.$/.test(given)) {
+    const plain = answers.filter(({ match }) => match === "exact");
+    const without = matchText({ answers: plain, isCaseSensitive, typos }, straight(typed).slice(0, -1));
+    if (without !== undefined) return without;
+  }
   if (typos === 0 || !isCatchAll) return found;
   const words = wordsOf(given);
   const [nearest] = answers
