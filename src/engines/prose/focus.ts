@@ -10,6 +10,7 @@ interface Placed extends Prose {
 }
 
 const pageRange = /(?:^|\b(?:pages?|pp?\.|slides) ?)(\d{1,5})(?: ?(?:[-–]|to) ?(\d{1,5})|$)/i;
+const chapterNumber = /^(?:chapter|ch\.?) ?(\d{1,3})$/i;
 const wrapping = /\b(?:chapters?|sections?|questions?|slides?|lectures?|only)\b/gi;
 
 /**
@@ -23,6 +24,8 @@ export async function focusOn<One extends Placed>(passages: readonly One[], topi
       const { kind, number = 0 } = readPlace(place) ?? {};
       return (kind === "page" || kind === "slide") && number >= Number(from) && number <= Number(to);
     });
+  const [, chapterWanted] = chapterNumber.exec(topic.trim()) ?? [];
+  if (chapterWanted !== undefined) return inChapter(passages, Number(chapterWanted));
   const topics = topic
     .replaceAll(wrapping, "")
     .split(/[,;]| and /)
@@ -41,6 +44,13 @@ export async function focusOn<One extends Placed>(passages: readonly One[], topi
     Math.min(...levels.map((each) => each[at] ?? -1).filter((level) => level >= 0)),
   );
   return passages.filter((_, at) => levels[at]?.some((level, which) => level === best[which]));
+}
+
+/** A number elsewhere, as in "Step 5" or "3.5", isn't the chapter. Counting chapters would be a guess. */
+function inChapter<One extends Placed>(passages: readonly One[], number: number): One[] {
+  const named = new RegExp(`(?:^|\\b(?:chapter|ch\\.?)[ _-]?)0*${number}(?!\\d)|› ${number}\\.\\d`, "i");
+  const byHeading = passages.filter(({ heading }) => named.test(heading));
+  return byHeading.length > 0 ? byHeading : passages.filter(({ title }) => named.test(title));
 }
 
 /** The terms of a passage, without those of its exercises. */

@@ -84,6 +84,14 @@ test("a topic or pages narrow a book down", async () => {
   assert.deepEqual(await focusOn(book, "volcanoes"), []);
 });
 
+test("a chapter's number is only looked for where chapters are named", async () => {
+  const under = (heading: string) => ({ ...passage, heading, markdown: "A river has 5 arms in its delta." });
+  const others = ["Deltas", "3.5 Deltas", "Coasts › Step 5", "15 Lakes"].map(under);
+  assert.deepEqual(await focusOn(others, "chapter 5"), []);
+  const fifth = ["Chapter 5: Rivers", "Water › 5.1 Springs"].map(under);
+  assert.deepEqual(await focusOn([...others, ...fifth], "Chapter 5"), fifth);
+});
+
 test("a model's question is solved twice without its key, which can land anywhere, and isn't asked again", async () => {
   const [first, second] = await write(2, writes());
   assert(first?.kind === "question" && first.model !== null);

@@ -30,6 +30,7 @@ export const getGeneration = operation({
       generationId: row.id,
       courseId: row.course_id,
       title: row.title,
+      materialIds: JSON.parse(row.material_ids),
       topic: row.topic,
       wanted: row.wanted,
       drafts,

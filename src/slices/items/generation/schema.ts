@@ -47,6 +47,7 @@ export const ItemGeneration = z
     generationId: z.string(),
     courseId: z.string(),
     title: z.string(),
+    materialIds: z.array(z.string()),
     topic: z.string(),
     wanted: z.int().describe("How many drafts were asked for, with replacements."),
     drafts: z.array(ItemDraft),

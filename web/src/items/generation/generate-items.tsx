@@ -1,9 +1,9 @@
 /** Asks for questions about some materials. */
-import { useParams, useRouter } from "@tanstack/react-router";
+import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
 import { IfOpen } from "../../courses/if-open.tsx";
-import { useCommand, usePages } from "../../data.ts";
-import { Paged } from "../../frame/loaded.tsx";
+import { useCommand, usePages, useRead } from "../../data.ts";
+import { Loaded, Paged } from "../../frame/loaded.tsx";
 import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
 import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -16,10 +16,12 @@ import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { BankPath } from "../bank/bank-path.tsx";
 import { GenerationList } from "./list-generations.tsx";
+import type { Generation } from "./review-draft.tsx";
 import "./messages.ts";
 
 export function GeneratePage() {
   const { courseId = "" } = useParams({ strict: false });
+  const { like } = useSearch({ strict: false });
   const text = useText();
   const earlier = usePages("items.listGenerations", { courseId });
   return (
@@ -34,7 +36,11 @@ export function GeneratePage() {
           <div className="generation-columns">
             <IfOpen>
               <div className="card">
-                <GenerateForm courseId={courseId} />
+                {like !== undefined && generations.some(({ generationId }) => generationId === like) ? (
+                  <FormLike generationId={like} />
+                ) : (
+                  <GenerateForm courseId={courseId} />
+                )}
               </div>
             </IfOpen>
             {generations.length > 0 && <GenerationList courseId={courseId} generations={generations} />}
@@ -45,12 +51,18 @@ export function GeneratePage() {
   );
 }
 
-function GenerateForm({ courseId }: { readonly courseId: string }) {
+/** Starts from the materials and the topic of an earlier generation. */
+function FormLike({ generationId }: { readonly generationId: string }) {
+  const found = useRead("items.getGeneration", { generationId });
+  return <Loaded of={found}>{(like) => <GenerateForm courseId={like.courseId} like={like} />}</Loaded>;
+}
+
+function GenerateForm({ courseId, like }: { readonly courseId: string; readonly like?: Generation }) {
   const text = useText();
   const { history } = useRouter();
   const { run } = useCommand("items.generateItems");
   const hasModel = useHasChatModel(courseId);
-  const [materialIds, setMaterialIds] = useState<string[]>([]);
+  const [materialIds, setMaterialIds] = useState(like?.materialIds ?? []);
   const [wantsModel, setWantsModel] = useState(true);
   const [wasSent, setSent] = useState(false);
 
@@ -76,6 +88,7 @@ function GenerateForm({ courseId }: { readonly courseId: string }) {
             name="topic"
             label={text("generation.topic")}
             hint={text("generation.topicHint")}
+            defaultValue={like?.topic ?? ""}
             maxLength={100}
           />
           <NumberField

@@ -15,6 +15,10 @@ import { BankPath } from "../bank/bank-path.tsx";
 import { type Generation, Review } from "./review-draft.tsx";
 import "./messages.ts";
 
+/** The form, with what was chosen for this generation. */
+const formPath = ({ courseId, generationId }: Pick<Generation, "courseId" | "generationId">) =>
+  `/courses/${courseId}/items/generate?like=${generationId}`;
+
 export function GenerationPage() {
   const { courseId = "", generationId = "" } = useParams({ strict: false });
   const text = useText();
@@ -55,7 +59,7 @@ export function GenerationPage() {
         actions={
           drafts.length > 0 && (
             <IfOpen>
-              <PlaceLink href={`/courses/${courseId}/items/generate`} look="plain">
+              <PlaceLink href={formPath({ courseId, generationId })} look="plain">
                 {text("generation.more")}
               </PlaceLink>
               {!isDone && quizButton}
@@ -87,6 +91,7 @@ function Status({ generation }: { readonly generation: Generation }) {
   const { generationId, courseId, job, drafts, wanted, topic, dropped, noModelReason } = generation;
   const text = useText();
   const stop = useCommand("items.stopGeneration");
+  const whyNone = /\b(?:chapters?|ch\.?|sections?) ?\d/i.test(topic) ? "noneChapter" : "noneTopic";
   const flaws = dropped
     .map(({ flaw, count }) => text(`generation.flaw.${flaw}`, { number: count }))
     .join(", ");
@@ -126,10 +131,10 @@ function Status({ generation }: { readonly generation: Generation }) {
           icon="task"
           title={text(wanted === 0 ? "generation.stopped" : "generation.none")}
           {...(wanted > 0 && {
-            hint: text(topic === "" ? "generation.noneHint" : "generation.noneTopic", { topic }),
+            hint: text(topic === "" ? "generation.noneHint" : `generation.${whyNone}`, { topic }),
           })}
         >
-          <PlaceLink href={`/courses/${courseId}/items/generate`} look="primary">
+          <PlaceLink href={formPath({ courseId, generationId })} look="primary">
             {text("generation.chooseAgain")}
           </PlaceLink>
         </EmptyState>

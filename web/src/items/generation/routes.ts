@@ -6,6 +6,8 @@ export const generationRoutes = [
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/items/generate",
+    validateSearch: (search: Readonly<Record<string, unknown>>): { like?: string } =>
+      typeof search.like === "string" ? { like: search.like } : {},
     component: lazyRouteComponent(() => import("./generate-items.tsx"), "GeneratePage"),
   }),
   createRoute({
