@@ -36,6 +36,11 @@ function nodesOf(tokens: readonly Token[], setting: Setting): ReactNode {
   return tokens.map((token, at) => <Fragment key={at}>{nodeOf(token as MarkdownToken, setting)}</Fragment>);
 }
 
+/** Code scrolls in questions, and the keyboard must be able to scroll it too. */
+function focusableIfWide(code: HTMLElement | null): void {
+  if (code !== null && code.scrollWidth > code.clientWidth) code.tabIndex = 0;
+}
+
 /** Other kinds of links could run code. */
 const safeAddress = /^(https?:|mailto:|\/(?![/\\\s])|#)/i;
 
@@ -71,7 +76,11 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
     case "checkbox":
       return token.raw;
     case "code":
-      return <pre dir="ltr">{fill(token.text)}</pre>;
+      return (
+        <pre dir="ltr" ref={focusableIfWide}>
+          {fill(token.text)}
+        </pre>
+      );
     case "codespan":
       return <code>{fill(token.text)}</code>;
     case "table":
