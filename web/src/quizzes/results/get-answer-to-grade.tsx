@@ -1,4 +1,5 @@
 /** The grader: all answers to one question, one after the other. */
+
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { AttachmentList } from "../../attachments/attachment-list.tsx";
@@ -9,6 +10,7 @@ import { ItemInput } from "../../items/inputs/item-input.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { imageUrlOf } from "../../materials/pages/markdown-image.tsx";
+import { atNode } from "../../nodes.ts";
 import { GradeWithAi } from "../../proposals/task/open-task.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -156,6 +158,11 @@ function Work({ answer, name }: { readonly answer: Answer; readonly name: string
         </div>
         <ItemInput item={item} response={response} images={images} />
         {response === null && <p className="faint">{text("grader.blank")}</p>}
+        {answer.files
+          .filter(({ file }) => /\.(?:png|jpe?g|webp|gif)$/i.test(file.fileName))
+          .map(({ fileId }) => (
+            <UploadedImage key={fileId} fileId={fileId} />
+          ))}
         <AttachmentList
           items={answer.files}
           keyOf={({ fileId }) => fileId}
@@ -171,6 +178,16 @@ function Work({ answer, name }: { readonly answer: Answer; readonly name: string
             </div>
           ),
       )}
+    </div>
+  );
+}
+
+function UploadedImage({ fileId }: { readonly fileId: string }) {
+  const { data: file } = useRead("quizzes.getAnswerFile", { fileId });
+  if (file === undefined || kindOf(file) !== "image") return null;
+  return (
+    <div>
+      <PatientImage className="markdown-image" src={atNode(file.url)} alt={file.fileName} />
     </div>
   );
 }
