@@ -67,7 +67,8 @@ export function EmptyState({ icon, title, hint, children }: EmptyStateProps) {
 }
 
 export interface PageHeadProps {
-  readonly title: string;
+  /** Unless it's a string, give a `documentTitle` too. */
+  readonly title: ReactNode;
   readonly path?: ReactNode;
   readonly lead?: ReactNode;
   readonly actions?: ReactNode;
@@ -90,8 +91,8 @@ export function PageHead({ title, path, lead, actions, documentTitle }: PageHead
 
 let isFirstPage = true;
 
-export function PageTitle(props: { readonly title: string; readonly documentTitle?: string }) {
-  const { title, documentTitle } = props;
+export function PageTitle(props: Pick<PageHeadProps, "title" | "documentTitle">) {
+  const { title, documentTitle = title } = props;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // On the first page, the browser already starts at the top.
@@ -99,8 +100,8 @@ export function PageTitle(props: { readonly title: string; readonly documentTitl
     isFirstPage = false;
   }, []);
   useEffect(() => {
-    document.title = `${documentTitle ?? title} · Lyceum`;
-  }, [title, documentTitle]);
+    document.title = `${documentTitle} · Lyceum`;
+  }, [documentTitle]);
   return (
     <h1 ref={heading} tabIndex={-1}>
       {title}

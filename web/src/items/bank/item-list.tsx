@@ -15,6 +15,7 @@ import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { useText } from "../../ui/text.ts";
 import { StoredSummary } from "../item-summary.tsx";
+import { ItemTitle } from "../item-title.tsx";
 import type { ItemPool, ListedItem } from "../item-types.ts";
 import { PoolFields } from "./pool-fields.tsx";
 import "./messages.ts";
@@ -150,12 +151,18 @@ function ItemRow({
       <div className="grow">
         {actions ? (
           <Link className="item-title" to="/courses/$courseId/items/$itemId" params={{ courseId, itemId }}>
-            {name}
+            <ItemTitle title={name} />
           </Link>
         ) : (
-          <p className="item-title">{name}</p>
+          <p className="item-title">
+            <ItemTitle title={name} />
+          </p>
         )}
-        {item.excerpt !== name && <p className="soft">{item.excerpt}</p>}
+        {item.excerpt !== name && (
+          <p className="soft">
+            <ItemTitle title={item.excerpt} />
+          </p>
+        )}
         <p className="row faint">
           {facts.filter(Boolean).join(" · ")}
           {item.tags.map((tag) => (

@@ -1,9 +1,11 @@
 /** What the reports of imports and exports share. */
+
 import type { ReactNode } from "react";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { useText } from "../../ui/text.ts";
+import { ItemTitle } from "../item-title.tsx";
 import "./messages.ts";
 
 const tones = { exact: "good", degraded: "warm", refused: "danger" } as const;
@@ -70,7 +72,9 @@ export function ReportLine({
           {itemId === null ? (
             title
           ) : (
-            <PlaceLink href={`/courses/${courseId}/items/${itemId}`}>{title}</PlaceLink>
+            <PlaceLink href={`/courses/${courseId}/items/${itemId}`}>
+              <ItemTitle title={title} />
+            </PlaceLink>
           )}
         </strong>
         {facts && <p className="faint">{facts}</p>}

@@ -4,7 +4,14 @@ import { useEffect, useRef } from "react";
 /** Longer formulas can be wider than a phone, so they scroll. */
 const shortLettersMax = 40;
 
-export function Formula({ tex, isBlock }: { readonly tex: string; readonly isBlock: boolean }) {
+interface FormulaProps {
+  readonly tex: string;
+  readonly isBlock: boolean;
+  /** False in a link, which can't hold another tab stop. */
+  readonly scrolls?: boolean;
+}
+
+export function Formula({ tex, isBlock, scrolls = true }: FormulaProps) {
   const holder = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     const element = holder.current;
@@ -22,7 +29,7 @@ export function Formula({ tex, isBlock }: { readonly tex: string; readonly isBlo
     <span
       ref={holder}
       className="formula"
-      tabIndex={isBlock || tex.length > shortLettersMax ? 0 : undefined}
+      tabIndex={scrolls && (isBlock || tex.length > shortLettersMax) ? 0 : undefined}
     />
   );
 }

@@ -1,7 +1,9 @@
 /** One section in the builder, with its questions and draws. */
+
 import { useId, useState } from "react";
 import { IfOpen } from "../../courses/if-open.tsx";
 import { ItemPicker } from "../../items/bank/item-picker.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -175,7 +177,7 @@ function SlotRow({ slot, ...props }: SectionProps & { readonly slot: ShownSlot }
           <p className="item-title">{name}</p>
         ) : (
           <PlaceLink className="item-title" href={`/courses/${courseId}/items/${slot.itemId}`}>
-            {name}
+            <ItemTitle title={name} />
           </PlaceLink>
         )}
         <p className="faint">{item === null ? poolText(slot) : text(`bank.type.${item.type}`)}</p>

@@ -7,6 +7,9 @@ import { read } from "../../client.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
+import { kindOf } from "../../materials/material/file-kind.ts";
+import { PatientImage } from "../../materials/material/patient-image.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { imageUrlOf } from "../../materials/pages/markdown-image.tsx";
@@ -64,7 +67,8 @@ export function GraderPage() {
       {(answer) => (
         <>
           <PageHead
-            title={answer.title}
+            title={<ItemTitle title={answer.title} />}
+            documentTitle={answer.title}
             path={
               <nav aria-label={text("path")}>
                 <ol className="crumbs">

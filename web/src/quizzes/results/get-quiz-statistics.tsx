@@ -5,6 +5,7 @@ import { pointsText } from "../../assignments/grading/points-text.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { JobProgress } from "../../job.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
@@ -73,7 +74,7 @@ function Suspicious({ items }: { readonly items: readonly Item[] }) {
           <li key={item.itemId}>
             <div className="grow">
               <PlaceLink className="item-title" href={`/courses/${courseId}/items/${item.itemId}`}>
-                {item.title}
+                <ItemTitle title={item.title} />
               </PlaceLink>
               <p>{findingsText(item)}</p>
               <p className="faint">{text("results.answers", { count: item.answers })}</p>
@@ -170,7 +171,8 @@ function ItemCell({ item }: { readonly item: Item }) {
   return (
     <div className="quiz-item-cell">
       <p className="item-title">
-        {item.title} {item.correction !== null && <Badge>{text(`regrade.is.${item.correction}`)}</Badge>}
+        <ItemTitle title={item.title} />{" "}
+        {item.correction !== null && <Badge>{text(`regrade.is.${item.correction}`)}</Badge>}
       </p>
       {item.ungraded > 0 && item.correction === null && (
         <p className="soft">{text("statistics.toGrade", { count: item.ungraded })}</p>

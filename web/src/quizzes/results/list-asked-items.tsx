@@ -1,6 +1,8 @@
 /** The questions that students got, to grade or regrade one at a time. */
+
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { JobProgress } from "../../job.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
@@ -27,7 +29,9 @@ export function GradingPage() {
               {items.map((item) => (
                 <li key={item.itemId}>
                   <div className="grow">
-                    <p className="item-title">{item.title}</p>
+                    <p className="item-title">
+                      <ItemTitle title={item.title} />
+                    </p>
                     <p className="faint">
                       {text(`bank.type.${item.type}`)} · {text("results.answers", { count: item.answers })}
                     </p>
