@@ -173,6 +173,36 @@ test("groups don't overlook small words", async () => {
   assert.equal((await groupAnswers(await spaceOf(same.map(sentence)))).length, 1);
 });
 
+test("groups keep symbols and formulas apart, however they are spaced", async () => {
+  const countFor = async (pair: string[]) => {
+    const sentences = pair.map((words) => `After working through the whole exercise, my result is ${words}`);
+    return (await groupAnswers(await spaceOf(sentences))).length;
+  };
+  for (const pair of [
+    ["5 mW", "5 MW"],
+    ["5 cal", "5 Cal"],
+    ["CO", "Co"],
+    ["AABB", "aabb"],
+    ["allele A", "allele a"],
+    ["él", "el"],
+    ["x²", "x2"],
+    ["i++", "++i"],
+    ["count--", "--count"],
+    ["(a+b)*c", "a+(b*c)"],
+    ["list[i]", "list(i)"],
+    ["f'(x)", "f(x)"],
+    ["n! / 2", "n / 2"],
+  ])
+    assert.equal(await countFor(pair), 2, pair[0]);
+  for (const pair of [
+    ["5 mW", "5 mW."],
+    ["x = y+1", "x=y + 1"],
+    ["cobalt. It is in Paris", "Cobalt; it is in paris!"],
+    ["a queue (first in)", "a queue, first in"],
+  ])
+    assert.equal(await countFor(pair), 1, pair[0]);
+});
+
 test("different answers are offered first, and nothing is proposed before 8 grades", async () => {
   assert.deepEqual(await gradeFirst(await spaceOf([right, right, right, wrong]), ["id0"], 1), ["id3"]);
   const space = await spaceOf([...texts, "Bananas", right.replace("changes", "never changes")]);

@@ -3,6 +3,7 @@ import { distance } from "fastest-levenshtein";
 import { searchTerms } from "#engines/text-index/ranking/terms.ts";
 import { type AnswerSpace, type Point, similarity } from "./answer-space.ts";
 import { negatedIn } from "./features.ts";
+import { differsInNotation } from "./notation.ts";
 import { pacer } from "./pace.ts";
 import { wordsIn } from "./quotes.ts";
 
@@ -57,7 +58,7 @@ function looksAlike(one: Point, other: Point): boolean {
 
 function differs(one: Point, other: Point): boolean {
   if (one.decisive !== other.decisive || negatedIn(one.text) !== negatedIn(other.text)) return true;
-  if (operatorsIn(one.text) !== operatorsIn(other.text)) return true;
+  if (differsInNotation(one.text, other.text)) return true;
   if (String(one.text.toLowerCase().match(hedge)) !== String(other.text.toLowerCase().match(hedge)))
     return true;
   const [ones, others] = [wordListsOf(one.text), wordListsOf(other.text)];
@@ -85,11 +86,6 @@ function hasAllOf(longer: readonly string[][], shorter: readonly string[][]): bo
     for (const term of longer[at] ?? []) if (isSameTerm(term, wanted[found] ?? "")) found++;
     return found >= wanted.length;
   });
-}
-
-/** The operators that are also punctuation or stop words. */
-function operatorsIn(text: string): string {
-  return (text.match(/[*/&|]|!(?=[\w(])|-(?![a-z]{2})|\bor\b/gi) ?? []).join("").toLowerCase();
 }
 
 /** Allows one letter too many or too few. Another letter can make another word: "nitrate", "nitrite". */
