@@ -6,6 +6,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { isRunning } from "../attempts/holder.ts";
 import { accommodationGranted, quizUpdated } from "../events.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
+import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { minutesMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
@@ -29,23 +30,28 @@ export const addTime = operation({
   }),
   output: z.object({ reopened: z.int().describe("How many attempts will reopen in a moment.") }),
   policy: teachesQuiz,
-  async handle({ input: { quizId, minutes }, found: { row, courseId }, actor, tx, now, emit, enqueue }) {
+  async handle({ input: { quizId, minutes }, found, actor, tx, now, emit, enqueue }) {
+    const { row, courseId } = found;
     const limit = row.time_limit_minutes === null ? null : row.time_limit_minutes + minutes;
     if (limit !== null && limit > minutesMax)
       throw invalidField("minutes", `A time limit can be at most ${minutesMax} minutes. Add fewer.`);
     const addedMs = minutes * 60_000;
-    const quiz = await quizRows.update({ tx, actor, now }, row, {
-      time_limit_minutes: limit,
-      closes_at: row.closes_at === null ? null : row.closes_at + addedMs,
+    const reopened = await withinAssistantLimits({ tx, now, found }, async (reopens) => {
+      const quiz = await quizRows.update({ tx, actor, now }, row, {
+        time_limit_minutes: limit,
+        closes_at: row.closes_at === null ? null : row.closes_at + addedMs,
+      });
+      await tx
+        .updateTable("quiz_accommodations")
+        .set((each) => ({ closes_at: each("closes_at", "+", addedMs) }))
+        .where("course_id", "=", courseId)
+        .where("scope_id", "=", quizId)
+        .execute();
+      const { length } = await attemptsToReopen(tx, quiz, now);
+      if (length > 0) reopens(quizId);
+      return length;
     });
-    await tx
-      .updateTable("quiz_accommodations")
-      .set((each) => ({ closes_at: each("closes_at", "+", addedMs) }))
-      .where("course_id", "=", courseId)
-      .where("scope_id", "=", quizId)
-      .execute();
     emit(quizUpdated, { quizId, courseId });
-    const reopened = (await attemptsToReopen(tx, quiz, now)).length;
     if (reopened > 0) await enqueue(reopenJob, { quizId }, { courseId });
     return { reopened };
   },

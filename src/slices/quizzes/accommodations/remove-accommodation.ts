@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import { courseRow, idField, teaches } from "#slices/courses/api.ts";
-import { withoutEarlyResults } from "../quiz/changes.ts";
+import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { operation, type QuizzesTables } from "../tables.ts";
 
 const accommodationRows = courseRow<QuizzesTables>()({
@@ -21,7 +21,7 @@ export const removeAccommodation = operation({
     teaches(access) ? allow : denyNotFound("accommodation"),
   ),
   async handle({ input, found, tx, now }) {
-    await withoutEarlyResults({ tx, now, found }, () =>
+    await withinAssistantLimits({ tx, now, found }, () =>
       tx.deleteFrom("quiz_accommodations").where("id", "=", input.accommodationId).execute(),
     );
     return {};

@@ -79,6 +79,8 @@ export async function loadRules(
 /** The rules of many quizzes and students. */
 export interface ClassRules {
   of(quiz: RuledQuiz, studentId: string): QuizRules;
+  /** The students who have an accommodation. */
+  readonly accommodatedIds: readonly string[];
   /** Each date on which the quiz closes for someone. Empty if it never closes. */
   closingDates(quiz: RuledQuiz): number[];
 }
@@ -95,6 +97,7 @@ export async function loadClassRules(
   const byStudent = Map.groupBy(rows, (row) => row.student_id);
   return {
     of: (quiz, studentId) => rulesFor(quiz, byStudent.get(studentId) ?? []),
+    accommodatedIds: [...byStudent.keys()],
     closingDates: (quiz) => [
       ...new Set([[], ...byStudent.values()].flatMap((own) => rulesFor(quiz, own).closesAt ?? [])),
     ],

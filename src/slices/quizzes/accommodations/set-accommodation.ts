@@ -3,7 +3,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
 import { accommodationGranted } from "../events.ts";
-import { withoutEarlyResults } from "../quiz/changes.ts";
+import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { operation, type QuizzesTable } from "../tables.ts";
 import { accommodationFields, accommodationsMax } from "./accommodation-schema.ts";
@@ -45,7 +45,7 @@ export const setAccommodation = operation({
       updated_at: now,
     };
     if (quizId !== null) emit(accommodationGranted, { quizId, courseId, studentId });
-    return withoutEarlyResults({ tx, now, found }, () =>
+    return withinAssistantLimits({ tx, now, found }, () =>
       tx
         .insertInto("quiz_accommodations")
         .values({ id: newId(), student_id: studentId, ...scope, ...columns })

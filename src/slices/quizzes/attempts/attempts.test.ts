@@ -318,6 +318,48 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     assert.equal(await change("removeAccommodation", given), "done");
   });
 
+  test("once correct answers are out, only an instructor gives another chance", async () => {
+    const { test: kernel, people, course } = built();
+    const assist = (name: string, input: JsonObject) =>
+      outcomeOf(built(), people.assistant.token, name, input);
+    const student = { courseId: course.courseId, studentId: people.student.id };
+    const { quizId } = await sit(built(), { closesAt: kernel.clock.now() + 60_000 });
+    const early = await sit(built(), { timeLimitMinutes: 1, reviewSolutions: "after_submit" });
+    const hidden = await sit(built(), { timeLimitMinutes: 1, reviewSolutions: "on_release" });
+    kernel.clock.advance(2 * 60_000);
+    await kernel.kernel.settle();
+    const closesAt = kernel.clock.now() + 60_000;
+    for (const [name, input] of [
+      ["setAccommodation", { ...student, quizId, closesAt, extraAttempts: 1 }],
+      ["setAccommodation", { ...student, extraMinutes: 60 }],
+      ["updateQuiz", { quizId, version: 1, closesAt }],
+      ["updateQuiz", { quizId, version: 1, closesAt: null }],
+      ["addTime", { quizId, minutes: 5 }],
+      ["setAccommodation", { ...student, quizId: early.quizId, extraAttempts: 1 }],
+      ["updateQuiz", { quizId: early.quizId, version: 1, attemptsMax: null }],
+      ["addTime", { quizId: early.quizId, minutes: 5 }],
+    ] as const)
+      assert.equal(await assist(name, input), "forbidden", JSON.stringify([name, input]));
+    const classmate = { ...student, studentId: people.classmate.id };
+    assert.equal(
+      await assist("setAccommodation", { ...classmate, quizId: early.quizId, timeFactor: 2 }),
+      "done",
+    );
+    assert.equal(await assist("addTime", { quizId: hidden.quizId, minutes: 5 }), "done");
+    await teach("quizzes.setAccommodation", { ...student, quizId, closesAt, extraAttempts: 1 });
+    assert.equal(await start(quizId), "done");
+  });
+
+  test("only an instructor changes how attempts count in the gradebook", async () => {
+    const { quizId } = await sit(built());
+    const change = (input: JsonObject) =>
+      outcomeOf(built(), built().people.assistant.token, "updateQuiz", { quizId, version: 1, ...input });
+    assert.equal(await change({ isGraded: false }), "forbidden");
+    assert.equal(await change({ gradeMethod: "first" }), "forbidden");
+    assert.equal(await change({ isGraded: true, title: "Planets" }), "done");
+    await teach("quizzes.updateQuiz", { quizId, version: 2, isGraded: false });
+  });
+
   test("certainty raises the stakes, and can't be withdrawn after the check", async () => {
     for (const [text, certainty, points] of [
       ["Mars", 2, 2],

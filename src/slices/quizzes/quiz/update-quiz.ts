@@ -1,16 +1,11 @@
 import { z } from "zod";
-import { manages, versionField } from "#slices/courses/api.ts";
+import { versionField } from "#slices/courses/api.ts";
 import { quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
 import { publishedField, quizIdField, SavedQuiz } from "../schema.ts";
 import { operation } from "../tables.ts";
-import {
-  changedSettings,
-  requireFair,
-  requireSameRelease,
-  requireUnattempted,
-  withoutEarlyResults,
-} from "./changes.ts";
+import { withinAssistantLimits } from "./assistant-limits.ts";
+import { changedSettings, requireFair, requireUnattempted } from "./changes.ts";
 import { columnsOfSettings, settingsOf } from "./quizzes.ts";
 import { requireReady } from "./sections.ts";
 import { QuizSettings } from "./settings-schema.ts";
@@ -34,14 +29,13 @@ export const updateQuiz = operation({
     quiz_has_attempts: "failed_precondition",
   },
   async handle({ input, found, actor, tx, now, emit }) {
-    const { row, courseId, access } = found;
+    const { row, courseId } = found;
     const { quizId, version, published = row.published === 1, ...changes } = input;
     await quizRows.requireVersion(tx, row, version);
     const before = settingsOf(row);
     const after = changedSettings(before, changes);
-    if (!manages(access)) await requireSameRelease(tx, quizId, { before, after });
     await requireFair(tx, quizId, { before, after });
-    const saved = await withoutEarlyResults({ tx, now, found }, () =>
+    const saved = await withinAssistantLimits({ tx, now, found }, () =>
       quizRows.update({ tx, actor, now }, row, {
         ...columnsOfSettings(after),
         published: published ? 1 : 0,
