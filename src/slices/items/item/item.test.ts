@@ -145,6 +145,29 @@ test("typos are forgiven, but not another number or a listed wrong answer", () =
   });
 });
 
+test("the keyboard doesn't decide whether a text is correct", () => {
+  const keys = ["東京１", "ガス", "İstanbul", "Iğdır", "sık", "Straße", "5 µm", "−3", "x²"];
+  typed(item("short_text", { typos: 0, answers: keys.map((text) => ({ text })) }), {
+    東京1: 1,
+    ｶﾞｽ: 1,
+    istanbul: 1,
+    ISTANBUL: 1,
+    ığdır: 1,
+    SIK: 1,
+    sik: 0,
+    STRASSE: 1,
+    Strasse: 0,
+    "5 μm": 1,
+    "-3": 1,
+    x2: 0,
+  });
+  const answers = [
+    { text: "２＊３*", match: "wildcard" as const },
+    { text: "第\\d章|（注）", match: "pattern" as const },
+  ];
+  typed(item("short_text", { answers }), { "2*3=6": 1, "2+3": 0, 第１章: 1, "（注）": 1, 注: 0 });
+});
+
 test("patterns match the whole answer, and always finish", () => {
   const pattern = (text: string) => item("short_text", { answers: [{ text, match: "pattern" }] });
   typed(pattern("(a+)+b|colou?r"), { ["a".repeat(500)]: 0, aab: 1, Color: 1, colors: 0 });
@@ -186,6 +209,14 @@ test("numbers as people type them", () => {
   });
   typed(number({ value: "1", upTo: "2", match: "range" }), { "2": 1, "2.01": 0 });
   typed(number({ value: "2.675", match: "digits", tolerance: 3 }), { "2.68": 1, "2.67": 0 });
+  typed(number({ value: "-5" }, { units: [{ name: "$" }] }), {
+    "-$5": 1,
+    "− $ 5.00": 1,
+    "$-5": 1,
+    "-5 $": 1,
+    "+$5": 0,
+    "-$-5": 0,
+  });
   const units = [{ name: "m²" }, { name: "cm²", multiplier: 10_000 }];
   const unnamed = number({ value: "0.07" }, { units: units.slice(1), unitPenalty: 0 });
   assert(show(variantOf(unnamed, 1), { shuffle: false }).needsUnit);

@@ -9,20 +9,39 @@ type TextKey = Pick<ItemGap, "answers" | "isCaseSensitive" | "typos">;
 /** Phones curl quotation marks as people type. */
 export const straight = (text: string) => cleanLine(text).replaceAll(/[‘’]/g, "'").replaceAll(/[“”„]/g, '"');
 
+/** Characters that keyboards disagree on: full and half widths, µ and the minus sign. All of NFKC would make x² x2. */
+const narrowed = (text: string) =>
+  straight(text)
+    .replaceAll(/[\uff01-\uffee\ufb00-\ufb06µ]+/g, (run) => run.normalize("NFKC"))
+    .replaceAll("−", "-");
+
+/** The forms in which a text is compared. In Turkish, I is the capital of ı, and İ that of i. */
+function formsOf(text: string, isCaseSensitive: boolean): [string, ...string[]] {
+  const plain = narrowed(text);
+  return isCaseSensitive
+    ? [plain]
+    : [plain.replaceAll("İ", "i").toLowerCase(), plain.toLocaleLowerCase("tr")];
+}
+
 /** The first that matches as typed. Only then are typos forgiven, so a listed wrong answer stays wrong. */
 export function matchText(
   { answers, isCaseSensitive, typos }: TextKey,
   typed: string,
 ): AcceptedText | undefined {
-  const fold = (text: string) => (isCaseSensitive ? straight(text) : straight(text).toLowerCase());
-  const given = fold(typed);
+  const forms = formsOf(typed, isCaseSensitive);
+  const [given] = forms;
+  const fits = (key: string, compare: (key: string, form: string) => boolean) =>
+    formsOf(key, isCaseSensitive).some((each, at) => compare(each, forms[at] ?? ""));
+  const spellings = [...new Set([straight(typed), narrowed(typed)])];
   if (given === "") return undefined;
   // Tries them all, or the time that saving takes would tell a student that one has matched.
   const [found] = answers.filter(({ text, match }) => {
-    if (match === "exact") return fold(text) === given;
-    if (match === "wildcard") return fitsWildcard(fold(text), given);
+    if (match === "wildcard") return fits(text.replaceAll("＊", "\\*"), fitsWildcard);
+    // STRASSE is Straße in capitals, although Masse isn't Maße.
+    if (match === "exact")
+      return fits(text, Object.is) || (!isCaseSensitive && spellings.includes(narrowed(text).toUpperCase()));
     const pattern = compilePattern(straight(text), isCaseSensitive);
-    return typeof pattern !== "string" && pattern.testExact(straight(typed));
+    return typeof pattern !== "string" && spellings.filter((each) => pattern.testExact(each)).length > 0;
   });
   const isCatchAll = found?.match !== "exact" && /^(\*|\.[*+])$/.test(found?.text ?? "*");
   // People end an answer like a sentence. After a digit, a period can mean something: "3." is a float or "third".
@@ -35,7 +54,10 @@ export function matchText(
   const words = wordsOf(given);
   const [nearest] = answers
     .filter(({ match }) => match === "exact")
-    .map((answer) => ({ answer, count: typosBetween(wordsOf(fold(answer.text)), words) }))
+    .map((answer) => ({
+      answer,
+      count: typosBetween(wordsOf(formsOf(answer.text, isCaseSensitive)[0]), words),
+    }))
     .filter(({ count }) => count <= typos)
     .sort((one, other) => one.count - other.count || one.answer.credit - other.answer.credit);
   return nearest?.answer ?? found;

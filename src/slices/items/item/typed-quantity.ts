@@ -12,7 +12,11 @@ export function quantityIn(
   for (const unit of units) {
     const name = tight(unit.name);
     const before = text.endsWith(name) ? text.slice(0, -name.length) : "";
-    const readings = readingsOf(text.startsWith(name) ? text.slice(name.length) : before);
+    // The sign goes before a currency: -$5.
+    const start = ["", "-", "+"].find((sign) => text.startsWith(sign + name));
+    const readings = readingsOf(
+      start === undefined ? before : start + text.slice((start + name).length).trim(),
+    );
     if (readings.length > 0)
       return { readings: readings.map((each) => each / unit.multiplier), hasUnit: true };
   }
