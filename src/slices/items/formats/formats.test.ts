@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { parse } from "csv-parse/sync";
 import type { ItemContent } from "../item/content.ts";
+import { variantOf } from "../item/variant.ts";
 import { NewItem } from "../schema.ts";
 import { checkExport } from "./check-export.ts";
 import { writeCsv } from "./csv.ts";
@@ -219,4 +220,39 @@ test("formatting adds no signs to a text, and takes none away", async () => {
     const [read] = (await readFile(Buffer.from(`[html]${html} {}`))).items;
     assert.deepEqual([read?.item?.content.text, read?.fidelity], [text, fidelity]);
   }
+});
+
+const moodleItem = async (type: string, text: string, rest: string) => {
+  const question = `<question type="${type}"><questiontext><text>${text}</text></questiontext>${rest}</question>`;
+  return (await readFile(Buffer.from(`<quiz>${question}</quiz>`))).items[0];
+};
+
+test("calculated options are rounded as in Moodle", async () => {
+  const wildcard = `<dataset_definition><name><text>a</text></name>
+    <dataset_item><number>1</number><value>200</value></dataset_item></dataset_definition>`;
+  for (const [format, length, shown, fidelity] of [
+    [1, 0, "67 m", "exact"],
+    [1, 2, "66.67 m", "degraded"],
+    [2, 3, "66.7 m", "degraded"],
+  ]) {
+    const answer = `<answer fraction="100"><text>{={a}/3} m</text>
+      <correctanswerformat>${format}</correctanswerformat><correctanswerlength>${length}</correctanswerlength></answer>`;
+    const read = await moodleItem(
+      "calculatedmulti",
+      "A third of {a} m?",
+      `${answer}<answer><text>1 m</text></answer>${wildcard}`,
+    );
+    assert(read?.item);
+    assert.deepEqual([variantOf(read.item.content, 1).options[0]?.text, read.fidelity], [shown, fidelity]);
+    assert.doesNotMatch(String((await checkExport("moodle_xml", read.item)).notes), /Changed/);
+  }
+});
+
+test("a refusal says which gap is wrong, and how", async () => {
+  const choices = [1, 1, 2].map(
+    (group, at) => `<selectoption><text>Word ${at}</text><group>${group}</group></selectoption>`,
+  );
+  assert.deepEqual((await moodleItem("gapselect", "[[1]] and [[3]]", choices.join("")))?.notes, [
+    "Gap 2 has only 1 option to choose from. It needs at least 2.",
+  ]);
 });

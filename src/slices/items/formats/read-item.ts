@@ -1,5 +1,6 @@
 /** The last step of every reader: makes a valid item of what it found, and its line of the report. */
 import { plainText } from "#base/plain-text.ts";
+import type { Problem } from "#kernel/declare/errors.ts";
 import { ItemContent, type ItemContentInput, tidied } from "../item/content.ts";
 import { problemsOf } from "../item/problems.ts";
 import { itemTitleLengthMax, NewItem, type NewItemInput } from "../schema.ts";
@@ -77,11 +78,7 @@ function validItem({ content: found, ...details }: Draft, reading: Reading): New
     )
       reading.note(`This type of question has no place for: "${excerpt(String(value))}"`);
   if (content.type === "multiple_choice") balance(content, reading);
-  const problems = new Set(
-    problemsOf(content).map(({ field, message }) =>
-      /\d\.text$/.test(field) && message.startsWith("Fill") ? "An option or answer is empty." : message,
-    ),
-  );
+  const problems = new Set(problemsOf(content).map((problem) => reasonFor(problem, content)));
   if (problems.size > 0) throw new Refused([...problems].join(" "));
   const fitting = Object.entries({ title, ...details }).filter(([name, value]) => {
     const fits = NewItem.shape[name as keyof NewItem].safeParse(value).success;
@@ -89,6 +86,18 @@ function validItem({ content: found, ...details }: Draft, reading: Reading): New
     return fits;
   });
   return NewItem.parse({ ...Object.fromEntries(fitting), content });
+}
+
+/** The editor shows a problem next to its field. A report has to say where it is. */
+function reasonFor({ field, message }: Problem, content: ItemContent): string {
+  const at = /^gaps\.(\d+)\./.exec(field)?.[1];
+  const { options } = content.gaps[Number(at)] ?? content;
+  const place = at === undefined ? "The question" : `Gap ${Number(at) + 1}`;
+  if (field.endsWith("options") && message.startsWith("Add at least"))
+    return `${place} has ${options.length === 0 ? "no options" : "only 1 option"} to choose from. It needs at least 2.`;
+  const reason =
+    /\d\.text$/.test(field) && message.startsWith("Fill") ? "An option or answer is empty." : message;
+  return at === undefined ? reason : `${place}: ${reason}`;
 }
 
 /** Ids in files can be of any length and form. */

@@ -49,6 +49,35 @@ export function readDatasets(question: Xml, reading: Reading) {
   return { parameters, formula, text };
 }
 
+/** Format 1 counts decimals, and format 2 significant digits. */
+interface Rounding {
+  readonly format: number;
+  readonly digits: number;
+}
+
+/** A text in Moodle's notation, with each of its formulas rounded. */
+export function withRounding(typed: string, { format, digits }: Rounding, reading: Reading): string {
+  const name = format === 1 ? "round" : "sigfig";
+  return typed.replaceAll(/\{=((?:[^{}]|\{[^{}]+\})+)\}/g, (whole, formula: string) => {
+    if (digits > (format === 1 ? 0 : 1))
+      reading.note("Calculated options are shown without trailing zeros: 2.5 instead of 2.50.");
+    const own = roundingOf(formula);
+    return own?.format === format && own.digits === digits ? whole : `{=${name}(${formula}, ${digits})}`;
+  });
+}
+
+/** The rounding that is the last step of a formula, if any. */
+export function roundingOf(formula: string): Rounding | undefined {
+  const [, name, inner = "", digits] = /^(round|sigfig)\((.*), ?(\d+)\)$/.exec(formula) ?? [];
+  let depth = 0;
+  // Not in round(a, 1) + round(b, 1).
+  const isWhole = [...inner].every((sign) => {
+    depth += Number(sign === "(") - Number(sign === ")");
+    return depth >= 0;
+  });
+  return name && isWhole ? { format: name === "round" ? 1 : 2, digits: Number(digits) } : undefined;
+}
+
 /** The other direction. Moodle has only tables of values, so other parameters are drawn now. */
 export function writeDatasets(content: ItemContent) {
   const names = content.parameters.map(({ name }) => name);

@@ -8,6 +8,7 @@ import type { Xml } from "../markup/xml.ts";
 import { type Key, matchingOf, trueFalse } from "../read-item.ts";
 import { numberOf, type Reading, shareOf } from "../reading.ts";
 import { readCloze } from "./cloze.ts";
+import { withRounding } from "./datasets.ts";
 import { fromMoodle } from "./text.ts";
 
 interface Context {
@@ -16,7 +17,7 @@ interface Context {
   /** The question's text as it is in the file. */
   readonly stem: string;
   /** Markdown for an element with a text. */
-  rich(element: Xml | undefined): string;
+  rich(element: Xml | undefined, edit?: (typed: string) => string): string;
   /** Markdown for a piece of the question's text. */
   inStem(typed: string): string;
   formula(typed: string): string;
@@ -32,7 +33,7 @@ export const keyReaders: ReadonlyMap<string, (context: Context) => Key> = new Ma
       type: "multiple_choice",
       scoring: "all_or_nothing",
     }),
-    calculatedmulti: choice,
+    calculatedmulti: calculatedChoice,
     truefalse: truth,
     shortanswer: shortText,
     numerical: numeric,
@@ -61,13 +62,23 @@ function answersOf<Own>({ question, rich }: Context, own: (answer: Xml) => Own) 
   }));
 }
 
-function choice(context: Context): Key {
-  const { question, rich } = context;
+function choice(context: Context, textOf: (answer: Xml) => string = context.rich): Key {
+  const { question } = context;
   return {
     type: isOn(question, "single", true) ? "single_choice" : "multiple_choice",
     shuffle: isOn(question, "shuffleanswers", true),
-    options: answersOf(context, (answer) => ({ id: "", text: rich(answer) })),
+    options: answersOf(context, (answer) => ({ id: "", text: textOf(answer) })),
   };
+}
+
+/** Each option says how its formulas are rounded. In other types, that only affects how the key is shown. */
+function calculatedChoice(context: Context): Key {
+  return choice(context, (answer) => {
+    const digits = answer.value("correctanswerlength");
+    if (digits === undefined) return context.rich(answer);
+    const rounding = { format: numberOf(answer.value("correctanswerformat"), 2), digits: numberOf(digits) };
+    return context.rich(answer, (typed) => withRounding(typed, rounding, context.reading));
+  });
 }
 
 function truth(context: Context): Key {

@@ -43,10 +43,10 @@ function questionOf(question: Xml, reading: Reading): Draft {
   const datasets = readDatasets(question, reading);
   const stem = question.child("questiontext");
   const files = embeddedFiles(question, reading);
-  const rich = (element: Xml | undefined, typed = typedIn(element)) => {
+  const rich = (element: Xml | undefined, edit = (typed: string) => typed) => {
     files.lookIn(element);
     return fromMoodle(
-      datasets.text(typed),
+      datasets.text(edit(typedIn(element))),
       element?.attribute("format") ?? stem?.attribute("format") ?? "moodle",
       reading,
     );
@@ -57,7 +57,7 @@ function questionOf(question: Xml, reading: Reading): Draft {
     rich,
     formula: datasets.formula,
     stem: typedIn(stem),
-    inStem: (typed) => rich(stem, typed),
+    inStem: (typed) => rich(stem, () => typed),
   });
   // Moodle 1.9 had one image below the text.
   const oldImage = question.value("image");

@@ -9,7 +9,7 @@ import { type Attributes, type Content, escaped, fieldTags, tag, xmlDeclaration 
 import { percentOf } from "../reading.ts";
 import { type ExportedImages, fixed, noSuchType, pairsOf, summedOptions, withGaps } from "../writing.ts";
 import { writeCloze } from "./cloze.ts";
-import { writeDatasets } from "./datasets.ts";
+import { roundingOf, writeDatasets } from "./datasets.ts";
 import { gradingTypes } from "./read-keys.ts";
 import { pathOf, toMoodle } from "./text.ts";
 
@@ -109,7 +109,7 @@ function keyOf(
         isCalculated ? "calculatedmulti" : "multichoice",
         { single: content.type === "single_choice", shuffleanswers, answernumbering: "none" },
         summedOptions(content).map((each) =>
-          answer(rich(each.text), each, isCalculated ? calculatedAnswer(0, 1) : {}),
+          answer(rich(each.text), each, isCalculated ? calculatedOption(each.text) : {}),
         ),
       );
     case "true_false":
@@ -209,6 +209,15 @@ const calculatedAnswer = (tolerance: number, tolerancetype: number) => ({
   correctanswerformat: 2,
   correctanswerlength: 6,
 });
+
+/** Moodle rounds every formula in an option, so it's told the rounding that the option already has. */
+function calculatedOption(text: string) {
+  const rounding = roundingOf(/\{\{=([^{}]+)\}\}/.exec(text)?.[1] ?? "");
+  return {
+    ...calculatedAnswer(0, 1),
+    ...(rounding && { correctanswerformat: rounding.format, correctanswerlength: rounding.digits }),
+  };
+}
 
 /** "Select missing words" keeps the points and more feedback than cloze, but only has 20 simple drop-down lists. */
 function missingWords(content: ItemContent): WrittenKey | null {
