@@ -28,26 +28,45 @@ export function samplePdf(pages: number, pageBytes = 0, seed = 1): Buffer {
 export type SamplePage =
   | string
   | { readonly width: number; readonly height: number; readonly filter: string; readonly bytes: Uint8Array }
-  | { readonly commands: Buffer };
+  | {
+      readonly commands: Buffer;
+      /** The settings that `/G gs` applies. */
+      readonly state?: string;
+      /** What `/P Do` draws, which is also the appearance of an annotation with the same box. */
+      readonly form?: { readonly box: string; readonly commands: string; readonly isAnnotation?: boolean };
+    };
 
 export function pdfWith(...pages: readonly SamplePage[]): Buffer {
   const font = "/Font << /F << /Type /Font /Subtype /Type1 /BaseFont /Helvetica >> >>";
   const contentOf = (page: SamplePage) => {
     if (typeof page === "string")
       return [stream("", Buffer.from(`BT /F 11 Tf 50 700 Td (${page}) Tj ET`)), "null"];
-    if ("commands" in page)
-      return [stream("/Filter /FlateDecode ", deflateSync(page.commands, { level: 1 })), "null"];
+    if ("commands" in page) {
+      const group = `/Subtype /Form /BBox [${page.form?.box}] /Group << /S /Transparency >> /Resources << ${font} >> `;
+      return [
+        stream("/Filter /FlateDecode ", deflateSync(page.commands, { level: 1 })),
+        page.form ? stream(group, Buffer.from(page.form.commands)) : "null",
+      ];
+    }
     const picture = `/Subtype /Image /Width ${page.width} /Height ${page.height} /ColorSpace /DeviceGray /BitsPerComponent 8`;
     return [
       stream("", Buffer.from("595 0 0 842 0 0 cm /P Do")),
       stream(`${picture} /Filter /${page.filter} `, page.bytes),
     ];
   };
-  const objects = pages.flatMap((page, at) => [
-    `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents ${4 + at * 3} 0 R
-        /Resources << ${font} /XObject << /P ${5 + at * 3} 0 R >> >> >>`,
-    ...contentOf(page),
-  ]);
+  const objects = pages.flatMap((page, at) => {
+    const { state, form } = typeof page === "object" && "commands" in page ? page : {};
+    const drawn = `${5 + at * 3} 0 R`;
+    const states = state ? ` /ExtGState << /G << ${state} >> >>` : "";
+    const annotations = form?.isAnnotation
+      ? ` /Annots [<< /Subtype /FreeText /Rect [${form.box}] /AP << /N ${drawn} >> >>]`
+      : "";
+    return [
+      `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents ${4 + at * 3} 0 R
+        /Resources << ${font} /XObject << /P ${drawn} >>${states} >>${annotations} >>`,
+      ...contentOf(page),
+    ];
+  });
   const kids = pages.map((_, at) => `${3 + at * 3} 0 R`).join(" ");
   const tree = `<< /Type /Pages /Kids [${kids}] /Count ${pages.length} >>`;
   return pdfOf(["<< /Type /Catalog /Pages 2 0 R >>", tree, ...objects], "");

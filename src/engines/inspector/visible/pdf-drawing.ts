@@ -1,9 +1,7 @@
 /** Follows the drawing commands of a page (ISO 32000-1, 8.4 and 9.4), because pdf.js's text has no colors. */
 import { OPS, type PDFPageProxy, Util } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { Scrap } from "../pages/pdf-text.ts";
-
-/** In points from the top left corner. */
-export type Box = readonly [left: number, top: number, right: number, bottom: number];
+import { type Box, boxAround, contains, isRectangle, pointAt, segmentsOf } from "./pdf-paths.ts";
 
 /** A color is null for a picture or a pattern. */
 interface Paint {
@@ -27,6 +25,8 @@ export interface Glyph extends Scrap {
   /** The smaller of its font's height and width on the page. */
   readonly extent: number;
   readonly isAnnotation: boolean;
+  /** Whether a mask, a blend mode, a shaped clip or an outline changes it in a way that we don't follow. */
+  readonly isAltered: boolean;
 }
 
 export interface Drawing {
@@ -45,16 +45,11 @@ const fills: readonly number[] = [
   OPS.closeFillStroke,
   OPS.closeEOFillStroke,
 ];
-/** Five corners with three numbers each, and the end. */
-const rectangleLengthMax = 16;
-
-function pointAt(
-  [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0]: readonly number[],
-  x: number,
-  y: number,
-): [number, number] {
-  return [a * x + c * y + e, b * x + d * y + f];
-}
+const withoutStroke: readonly number[] = [OPS.fill, OPS.eoFill, OPS.endPath];
+/** In points. A thinner line can't hide a letter. */
+const coveringLineMin = 3;
+/** With these, dark text stays dark. */
+const plainBlends: readonly unknown[] = ["source-over", "multiply", "darken"];
 
 function firstState(page: PDFPageProxy) {
   const { transform, width, height } = page.getViewport({ scale: 1 });
@@ -63,9 +58,16 @@ function firstState(page: PDFPageProxy) {
   return {
     matrix: transform,
     clip,
+    /** Of an annotation. What is typed into a form can overflow it, so text outside is only in doubt. */
+    frame: clip,
     fill: black,
     stroke: black,
     isBlended: false,
+    isClipShaped: false,
+    isMasked: false,
+    blend: plainBlends[0],
+    groupOpacity: 1,
+    lineWidth: 1,
     isAnnotation: false,
     font: "",
     fontSize: 0,
@@ -100,36 +102,32 @@ export async function drawingOf(
 
   function boxOf([x0, y0, x1, y1]: Box): Box {
     const corners = [x0, x1].flatMap((x) => [y0, y1].map((y) => pointAt(state.matrix, x, y)));
-    const [xs, ys] = [corners.map(([x]) => x), corners.map(([, y]) => y)];
-    const [left, top, right, bottom] = state.clip;
+    const [own, { clip }] = [boxAround(corners), state];
     return [
-      Math.max(left, Math.min(...xs)),
-      Math.max(top, Math.min(...ys)),
-      Math.min(right, Math.max(...xs)),
-      Math.min(bottom, Math.max(...ys)),
+      Math.max(clip[0], own[0]),
+      Math.max(clip[1], own[1]),
+      Math.min(clip[2], own[2]),
+      Math.min(clip[3], own[3]),
     ];
   }
 
-  function paint(box: Box, color: string | null, isRectangle = false): void {
-    const { opacity } = state.fill;
-    const isSolid = isRectangle && color !== null && opacity === 1 && !state.isBlended;
+  function paint(box: Box, { color, opacity }: Paint, fillsBox = false): void {
+    const isSolid = fillsBox && color !== null && opacity === 1 && !state.isBlended && !state.isClipShaped;
     if (opacity > 0 && !layers.includes(false)) drawing.areas.push({ box, color, opacity, isSolid });
   }
 
   function drawPath(operator: number, [path]: (Float32Array | null)[], bounds: Box | null): void {
-    const length = path?.length ?? 0;
-    if (operator !== OPS.endPath) drawing.pathLength += length;
-    if (bounds && fills.includes(operator)) {
-      // pdf.js writes each corner as a command and two coordinates.
-      const isRectangle =
-        length >= 12 &&
-        length <= rectangleLengthMax &&
-        path?.every((value, at) => at % 3 === 0 || bounds.includes(value));
-      paint(boxOf(bounds), state.fill.color, isRectangle);
+    if (operator !== OPS.endPath) drawing.pathLength += path?.length ?? 0;
+    if (path && bounds) {
+      const [a = 1, b = 0, c = 0, d = 1] = state.matrix;
+      const fillsBox = isRectangle(path, bounds);
+      if (fills.includes(operator)) paint(boxOf(bounds), state.fill, fillsBox);
+      const isThick = state.lineWidth * Math.max(Math.hypot(a, b), Math.hypot(c, d)) >= coveringLineMin;
+      if (isThick && !withoutStroke.includes(operator))
+        for (const points of segmentsOf(path))
+          paint(boxOf(boxAround(points, state.lineWidth / 2)), state.stroke);
+      if (isClipping) change({ clip: boxOf(bounds), isClipShaped: state.isClipShaped || !fillsBox });
     }
-    // Inside a clip of another shape, a rectangle no longer fills its box.
-    if (bounds && isClipping)
-      change({ clip: boxOf(bounds), isBlended: state.isBlended || length > rectangleLengthMax });
     isClipping = false;
   }
 
@@ -138,9 +136,15 @@ export async function drawingOf(
     const font = page.commonObjs.has(state.font) ? page.commonObjs.get(state.font) : null;
     const matrix = Util.transform(state.matrix, line.matrix);
     const [a = 1, b = 0, c = 0, d = 1] = matrix;
-    const paints = layers.includes(false)
-      ? []
-      : ([[state.fill], [state.stroke], [state.fill, state.stroke]][state.mode % 4] ?? []);
+    const { fill, stroke, mode, groupOpacity } = state;
+    const drawn = layers.includes(false) ? [] : ([[fill], [stroke], [fill, stroke]][mode % 4] ?? []);
+    const paints = drawn.map(({ color, opacity }) => ({ color, opacity: opacity * groupOpacity }));
+    // Word makes bold letters with an outline in their own color.
+    const isOutlined = mode % 4 === 1 || (mode % 4 === 2 && stroke.color !== fill.color);
+    const isAltered =
+      isOutlined || state.isClipShaped || state.isMasked || !plainBlends.includes(state.blend);
+    // These modes clip what follows to the shapes of the letters.
+    if (mode >= 4) change({ isClipShaped: true });
     for (const glyph of glyphs) {
       if (typeof glyph === "number") {
         line.x -= (glyph / 1_000) * fontSize * stretch;
@@ -152,7 +156,9 @@ export async function drawingOf(
       const [left, baseline] = pointAt(matrix, line.x, rise);
       const [right] = pointAt(matrix, line.x + width, rise);
       const size = height * Math.hypot(c, d);
-      const extent = Math.min(size, height * Math.abs(stretch) * Math.hypot(a, b));
+      // Slanting can flatten a letter without making its sides shorter.
+      const area = height * Math.abs(a * d - b * c);
+      const extent = Math.min(area / Math.hypot(a, b), (area * Math.abs(stretch)) / Math.hypot(c, d)) || 0;
       const center = pointAt(matrix, line.x + width / 2, rise + height / 3);
       if (glyph.unicode.trim() !== "")
         drawing.glyphs.push({
@@ -168,6 +174,7 @@ export async function drawingOf(
           clip,
           depth: drawing.areas.length,
           isAnnotation,
+          isAltered: isAltered || !contains(state.frame, center),
         });
       line.x += width + (state.letterGap + (glyph.isSpace ? state.wordGap : 0)) * stretch;
     }
@@ -180,7 +187,8 @@ export async function drawingOf(
   const clipNext = () => {
     isClipping = true;
   };
-  const picture = () => paint(boxOf([0, 0, 1, 1]), null);
+  const picture = () => paint(boxOf([0, 0, 1, 1]), { ...state.fill, color: null });
+  const stencil = () => paint(boxOf([0, 0, 1, 1]), state.fill);
   const commands: Record<number, (...values: never[]) => unknown> = {
     [OPS.save]: save,
     [OPS.restore]: restore,
@@ -194,8 +202,30 @@ export async function drawingOf(
       });
     },
     [OPS.paintFormXObjectEnd]: restore,
-    [OPS.beginAnnotation](_id: string, _bounds: Box, placement: number[], matrix: number[]) {
+    [OPS.beginGroup]({ bbox, matrix, smask }: { bbox: Box | null; matrix: number[] | null; smask: unknown }) {
+      save();
+      // What a mask draws isn't on the page.
+      layers.push(!smask);
+      const { matrix: outer, fill, stroke, blend, isMasked, isClipShaped, groupOpacity } = state;
+      transform(matrix);
+      change({
+        matrix: outer,
+        clip: bbox ? boxOf(bbox) : state.clip,
+        // The settings apply to the group as a whole, so nothing in it can undo them.
+        groupOpacity: groupOpacity * fill.opacity,
+        fill: { ...fill, opacity: 1 },
+        stroke: { ...stroke, opacity: 1 },
+        isBlended: state.isBlended || fill.opacity < 1,
+        isClipShaped: isClipShaped || isMasked || !plainBlends.includes(blend),
+      });
+    },
+    [OPS.endGroup]() {
+      layers.pop();
+      restore();
+    },
+    [OPS.beginAnnotation](_id: string, bounds: Box, placement: number[], matrix: number[]) {
       state = { ...firstState(page), isAnnotation: true };
+      change({ frame: boxOf(bounds) });
       transform(Util.transform(placement, matrix));
     },
     [OPS.setGState](settings: [string, unknown][]) {
@@ -204,6 +234,9 @@ export async function drawingOf(
         if (name === "CA") change({ stroke: { ...state.stroke, opacity: Number(value) } });
         if ((name === "BM" && value !== "source-over") || (name === "SMask" && value))
           change({ isBlended: true });
+        if (name === "BM") change({ blend: value });
+        if (name === "SMask") change({ isMasked: Boolean(value) });
+        if (name === "LW") change({ lineWidth: Number(value) });
         if (name === "Font" && Array.isArray(value)) change({ font: value[0], fontSize: value[1] });
       }
     },
@@ -211,12 +244,15 @@ export async function drawingOf(
     [OPS.setStrokeRGBColor]: (color: string) =>
       change({ stroke: { ...state.stroke, color: color.slice(1) } }),
     [OPS.setFillColorN]: () => change({ fill: { ...state.fill, color: null } }),
+    [OPS.setLineWidth]: (lineWidth: number) => change({ lineWidth }),
     [OPS.clip]: clipNext,
     [OPS.eoClip]: clipNext,
     [OPS.constructPath]: drawPath,
-    [OPS.shadingFill]: () => paint(state.clip, null),
+    [OPS.shadingFill]: () => paint(state.clip, { ...state.fill, color: null }),
     [OPS.paintImageXObject]: picture,
     [OPS.paintInlineImageXObject]: picture,
+    [OPS.paintImageMaskXObject]: stencil,
+    [OPS.paintSolidColorImageMask]: stencil,
     [OPS.beginMarkedContent]: () => layers.push(true),
     [OPS.beginMarkedContentProps]: (tag: string, layer: object) =>
       layers.push(tag !== "OC" || isLayerShown(layer)),

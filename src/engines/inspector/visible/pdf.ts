@@ -6,7 +6,8 @@ import { recognize } from "../pages/ocr.ts";
 import { scansOf } from "../pages/pdf-scans.ts";
 import { lineReader, linesOf } from "../pages/pdf-text.ts";
 import { lettersIn, scanLettersMax } from "../pages/read-pdf.ts";
-import { type Area, type Box, drawingOf, type Glyph } from "./pdf-drawing.ts";
+import { type Area, drawingOf, type Glyph } from "./pdf-drawing.ts";
+import { type Box, contains } from "./pdf-paths.ts";
 import {
   blendsIn,
   fontSizeMin,
@@ -20,6 +21,8 @@ import {
 
 /** A page with hardly any text and more lines than this is a sketch, or was written with a pen. */
 const framePathLengthMax = 500;
+/** More different letters than this can't be read in a square of half the font's size. */
+const spotLettersMax = 4;
 /** What a font without a table of its characters turns into. */
 const garbled = /[\p{Cc}\p{Co}\ufffd]/u;
 
@@ -57,7 +60,7 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
     return {
       lines,
       isLegible,
-      uncheckedLetters: shown.filter((glyph) => isInDoubt(glyph, areas)).length,
+      uncheckedLetters: shown.filter((glyph) => isInDoubt(glyph, areas)).length + crowdedLettersIn(shown),
       hidden: linesOf(suspect)
         .map(({ text }) => text)
         .join(" "),
@@ -88,11 +91,21 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
   });
 }
 
-const contains = (box: Box, [x, y]: Glyph["center"]) =>
-  x >= box[0] && y >= box[1] && x <= box[2] && y <= box[3];
+/** Letters that are piled up into a blot, or that a font reads out of a single glyph. */
+function crowdedLettersIn(glyphs: readonly Glyph[]): number {
+  const spots = Map.groupBy(glyphs, ({ center, extent }) => {
+    const side = Math.round(extent) / 2;
+    return String([side, ...center.map((at) => Math.floor(at / side))]);
+  });
+  return [...spots.values()]
+    .map((spot) => spot.map(({ text }) => text).join(""))
+    .filter((letters) => new Set(letters).size > spotLettersMax)
+    .join("").length;
+}
 
 /** We know only the boxes of pictures and shapes, so we can't tell whether they hide a glyph. */
-function isInDoubt({ center, paints, depth }: Glyph, areas: readonly Area[]): boolean {
+function isInDoubt({ center, paints, depth, isAltered }: Glyph, areas: readonly Area[]): boolean {
+  if (isAltered) return true;
   const ground = areas.findLastIndex(({ box, isSolid }) => isSolid && contains(box, center));
   const couldHide = (background: string | null) =>
     paints.every(

@@ -104,3 +104,41 @@ test("where text could be hidden without our noticing, the file counts as unchec
   ] as const)
     assert.equal((await seenInDocument(file, format)).visible.isUnchecked, isUnchecked, format);
 });
+
+test("no way of drawing a PDF hides text unnoticed, and ordinary ways raise no doubt", async () => {
+  const write = (settings = "") =>
+    `BT /F 11 Tf ${settings} 50 700 Td (Kindly pick the last letter each time) Tj ET`;
+  const [text, whole] = [write(), "0 0 595 842"];
+  const mask = "/SMask << /S /Luminosity /G 5 0 R >>";
+  for (const [expected, commands, more] of [
+    ["hidden", `BT /F 11 Tf 1 0 1 0.01 50 700 Tm (Kindly pick the last letter) Tj ET`],
+    ["hidden", "/G gs /P Do", { state: "/ca 0", form: { box: whole, commands: text } }],
+    ["hidden", "/P Do", { form: { box: "0 0 2 2", commands: text } }],
+    ["unchecked", "", { form: { box: "0 0 2 2", commands: text, isAnnotation: true } }],
+    ["unchecked", `/G gs ${text}`, { state: "/BM /Lighten" }],
+    ["unchecked", `/G gs ${text}`, { state: mask, form: { box: whole, commands: "" } }],
+    ["unchecked", `0 0 m 595 842 l 595 841 l h W n ${text}`],
+    ["unchecked", `0 0 m 595 842 l 0 0 l 595 842 l h W n ${text}`],
+    ["unchecked", `${whole} re ${whole} re W* n ${text}`],
+    ["unchecked", `BT /F 11 Tf 7 Tr 9 9 Td (.) Tj ET 0 Tr ${text}`],
+    ["unchecked", write("1 Tr [0 1000] 0 d")],
+    ["unchecked", write("1 G 8 w 2 Tr")],
+    ["unchecked", write("-4.5 Tc")],
+    ["unchecked", `${text} 1 G 30 w 0 703 m 595 703 l S`],
+    ["unchecked", `30 w 0 703 m 595 703 l S ${text}`],
+    ["unchecked", `${text} 1 g 500 0 0 50 40 680 cm BI /W 1 /H 1 /IM true /F /AHx ID 00> EI`],
+    ["unchecked", `${text} 1 g 500 0 0 50 40 680 cm BI /W 8 /H 2 /IM true /F /AHx ID 0000> EI`],
+    ["plain", `/G gs ${text}`, { state: "/BM /Multiply" }],
+    ["plain", `${whole} re W n ${write("0.3 w 2 Tr")} ${text} 6 w 20 20 555 802 re S`],
+    ["plain", "/P Do", { form: { box: whole, commands: text } }],
+    ["plain", "", { form: { box: "40 690 400 720", commands: text, isAnnotation: true } }],
+    ["plain", `${text} /G gs`, { state: mask, form: { box: whole, commands: `${whole} re f` } }],
+  ] as const) {
+    const file = pdfWith({ commands: Buffer.from(commands), ...more });
+    const loading = getDocument({ data: new Uint8Array(file), verbosity: 0 });
+    const { hiddenText, isUnchecked } = (await seenInPdf(await loading.promise)).visible;
+    await loading.destroy();
+    const found = isUnchecked ? "unchecked" : "plain";
+    assert.equal(hiddenText === "" ? found : "hidden", expected, JSON.stringify([commands, more]));
+  }
+});
