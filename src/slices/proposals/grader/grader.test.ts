@@ -74,6 +74,9 @@ test("what a model can't grade goes to a person, and a failing server is an erro
     ["unusable_reply", "Four points!", right],
     ["unusable_reply", says("Z", "axis"), right],
     ["too_long", { status: 400, body: '{"error":{"message":"exceeds the context size"}}' }, right],
+    ["too_long", { status: 400, body: '{"error":{"message":"Over the maximum number of tokens"}}' }, right],
+    ["unusable_reply", { status: 400, body: '{"error":{"message":"The response was filtered"}}' }, right],
+    ["unusable_reply", { status: 403, body: '{"error":{"message":"Flagged by moderation"}}' }, right],
     ["too_long", says("C", "axis"), right.padEnd(answerLettersMax + 1, " axis")],
     ["empty", says("A"), " "],
   ] as const) {
