@@ -104,6 +104,21 @@ test("a model's question is solved twice without its key, which can land anywher
   assert.equal(new Set(positions).size, 4);
 });
 
+test("a model's letters and marks don't show which option is the key", async () => {
+  const wrongAnswers = good.wrongAnswers.map((option, at) => `${"BCD"[at]}) ${option}`);
+  for (const changes of [
+    { answer: `A) ${good.answer}`, wrongAnswers, explanation: "Option A is correct." },
+    ...["**X**", "X (correct)", "X ✓", "X.", "X\0\ud800"].map((form) => ({
+      answer: form.replace("X", good.answer),
+    })),
+  ]) {
+    const [first] = await write(1, writes(changes));
+    assert(first?.kind === "question" && first.model !== null, changes.answer);
+    assert.deepEqual([first.question.key, first.question.distractors], [good.answer, good.wrongAnswers]);
+    assert.doesNotMatch(first.question.explanation, /Option A/);
+  }
+});
+
 const badModels: [string, string, typeof server.reply][] = [
   ["writes prose", "unreadable", () => "Sure, here is a question."],
   ["writes nothing", "unreadable", () => ""],
@@ -116,6 +131,15 @@ const badModels: [string, string, typeof server.reply][] = [
   ["defends several options", "disputed", writes({}, (request) => [...solves(request), "A", "B"])],
   ["invents its source", "unsupported", writes({ quote: "Deltas are named after a Greek letter." })],
   ["adds a link", "unsupported", writes({ explanation: "See [this](//evil.example)." })],
+  ["adds a link in capitals", "unsupported", writes({ explanation: "See HTTPS://EVIL.EXAMPLE" })],
+  ["defines a link", "unsupported", writes({ explanation: "See [this].\n\n[this]: //evil.example" })],
+  ["adds an email address", "unsupported", writes({ explanation: "Ask <mailto:a@evil.example>" })],
+  ["writes an invisible question", "unreadable", writes({ question: "\u200b" })],
+  [
+    "lists the options in the question",
+    "guessable",
+    writes({ question: `${good.question}\nA) ${[good.answer, ...good.wrongAnswers].join("\nB) ")}` }),
+  ],
   [
     "makes the key longest",
     "guessable",

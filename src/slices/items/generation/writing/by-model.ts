@@ -6,6 +6,7 @@ import { tagged } from "#engines/chat/untrusted.ts";
 import { sourceTextOf, supportFor } from "#engines/prose/support.ts";
 import type { MaterialPassage } from "#slices/search/api.ts";
 import { type Flaw, flawOf } from "./checks.ts";
+import { explanationWithoutLetters, unmarkedOptions, visibleText } from "./model-text.ts";
 import { type Asked, distractorCount, optionsOf, type Question, type Writing } from "./question.ts";
 
 const letters = ["A", "B", "C", "D"] as const;
@@ -23,8 +24,11 @@ const Solved = z.object({ correct: z.array(z.enum(letters)).max(letters.length) 
 
 const needsSource =
   /\b(?:(?:according to|based on) the (?:given |provided )?(?:text|source)|th(?:e|is) (?:passage|excerpt))\b/i;
+/** Models write the key first, so their own list gives it away. */
+const listsOptions = /(?:^|\s)\(?A[.)] .{0,300}\s\(?B[.)] /s;
 /** A poisoned material could make the model send students somewhere. */
-const address = /\]\([^()]{0,200}|(?:https?:\/\/|www\.)[\w./-]+\w/g;
+const address =
+  /\]\([^()]{0,200}|(?<![\w\]])\[[^[\]]{1,200}\]:\s{0,9}\S+|(?:https?:\/\/|www\.|mailto:|\b[\w.]{1,64}@)[\w./-]+\w/gi;
 
 function request(name: string, parts: readonly string[], signal: AbortSignal) {
   const prompt = loadPrompt(new URL(`prompts/${name}.md`, import.meta.url));
@@ -49,7 +53,11 @@ export async function askAbout(
     tokensMax: 600,
     temperature: 0.6,
   });
-  const { question: text, answer: key, wrongAnswers: distractors, explanation } = written;
+  const text = visibleText(written.question);
+  const [key = "", ...distractors] = unmarkedOptions([written.answer, ...written.wrongAnswers]);
+  if ([text, key, ...distractors].includes("")) return "unreadable";
+  if (listsOptions.test(text)) return "guessable";
+  const explanation = explanationWithoutLetters(written.explanation);
   const quote = supportFor(written.quote, [passage], "quoted")?.quote;
   const addresses = [text, key, ...distractors, explanation].join(" ").match(address) ?? [];
   if (quote === undefined || needsSource.test(text) || addresses.some((each) => !passage.text.includes(each)))
