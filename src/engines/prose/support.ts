@@ -6,7 +6,7 @@ import { shareIn, termsOf } from "./wording.ts";
 const shareMin = { quoted: 0.85, reworded: 0.6 };
 const spanMax = 3;
 
-/** The fewest sentences in a row that have the words of a claim, and all its numbers. Null if there are none. */
+/** The fewest sentences in a row that have the words of a claim, and all its numbers, and don't deny it. Null if there are none. */
 export function supportFor<One extends Prose>(
   claim: string,
   passages: readonly One[],
@@ -27,11 +27,27 @@ export function supportFor<One extends Prose>(
         const score = share - 0.15 * length;
         if (share < shareMin[manner] || score <= bestScore) continue;
         const quote = span.map(({ text }) => text).join(" ");
-        if (numbers.every((each) => numbersIn(quote).includes(each)))
+        if (
+          numbers.every((each) => numbersIn(quote).includes(each)) &&
+          !denies(claim, quote) &&
+          !denies(quote, claim)
+        )
           [best, bestScore] = [{ passage, quote }, score];
       }
   }
   return best;
+}
+
+/** With the rest of its clause. */
+const negation = /(?:\b(?:not(?! only)|never|no|cannot|neither|nor|without)|n['’]t)\b[^.,;:!?]*/gi;
+
+/** Whether one text negates a term that the other simply states. "Not" is a stop word, so shares don't see it. */
+function denies(one: string, other: string): boolean {
+  const statedIn = (text: string) => termsOf(text.replaceAll(negation, " "));
+  return (one.match(negation) ?? []).some((clause) => {
+    const [term = ""] = termsOf(clause.replace(/^\S+/, ""));
+    return statedIn(other).has(term) && !statedIn(one).has(term);
+  });
 }
 
 function numbersIn(text: string): number[] {

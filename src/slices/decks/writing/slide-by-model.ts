@@ -1,11 +1,12 @@
 /** Has a chat model fill the fields of one slide. */
 import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
 import { systemRandom } from "#base/random.ts";
 import type { ChatModel } from "#engines/chat/port.ts";
 import { numbered, tagged } from "#engines/chat/untrusted.ts";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
 import { sourceTextOf } from "#engines/prose/support.ts";
-import { optionsOf } from "#slices/items/api.ts";
+import { explanationWithoutLetters, optionsOf, unmarkedOptions, visibleText } from "#slices/items/api.ts";
 import type { MaterialPassage } from "#slices/search/api.ts";
 import { Slide, type SlideRepair } from "../content/slide.ts";
 import { listMark } from "./briefs.ts";
@@ -16,7 +17,7 @@ const words = z.string();
 const list = z.array(words).min(1).max(8);
 const column = z.object({ heading: words, points: list });
 const pointsOf = (texts: readonly string[]) =>
-  texts.map((text) => ({
+  [...new Set(texts.map((text) => cleanLine(visibleText(text))))].filter(Boolean).map((text) => ({
     text: text
       .replace(listMark, "")
       .replaceAll(/\*\*\p{L}[^*]*\*\*/gu, withoutBold)
@@ -60,14 +61,13 @@ const forms = {
   ),
   quote: form({ text: words, by: words }, (quote) => quote),
   quiz: form({ question: words, answer: words, wrongAnswers: list.max(3), explanation: words }, (quiz) => {
-    const options = [
-      ...new Set(optionsOf({ key: quiz.answer, distractors: quiz.wrongAnswers }, systemRandom)),
-    ];
+    const [key = "", ...distractors] = unmarkedOptions([quiz.answer, ...quiz.wrongAnswers]);
+    const options = [...new Set(optionsOf({ key, distractors }, systemRandom))];
     return {
       question: quiz.question,
       options,
-      answer: options.indexOf(quiz.answer),
-      explanation: quiz.explanation,
+      answer: options.indexOf(key),
+      explanation: explanationWithoutLetters(quiz.explanation),
     };
   }),
 };

@@ -1,6 +1,7 @@
 /** Finds the source of each statement on a slide. */
 import { setImmediate } from "node:timers/promises";
 import { supportFor } from "#engines/prose/support.ts";
+import { hasPhrase } from "#engines/prose/wording.ts";
 import type { MaterialPassage } from "#slices/search/api.ts";
 import { Slide, type SlideSource, statementLengthMax } from "../content/slide.ts";
 import { clipped } from "./writer.ts";
@@ -46,6 +47,12 @@ export async function withSources(
       });
     }
   }
+  const author = slide.quote?.by ?? "";
+  if (
+    author !== "" &&
+    !passages.some(({ title, heading, text }) => hasPhrase(`${title} ${heading} ${text}`, author))
+  )
+    unsupported.push(author);
   return {
     slide: Slide.safeParse({ ...slide, sources: sources.slice(0, sourcesMax) }).data ?? slide,
     unsupported,

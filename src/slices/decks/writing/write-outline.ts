@@ -29,10 +29,13 @@ export async function writeOutline(
   const sections = await sectionsOf(focused.length > 0 ? focused : passages, count);
   if (chat !== null && (count <= modelLimits.slides || sections.length === 0))
     try {
-      return {
-        outline: [cover, ...(await outlineByModel(chat, writer, { title, count, sections }))],
-        repairs,
-      };
+      const planned = await outlineByModel(chat, writer, { title, count, sections });
+      if (planned.length < count)
+        repairs.push({
+          what: `Planned ${planned.length + 1} slides instead of ${slideCount}`,
+          why: "The chat model didn't come up with more.",
+        });
+      return { outline: [cover, ...planned], repairs };
     } catch (error) {
       repairs.push({ what: "Made the outline without the chat model", why: whyModelFailed(error) });
     }
@@ -86,7 +89,8 @@ async function outlineByModel(
     schema: z.object({ slides: z.array(Planned).min(1).max(count) }),
     tokensMax: 200 + 100 * count,
   });
-  return slides.map(({ source, ...entry }) =>
+  const distinct = new Map(slides.map((slide) => [JSON.stringify(slide), slide]));
+  return [...distinct.values()].map(({ source, ...entry }) =>
     OutlineEntry.parse({ ...entry, passageIds: sections[source - 1]?.passages.map(passageIdOf) }),
   );
 }

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
 import { type Reply, startModelServer } from "#engines/chat/testing/model-server.ts";
 import { passagesOf } from "#engines/inspector/passages/markdown.ts";
 import { OutlineEntry } from "../content/outline.ts";
@@ -113,4 +114,40 @@ test("prose, nothing or nonsense from a model ends in slides from the text", asy
     const planned = await writeOutline(withModel(reply, reply), { title: "Words", slideCount: 4 });
     assert.deepEqual([planned.outline.length, planned.repairs.length], [4, 1]);
   }
+});
+
+test("a statement that turns its source around, or an invented author, gets a warning", async () => {
+  const text =
+    "An outlier is a value that lies far from all the others. Outliers do not move the median much.";
+  const model = (json: JsonObject) => ({
+    ...withModel({ json: { ...json, notes: "" } }),
+    passages: [{ materialId: "m", title: "Words", place: "", heading: "Outliers", text, markdown: text }],
+  });
+  const points = [
+    "Outliers don't move the median",
+    "An outlier never lies far from the others",
+    "Outliers move the median much",
+  ];
+  const { slide } = await writeSlide(model({ points }), outliers);
+  assert.deepEqual(
+    slide.sources.map(({ statement }) => statement),
+    points.slice(0, 1),
+  );
+  const quote = { text: "An outlier is a value that lies far from all the others.", by: "Einstein" };
+  const { repairs } = await writeSlide(model(quote), { ...outliers, kind: "quote" });
+  assert.match(repairs[0]?.why ?? "", /wasn't found.*Einstein/);
+});
+
+test("what a model repeats or leaves blank appears once or not at all", async () => {
+  const point = "Outliers lie far from the other values";
+  const points = [point, point.replace(" ", "\n\n\n"), "\u200b"];
+  const { slide } = await writeSlide(withModel({ json: { points, notes: "" } }), outliers);
+  assert.deepEqual(slide.bullets?.points, [{ text: point, level: 0 }]);
+  const asked = { question: "Which is far?", answer: "A) Outlier", wrongAnswers: ["B) Outlier.", "C) Mean"] };
+  const reply = { json: { ...asked, explanation: "", notes: "" } };
+  const { quiz } = (await writeSlide(withModel(reply), { ...outliers, kind: "quiz" })).slide;
+  assert.deepEqual([quiz?.options.toSorted(), quiz?.options[quiz.answer]], [["Mean", "Outlier"], "Outlier"]);
+  const slides = Array(3).fill({ source: 1, title: "Odd ones", kind: "bullets", brief: "" });
+  const { repairs } = await writeOutline(withModel({ json: { slides } }), { title: "Words", slideCount: 4 });
+  assert.equal(repairs[0]?.what, "Planned 2 slides instead of 4");
 });
