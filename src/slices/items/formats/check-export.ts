@@ -172,7 +172,7 @@ function comparable({ content: given, ...details }: NewItem): Record<string, unk
 const html = htmlWriter(String);
 const looks = (markdown: string) =>
   html(markdown)
-    .split(/(<pre>.*?<\/pre>)/s)
+    .split(/(<pre>(?:(?!<pre>).)*?<\/pre>)/s)
     .map((part, at) => (at % 2 === 0 ? part.replaceAll(/\s+/g, " ") : part))
     .join("");
 

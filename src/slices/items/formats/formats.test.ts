@@ -256,3 +256,42 @@ test("a refusal says which gap is wrong, and how", async () => {
     "Gap 2 has only 1 option to choose from. It needs at least 2.",
   ]);
 });
+
+test("QTI 3's help for some students stays out of the text, and readings stay apart from their words", async () => {
+  const { items } = await readFile(
+    Buffer.from(`<qti-assessment-item><qti-response-declaration identifier="R" cardinality="single"/>
+      <qti-item-body><qti-rubric-block view="candidate"><qti-content-body>Be brief.</qti-content-body>
+      <qti-catalog-info><qti-catalog><qti-card>Sei kurz.</qti-card></qti-catalog></qti-catalog-info></qti-rubric-block>
+      <p><ruby><rb>川</rb><rt>かわ</rt></ruby>と<ruby>山<rp>(</rp><rt>やま</rt><rp>)</rp></ruby></p>
+      <qti-extended-text-interaction response-identifier="R"/></qti-item-body></qti-assessment-item>`),
+  );
+  assert.deepEqual(
+    [items[0]?.item?.content.text, items[0]?.notes],
+    [
+      "Be brief.\n\n川(かわ)と山(やま)",
+      ["Not imported: catalogInfo", "Readings are shown in parentheses, not above the text."],
+    ],
+  );
+});
+
+test("Common Cartridge's templates keep their scoring and feedback", async () => {
+  const feedback = (id: string, text: string) =>
+    `<qti-modal-feedback outcome-identifier="FEEDBACKBASIC" identifier="${id}">${text}</qti-modal-feedback>`;
+  const { items } = await readFile(
+    Buffer.from(`<qti-assessment-item><qti-response-declaration identifier="RESPONSE" cardinality="single">
+      <qti-correct-response><qti-value>a</qti-value></qti-correct-response></qti-response-declaration>
+      <qti-outcome-declaration identifier="MAXSCORE" base-type="float">
+      <qti-default-value><qti-value>4</qti-value></qti-default-value></qti-outcome-declaration>
+      <qti-item-body>Which is red? <qti-choice-interaction response-identifier="RESPONSE">
+      <qti-simple-choice identifier="a">Mars</qti-simple-choice><qti-simple-choice identifier="b">Venus</qti-simple-choice>
+      </qti-choice-interaction></qti-item-body><qti-response-processing template="rptemplates/CC2_match_basic.xml"/>
+      ${feedback("incorrect", "It's white.")}${feedback("correct", "Yes.")}</qti-assessment-item>`),
+  );
+  assert.partialDeepStrictEqual(items[0], {
+    fidelity: "exact",
+    item: {
+      points: 4,
+      content: { feedbackIfCorrect: "Yes.", feedbackIfWrong: "It's white.", options: [{ credit: 1 }] },
+    },
+  });
+});

@@ -123,6 +123,14 @@ function simplifiedElement(element: Element, reading: Reading): string {
     case "ol":
       if ((attribs.type ?? "1") !== "1") reading.note("A list has numbers instead of letters.");
       return tag(name, { start: attribs.start }, inner());
+    case "ruby":
+    case "rb":
+      return inner();
+    case "rp":
+      return "";
+    case "rt":
+      reading.note("Readings are shown in parentheses, not above the text.");
+      return `(${inner()})`;
     case "q":
       return `“${inner()}”`;
     case "cite":

@@ -15,6 +15,7 @@ import {
   declarationOf,
   type Program,
   standardProgram,
+  templateProgram,
   type Variables,
 } from "./v2-rules.ts";
 
@@ -81,7 +82,9 @@ function programOf(processing: Xml | undefined, declarations: Declarations, read
   const template = processing?.attribute("template") ?? processing?.attribute("templateLocation") ?? "";
   try {
     if (processing?.children().length) return compile(processing.children(), declarations);
-    if (!/(^|match_correct|map_response(_point)?)(\.xml)?$/.test(template)) throw new UnknownRule(template);
+    const program = templateProgram(template.replaceAll(/^.*\/|\.xml$/g, ""), declarations);
+    if (program === undefined) throw new UnknownRule(template);
+    return program;
   } catch (error) {
     if (!(error instanceof UnknownRule)) throw error;
     reading.note(
@@ -122,6 +125,10 @@ function bodyOf(
         isShown: (variables) =>
           (variables.get(outcome) ?? []).map(String).includes(id) !== (showHide === "hide"),
       });
+    } else if (/^(catalogInfo|stylesheet)$/.test(element.name)) {
+      // A catalog has translations and spoken texts that only some students get.
+      reading.leftOut([element.name]);
+      element.dismiss();
     } else if (element.name === "rubricBlock" && !element.attribute("view")?.includes("candidate"))
       graderNotes.push(rich(element));
     else if (/^(rubricBlock|contentBody)$/.test(element.name)) return tag("div", {}, html(element));

@@ -229,3 +229,18 @@ export function standardProgram(declarations: Declarations, usesMapping: boolean
     return true;
   };
 }
+
+/** The template with this name, from QTI itself or from Common Cartridge. Undefined if we don't know it. */
+export function templateProgram(name: string, declarations: Declarations): Program | undefined {
+  if (!/^(|match_correct|map_response(_point)?|CC2_(match(_basic)?|map_response))$/.test(name))
+    return undefined;
+  const standard = standardProgram(declarations, !name.includes("match"));
+  return (variables) => {
+    standard(variables);
+    const [score, highest = 1] = ["SCORE", "MAXSCORE"].map((each) => variables.get(each)?.[0]);
+    if (name === "CC2_map_response") variables.set("FEEDBACK", [score === highest ? "correct" : "incorrect"]);
+    if (name === "CC2_match_basic")
+      variables.set("FEEDBACKBASIC", [score ? "correct" : "incorrect"]).set("SCORE", [score ? highest : 0]);
+    return true;
+  };
+}
