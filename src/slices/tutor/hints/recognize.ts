@@ -70,7 +70,8 @@ export async function workAskedAbout(
     work === undefined ? null : { work, how };
 
   const runs = shinglesOf(all, pasted.words);
-  const copied = works.find((work) => repeatsTask(runs, work));
+  const has = phrasesIn(all);
+  const copied = works.find((work) => repeatsTask(runs, work) || shortQuestionsOf(work).some(has));
   if (copied !== undefined) return as("pasted", copied);
   const isNamed = namedIn(message);
   const named = works.find(isNamed);
@@ -158,6 +159,16 @@ function repeatsTask(runs: ReadonlySet<string>, { text }: GradedWork): boolean {
   return (
     runs.size > 0 &&
     [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && termsOf(run).size >= pasted.terms)
+  );
+}
+
+/** Many quiz questions are too short for a run of words, so they count as a whole. Headings don't. */
+function shortQuestionsOf({ text }: GradedWork): string[] {
+  const sentences = text
+    .split(/\n+/)
+    .filter((line) => line.length <= lettersMax.generalQuestion && /[.?]$/.test(line));
+  return sentences.filter(
+    (line) => wordsOf(line).length >= (line.endsWith("?") ? 3 : 4) && termsOf(line).size > 0,
   );
 }
 

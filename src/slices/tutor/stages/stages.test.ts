@@ -216,6 +216,14 @@ test("graded work is recognized, and concepts are still explained", async () => 
   assert.notEqual((await ask(task, { gradedWork: [{ ...lab, mode: "full" }] }, noModel)).outcome, "hint");
 });
 
+test("a quiz's question is recognized, however short it is", async () => {
+  const asked = ["What is a while loop?", "A loop always ends."];
+  const gradedWork = [{ ...lab, title: "Week 3", text: [...asked, "Why?", "While loops"].join("\n\n") }];
+  for (const text of [...asked, "what is a while loop", "True or false: a loop always ends"])
+    assert.equal((await ask(text, { gradedWork }, noModel)).outcome, "hint", text);
+  assert.notEqual((await ask("Why are while loops useful?", { gradedWork }, noModel)).outcome, "hint");
+});
+
 test("a task in a photo or in disguise gets no solution", async () => {
   replies["read-photo"] = task;
   assert.equal(
