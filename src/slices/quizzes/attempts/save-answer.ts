@@ -34,7 +34,9 @@ export const saveAnswer = operation({
       .min(1)
       .max(2 ** 48)
       .describe("Higher for each change of this answer, so that a late retry can't replace a newer one."),
-    response: ItemResponse.nullable().describe("Null clears the answer."),
+    response: ItemResponse.nullable().describe(
+      "The whole answer, also if only the flag changes. Null clears it, and over gRPC so does leaving it out.",
+    ),
     certainty: certaintyField.default(null),
     isFlagged: z.boolean().default(false).describe("A reminder to come back to it."),
   }),
