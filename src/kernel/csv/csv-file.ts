@@ -3,8 +3,10 @@
  * With commas, semicolons or tabs, and lines above the titles, such as `sep=`. Reads the file as a stream, so its size
  * doesn't matter. The caller knows the columns: the first line it recognizes has the titles.
  */
-import { pipeline, type Readable, Transform } from "node:stream";
-import { parse } from "csv-parse";
+import type { Readable } from "node:stream";
+import { finished } from "node:stream/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { CsvError, parse } from "csv-parse";
 import { parse as parseAtOnce } from "csv-parse/sync";
 import { UnreadableImport } from "../imports/spec.ts";
 import { unmarked } from "./csv-text.ts";
@@ -25,6 +27,12 @@ export interface CsvFile {
 }
 
 export const recordBytesMax = 20_000;
+/** Columns without a title don't count, because spreadsheets can leave thousands of those. */
+const columnsMax = 2_000;
+/** Including empty ones. A little more than a spreadsheet can have. */
+const linesMax = 1_100_000;
+/** Requests get a turn after each piece. Short lines can take 20 ms for each KiB. */
+const pieceBytes = 2_048;
 
 export interface CsvOptions {
   readonly recordBytesMax?: number;
@@ -32,19 +40,23 @@ export interface CsvOptions {
   knownTitles(titles: readonly string[]): number;
 }
 
-/** Opens the file twice: first to find the encoding, separator and titles, then for the rows. */
+/** Opens the file three times: to find the encoding and separator, for the titles, and for the rows. */
 export async function openCsvFile(open: () => Promise<Readable>, options: CsvOptions): Promise<CsvFile> {
   const bytesMax = options.recordBytesMax ?? recordBytesMax;
   const { encoding, start } = await lookAt(await open(), 2 * bytesMax);
   const { separator, linesAbove } = headerIn(start, options);
-  const parser = parse({ ...reading, delimiter: separator, info: true, max_record_size: bytesMax });
-  // If one stream ends early, all three do. The reader of `parser` gets the error.
-  pipeline(await open(), decoderOf(encoding), parser, () => {});
-  const lines = (parser as AsyncIterable<Parsed>)[Symbol.asyncIterator]();
-  for (let above = 0; above < linesAbove; above++) await next(lines);
-  const header = await next(lines);
-  if (header === null) throw new UnreadableImport("The file is empty.");
-  return { titles: header.record.map(unmarked), rows: rowsOf(lines, header.record.length) };
+  const form = { encoding, separator, bytesMax };
+  for await (const { record } of recordsOf(open, form, linesAbove)) {
+    if (record.filter((title) => title.trim() !== "").length > columnsMax)
+      throw new UnreadableImport(
+        `The file has more than ${columnsMax} columns. Delete those you don't need.`,
+      );
+    return {
+      titles: record.map(unmarked),
+      rows: rowsOf(recordsOf(open, form, linesAbove + 1), record.length),
+    };
+  }
+  throw new UnreadableImport("The file is empty.");
 }
 
 const reading = {
@@ -67,32 +79,63 @@ export function foldTitle(title: string): string {
 
 interface Parsed {
   readonly record: readonly string[];
-  readonly info: { readonly lines: number };
+  readonly line: number;
 }
 
-async function next(lines: AsyncIterator<Parsed>): Promise<Parsed | null> {
-  try {
-    const { value, done } = await lines.next();
-    return done === true ? null : value;
-  } catch (error) {
-    const { code } = error as { readonly code?: unknown };
-    if (typeof code !== "string" || !code.startsWith("CSV_")) throw error;
-    throw new UnreadableImport(`The file isn't valid CSV: ${error instanceof Error ? error.message : code}.`);
-  }
+interface Form {
+  readonly encoding: Encoding;
+  readonly separator: string;
+  readonly bytesMax: number;
 }
 
-async function* rowsOf(lines: AsyncIterator<Parsed>, columns: number): AsyncGenerator<CsvRow> {
-  try {
-    for (let parsed = await next(lines); parsed !== null; parsed = await next(lines)) {
-      const { record, info } = parsed;
-      const problem =
-        record.length > columns
-          ? `This line has ${record.length} columns, but the first line has ${columns}. If a value contains the separator, put it in quotes.`
-          : null;
-      yield { line: info.lines, fields: record.map(unmarked), problem };
+/** The records after the first `skipped` ones. Parses in small pieces, because this runs in the server's own process. */
+async function* recordsOf(
+  open: () => Promise<Readable>,
+  { encoding, separator, bytesMax }: Form,
+  skipped: number,
+): AsyncGenerator<Parsed> {
+  const found: Parsed[] = [];
+  const parser = parse({
+    ...reading,
+    delimiter: separator,
+    max_record_size: bytesMax,
+    from: skipped + 1,
+    on_record: (record, { lines }) => void found.push({ record, line: lines }),
+  });
+  const ended = finished(parser.resume()).catch((error: unknown) => error);
+  const linesDone = () => parser.info.records + parser.info.empty_lines;
+  const decoder = new TextDecoder(encoding);
+  let lineLength = 0;
+  for await (const chunk of (await open()) as AsyncIterable<Buffer>)
+    for (let at = 0; at < chunk.length; at += pieceBytes) {
+      const text = decoder.decode(chunk.subarray(at, at + pieceBytes), { stream: true });
+      const before = linesDone();
+      requireValid(await new Promise((resolve) => parser.write(text, resolve)));
+      // The parser's own limit doesn't count separators.
+      lineLength = linesDone() === before ? lineLength + text.length : 0;
+      if (lineLength > 2 * bytesMax) throw new UnreadableImport(`Line ${parser.info.lines} is too long.`);
+      if (linesDone() > linesMax)
+        throw new UnreadableImport("The file has too many lines. Delete empty ones, or split the file.");
+      yield* found.splice(0);
+      await nextTurn();
     }
-  } finally {
-    await lines.return?.();
+  parser.end(decoder.decode());
+  requireValid(await ended);
+  yield* found;
+}
+
+function requireValid(error: unknown): void {
+  if (error instanceof CsvError) throw new UnreadableImport(`The file isn't valid CSV: ${error.message}.`);
+  if (error) throw error;
+}
+
+async function* rowsOf(records: AsyncIterable<Parsed>, columns: number): AsyncGenerator<CsvRow> {
+  for await (const { record, line } of records) {
+    const problem =
+      record.length > columns
+        ? `This line has ${record.length} columns, but the first line has ${columns}. If a value contains the separator, put it in quotes.`
+        : null;
+    yield { line, fields: record.map(unmarked), problem };
   }
 }
 
@@ -135,19 +178,6 @@ function firstLines(start: string, delimiter: string): string[][] {
     // The sample may end inside a quoted field. The lines before it are fine.
   }
   return lines;
-}
-
-function decoderOf(encoding: Encoding): Transform {
-  const decoder = new TextDecoder(encoding);
-  return new Transform({
-    readableObjectMode: false,
-    transform(chunk: Buffer, _encoding, done) {
-      done(null, decoder.decode(chunk, { stream: true }));
-    },
-    flush(done) {
-      done(null, decoder.decode());
-    },
-  });
 }
 
 type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";

@@ -65,10 +65,10 @@ async function* rowsOf<Column extends string>(
   all: readonly Column[],
 ): AsyncGenerator<TableRow<Column>> {
   const blank = Object.fromEntries(all.map((column) => [column, ""])) as Record<Column, string>;
+  const known = columns.flatMap((column, index) => (column === null ? [] : [{ column, index }]));
   for await (const { line, fields, problem } of lines) {
     const cells = { ...blank };
-    for (const [index, column] of columns.entries())
-      if (column !== null) cells[column] = (fields[index] ?? "").trim();
+    for (const { column, index } of known) cells[column] = (fields[index] ?? "").trim();
     // Spreadsheets leave lines that only have separators.
     if (Object.values(cells).every((text) => text === "")) continue;
     yield { line, cells, problem };

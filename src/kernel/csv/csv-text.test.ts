@@ -4,6 +4,7 @@ import { Readable } from "node:stream";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
 import { openCsvFile } from "./csv-file.ts";
+import { openCsvTable } from "./csv-table.ts";
 import { csvText } from "./csv-text.ts";
 
 /** `npm run prove -- properties` tries 10,000 and more. */
@@ -39,4 +40,30 @@ test("a table that is written is read as it was", async () => {
 
 test("a cell that begins like a formula is text to a spreadsheet", () => {
   assert.equal(csvText([["=1+1", "a,b", "-2", -2]], { bom: true }), "\uFEFF'=1+1,\"a,b\",'-2,-2\r\n");
+});
+
+async function emailsIn(text: string): Promise<string[]> {
+  const { rows } = await openCsvTable(async () => Readable.from([Buffer.from(text)]), {
+    names: { email: ["email"] },
+    lacks: (columns) => (columns.has("email") ? null : "email"),
+  });
+  return Array.fromAsync(rows, ({ cells }) => cells.email);
+}
+
+test("a file with far too many separators, columns or lines is refused", async () => {
+  await assert.rejects(emailsIn(`email\n${",".repeat(200_000)}\n`), /Line 2 is too long/);
+  await assert.rejects(emailsIn(`email${",a".repeat(5_000)}\n`), /more than 2000 columns/);
+  await assert.rejects(emailsIn(`email\n${"\n".repeat(1_200_000)}`), /too many lines/);
+});
+
+test("empty columns and lines take little time, and other work goes on in between", async () => {
+  let turns = 0;
+  const counting = setInterval(() => turns++, 1);
+  const before = process.cpuUsage();
+  // As wide as a sheet in Excel.
+  const emails = await emailsIn(`email${",".repeat(16_383)}\n${" \n".repeat(10_000)}a@b.example`);
+  clearInterval(counting);
+  assert.deepEqual(emails, ["a@b.example"]);
+  assert.ok(turns >= 4, `${turns} turns`);
+  assert.ok(process.cpuUsage(before).user < 2_500_000);
 });

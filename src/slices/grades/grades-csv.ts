@@ -53,8 +53,8 @@ export function columnOfTitle<Column extends ColumnName>(
   // “Essay (20)” here, “Essay (12345)” in Canvas, “Assignment: Essay (Real)” in Moodle.
   const [, bare = title, about = ""] = /^(.*)\(([^()]*)\)$/.exec(title.trim()) ?? [];
   if (notPoints.includes(foldTitle(about))) return null;
-  for (const name of [title, bare, bare.replace(/^[^:]{1,40}:\s*/, "")]) {
-    const found = columns.filter((column) => foldTitle(column.title) === foldTitle(name));
+  for (const name of [title, bare, bare.replace(/^[^:]{1,40}:\s*/, "")].map(foldTitle)) {
+    const found = columns.filter((column) => foldTitle(column.title) === name);
     if (found.length > 0) return found.length === 1 ? (found[0] ?? null) : null;
   }
   return null;
