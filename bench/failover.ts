@@ -110,7 +110,9 @@ async function failOver(contender: Contender): Promise<number> {
 }
 
 async function ours(folder: string): Promise<Contender> {
-  const cluster = await RealCluster.start({ folder, nodes: 3, hasProxies: false, tokens: 1 });
+  // The writer is faster than the rate limits allow.
+  const program = join(import.meta.dirname, "cluster/server.ts");
+  const cluster = await RealCluster.start({ folder, nodes: 3, hasProxies: false, tokens: 1, program });
   const token = present(cluster.school.adminTokens[0], "an admin's token");
   return {
     name: "ours",

@@ -1,6 +1,6 @@
 /** Opens the HTTP and gRPC doors from the settings, the same way in every process of a node. */
 import { createGrpcDoor, type GrpcDoor } from "#api/grpc/door.ts";
-import type { RateLimits } from "#api/http/rate-limits.ts";
+import { countCall, defaultRateLimits, type RateLimits } from "#api/http/rate-limits.ts";
 import { createHttpDoor, type HttpDoor, type HttpDoorOptions, type TlsPair } from "#api/http/server.ts";
 import { sessionOperations } from "./session-operations.ts";
 import type { Config } from "./settings/config.ts";
@@ -27,7 +27,7 @@ export interface Doors {
 export async function openDoors({
   config,
   tls,
-  limits,
+  limits = defaultRateLimits,
   isGrpcLazy,
   ...options
 }: DoorsOptions): Promise<Doors> {
@@ -42,7 +42,7 @@ export async function openDoors({
       publicUrl: config.publicUrl,
       tls,
       trustedProxies: config.trustedProxies,
-      ...(limits === undefined ? {} : { limits }),
+      limits,
     },
   });
   const grpc = createGrpcDoor({
@@ -53,6 +53,7 @@ export async function openDoors({
     host: tls !== null || isLoopback(config.host) ? config.host : "127.0.0.1",
     port: config.grpcPort,
     isLazy: isGrpcLazy,
+    countCall: (call) => countCall(limits, http.requests, call),
     ...(tls === null ? {} : { tls }),
   });
   return {

@@ -13,6 +13,7 @@ import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
+import type { CallFrame } from "./call-metadata.ts";
 import { buildContract } from "./contract.ts";
 import { type FieldNumbers, readFieldNumbers } from "./field-numbers.ts";
 import { createHealthService } from "./health.ts";
@@ -29,6 +30,8 @@ export interface GrpcCallsOptions {
   readonly clock: Clock;
   /** Default: the committed numbers. */
   readonly fieldNumbers?: FieldNumbers;
+  /** Counts a call, and throws if the client calls too often. Default: no limits. */
+  readonly countCall?: (call: CallFrame) => void;
 }
 
 export interface GrpcCalls {
@@ -41,7 +44,7 @@ const remoteAddress = createContextKey<string | null>(null);
 
 /** Builds the contract and a method for each operation. */
 export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
-  const { kernel, log, clock } = options;
+  const { kernel, log, clock, countCall = () => {} } = options;
   const contract = buildContract(kernel.registry, options.fieldNumbers ?? readFieldNumbers());
   const service = (name: string): DescService =>
     present(contract.linked.getService(name), `descriptor of ${name}`);
@@ -56,6 +59,7 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
     contract,
     log,
     clock,
+    countCall,
     addressOf: (context: HandlerContext) => context.values.get(remoteAddress),
     newRequestId: randomUUID,
   });
@@ -64,6 +68,7 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
     contract,
     log,
     clock,
+    countCall,
     newRequestId: randomUUID,
   });
   const handler = connectNodeAdapter({

@@ -9,7 +9,7 @@ import type { Log } from "#kernel/declare/log.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
-import { answerMetadata, callFrame, givenRequestId } from "./call-metadata.ts";
+import { answerMetadata, type CallFrame, callFrame, givenRequestId } from "./call-metadata.ts";
 import { type Codec, createCodec, type MessageValue } from "./codec.ts";
 import type { GrpcContract } from "./contract.ts";
 import { chunksOf, chunksOfBlob, filesIn } from "./downloads.ts";
@@ -23,6 +23,7 @@ export interface MethodParts {
   readonly log: Log;
   readonly clock: Clock;
   readonly addressOf: (context: HandlerContext) => string | null;
+  readonly countCall: (call: CallFrame) => void;
   readonly newRequestId: () => string;
 }
 
@@ -212,9 +213,12 @@ async function* answerWithFiles(
   }
 }
 
+/** Each call passes here once, so this is where it's counted. */
 function frameOf(parts: MethodParts, context: HandlerContext) {
   const caller = { address: parts.addressOf(context), requestId: requestIdOf(parts, context) };
-  return { ...callFrame(context.requestHeader, caller, parts.kernel.store), signal: context.signal };
+  const frame = callFrame(context.requestHeader, caller, parts.kernel.store);
+  parts.countCall(frame);
+  return { ...frame, signal: context.signal };
 }
 
 const requestIds = new WeakMap<HandlerContext, string>();

@@ -12,7 +12,13 @@ import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import { answerMetadata, callFrame, givenRequestId, type MetadataReader } from "./call-metadata.ts";
+import {
+  answerMetadata,
+  type CallFrame,
+  callFrame,
+  givenRequestId,
+  type MetadataReader,
+} from "./call-metadata.ts";
 import { type Codec, createCodec, type MessageValue } from "./codec.ts";
 import type { GrpcContract } from "./contract.ts";
 import { connectErrorOf } from "./failures.ts";
@@ -26,6 +32,7 @@ export interface UnaryCallsParts {
   readonly contract: GrpcContract;
   readonly log: Log;
   readonly clock: Clock;
+  readonly countCall: (call: CallFrame) => void;
   readonly newRequestId: () => string;
 }
 
@@ -180,11 +187,14 @@ class UnaryCall {
   }
 
   async #answer(message: Uint8Array): Promise<void> {
-    const { kernel, codec } = this.#parts;
+    const { kernel, codec, countCall } = this.#parts;
     const { wire, input, output } = this.#method;
     try {
+      const caller = { address: this.#address(), requestId: this.#requestId };
+      const frame = callFrame(this.#metadata, caller, kernel.store);
+      countCall(frame);
       const answer = await kernel.call({
-        ...callFrame(this.#metadata, { address: this.#address(), requestId: this.#requestId }, kernel.store),
+        ...frame,
         signal: this.#abandoned.signal,
         operation: wire.operation,
         input: codec.decode(wire.input, parsed(input, message)),

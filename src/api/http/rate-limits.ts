@@ -1,8 +1,9 @@
 /** Limits how often a client can send requests, with headers that tell clients when to slow down. */
 
 import rateLimit, { type FastifyRateLimitStore } from "@fastify/rate-limit";
-import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { FastifyInstance } from "fastify";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { CallRequest } from "#kernel/run/call.ts";
 import { type RequestCounts, windowMs } from "./request-counts.ts";
 import type { SessionCookies } from "./session-cookie.ts";
 
@@ -36,9 +37,8 @@ export async function addRateLimits(
       child = (): FastifyRateLimitStore => this;
     },
     timeWindow: windowMs,
-    keyGenerator: (request) => callerOf(request, cookies),
-    max: (_request, key) =>
-      key.startsWith("session:") ? limits.sessionPerMinuteMax : limits.anonymousPerMinuteMax,
+    keyGenerator: (request) => callerOf(cookies.credentialsOf(request).token, request.ip),
+    max: (_request, caller) => limitOf(caller, limits),
     errorResponseBuilder: (_request, { ttl }) => tooMany(ttl),
   });
   const ofAddress = app.createRateLimit({
@@ -53,10 +53,27 @@ export async function addRateLimits(
   });
 }
 
+/** Counts a call at another door toward the same limits. Throws if one is reached. */
+export function countCall(
+  limits: RateLimits,
+  requests: RequestCounts,
+  { token, origin }: Pick<CallRequest, "token" | "origin">,
+): void {
+  const address = origin.address ?? "";
+  const caller = callerOf(token, address);
+  const ofAddress = requests.count(address);
+  if (ofAddress.current > limits.addressPerMinuteMax) throw tooMany(ofAddress.ttl);
+  const ofCaller = requests.count(caller);
+  if (ofCaller.current > limitOf(caller, limits)) throw tooMany(ofCaller.ttl);
+}
+
 /** The end of the token's authentication tag: enough to recognize the client, and safe in a log. */
-function callerOf(request: FastifyRequest, cookies: SessionCookies): string {
-  const { token } = cookies.credentialsOf(request);
-  return token === null ? `address:${request.ip}` : `session:${token.slice(-22)}`;
+function callerOf(token: string | null, address: string): string {
+  return token === null ? `address:${address}` : `session:${token.slice(-22)}`;
+}
+
+function limitOf(caller: string, limits: RateLimits): number {
+  return caller.startsWith("session:") ? limits.sessionPerMinuteMax : limits.anonymousPerMinuteMax;
 }
 
 function tooMany(waitMs: number): Refusal {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect as connectHttp2 } from "node:http2";
 import { test } from "node:test";
+import { defaultRateLimits } from "#api/http/rate-limits.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
 import { joinCluster } from "../cluster/join.ts";
 import { openTestCluster } from "../testing/test-cluster.ts";
@@ -119,6 +120,29 @@ test("a single node", async (t) => {
       await eventually(async () =>
         (await client.get("/metrics")).text.includes('listTerms",status="200"} 2\n'),
       );
+  });
+
+  await t.test("gRPC has the same rate limit as HTTP", async () => {
+    const authorization = "Bearer c";
+    const session = connectHttp2(`https://127.0.0.1:${node.grpcPort}`, node.tls);
+    async function isLimited(type: string): Promise<boolean> {
+      const path = "/lyceum.v1.AuthService/WhoAmI";
+      const call = session.request({ ":method": "POST", ":path": path, "content-type": type, authorization });
+      const told = {};
+      for (const event of ["response", "trailers"]) call.on(event, (each) => Object.assign(told, each));
+      await once(call.end(type.endsWith("json") ? "\0\0\0\0\x02{}" : Buffer.alloc(5)).resume(), "close");
+      return "lyceum-code" in told && told["lyceum-code"] === "rate_limited";
+    }
+    try {
+      const limit = defaultRateLimits.sessionPerMinuteMax;
+      const calls = Array.from({ length: limit + 1 }, () => isLimited("application/grpc"));
+      assert.equal((await Promise.all(calls)).filter(Boolean).length, 1);
+      assert.ok(await isLimited("application/grpc+json"));
+    } finally {
+      session.close();
+    }
+    for (const client of [main, helper])
+      await eventually(async () => (await client.get("identity/who-am-i", { authorization })).status === 429);
   });
 
   await t.test("a renewed certificate reaches the helper", async () => {
