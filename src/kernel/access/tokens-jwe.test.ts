@@ -112,6 +112,7 @@ test("what is not a token of this one kind is turned away before any key is look
     "six parts": `${token}.x`,
     "a wrapped key": `${first}.abc.${iv}.${ciphertext}.${tag}`,
     "padding at the end": `${token}=`,
+    "another spelling of the same tag": token.slice(0, -1) + String.fromCharCode(tag.charCodeAt(21) + 1),
     "a space": ` ${token}`,
     "another algorithm": withHeader({ ...whole, alg: "A256KW" }),
     "another cipher": withHeader({ ...whole, enc: "A128GCM" }),

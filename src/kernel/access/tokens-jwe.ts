@@ -75,6 +75,8 @@ export function jweParse(token: string): JweParts | null {
   if (protectedHeader === undefined || iv === undefined || ciphertext === undefined || tag === undefined)
     return null;
   if (![protectedHeader, iv, ciphertext, tag].every((part) => partPattern.test(part))) return null;
+  // Its last character has unused bits. Each spelling would count as another client for the rate limits.
+  if (Buffer.from(tag, "base64url").toString("base64url") !== tag) return null;
   const fields = parseObject(Buffer.from(protectedHeader, "base64url"));
   if (fields === null || fields.alg !== "dir" || fields.enc !== "A256GCM") return null;
   // Compression and critical extensions change the meaning of the rest. Lyceum uses neither.
