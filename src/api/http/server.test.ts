@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdir, rm } from "node:fs/promises";
 import { connect } from "node:net";
+import { text } from "node:stream/consumers";
 import test, { after, before, describe } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { ManualClock, systemClock } from "#base/clock.ts";
@@ -319,6 +320,20 @@ test("whoever asks too often is told when to come back", async (t) => {
     await door.get("/api/v1/notes/echo", { authorization: `Bearer made-up-${index}` });
   assert.equal((await door.get("/api/v1/notes/echo", { authorization: "Bearer made-up-9" })).status, 429);
   assert.equal((await door.get("/healthz")).status, 200, "a probe is never limited");
+});
+
+test("a few requests can be sent without waiting for answers, and too many end the connection", async (t) => {
+  const door = await openTestDoor();
+  t.after(() => door.close());
+  const { hostname, port } = new URL(door.url);
+  async function answersTo(count: number): Promise<number> {
+    const socket = connect(Number(port), hostname);
+    const head = "GET /api/v1/notes/list-notes HTTP/1.1\r\nHost: a\r\n";
+    socket.write(`${`${head}\r\n`.repeat(count - 1)}${head}Connection: close\r\n\r\n`);
+    return (await text(socket).catch(() => "")).split("HTTP/1.1 ").length - 1;
+  }
+  assert.equal(await answersTo(10), 10);
+  assert.ok((await answersTo(200)) < 200);
 });
 
 test("a connection that was answered while the node stopped does not keep it", {

@@ -23,6 +23,7 @@ import { addUploads, uploadsPath } from "./files/uploads.ts";
 import { addLive } from "./live/routes.ts";
 import { addMcp, mcpPath } from "./mcp.ts";
 import { createMetrics, type Metrics } from "./metrics.ts";
+import { takeRequestsInTurn } from "./pipelining.ts";
 import { positionCookies } from "./position.ts";
 import { HttpRefusal, sendProblem } from "./problem.ts";
 import { addRateLimits, defaultRateLimits, type RateLimits } from "./rate-limits.ts";
@@ -120,6 +121,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     options.metricsText ??
     (async () => metrics.render(kernel.store, { ...kernel.live.figures(), ...(await options.figures?.()) }));
 
+  takeRequestsInTurn(app);
   const dataHeaders = Object.entries(headers.data);
   app.addHook("onRequest", (request, reply, done) => {
     for (const [name, value] of dataHeaders) reply.header(name, value);

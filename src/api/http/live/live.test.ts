@@ -1,6 +1,7 @@
 /** Live updates through a real door, on both engines. */
 import assert from "node:assert/strict";
 import { on, once } from "node:events";
+import { createConnection } from "node:net";
 import { type TestContext, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocket } from "ws";
@@ -293,6 +294,18 @@ test("server-sent events carry the same messages, and a stopping node sends ever
   }
   assert.deepEqual(types, ["beat", "synced", "changed", "end"]);
   await page.gets({ type: "end", code: "unavailable" });
+});
+
+test("requests that are sent ahead on a connection do nothing until it's their turn", async (t) => {
+  const { url, figures } = await openChat(t);
+  const socket = createConnection(Number(new URL(url).port), "127.0.0.1");
+  const headers =
+    "Host: a\r\nAuthorization: Bearer ada\r\nContent-Type: application/json\r\nContent-Length: 2";
+  socket.write(`POST ${livePath} HTTP/1.1\r\n${headers}\r\n\r\n{}`.repeat(5));
+  await once(socket, "data");
+  const started = figures().live_connections;
+  socket.destroy();
+  assert.equal(started, 1);
 });
 
 test("after an invalid frame, a client can't keep a connection that no longer counts as theirs", async (t) => {
