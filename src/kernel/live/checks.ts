@@ -14,6 +14,12 @@ const restMsMax = 5_000;
 const restFactor = 10;
 /** Leaves most connections to the database for requests. */
 const workersMax = 6;
+/** One person's checks get a fifth of the time, however many there are. */
+const shareFactor = 5;
+/** They can run for this long before they have to wait. */
+const burstMsMax = 2_000;
+/** A run counts for no more than this. A longer one was probably waiting, not working. */
+const countedMsMax = 1_000;
 
 /** The state of one repeated read. Only `Checks` changes it. */
 export abstract class Check {
@@ -42,6 +48,8 @@ export class Checks {
   readonly #queues = new Map<string, Set<Check>>();
   readonly #byOwner = new Map<string, Set<Check>>();
   readonly #busyOwners = new Set<string>();
+  /** By owner: when their share will have covered the time that they have used. */
+  readonly #coveredAt = new Map<string, number>();
   /** The commits during each run. Whether they matter is only known when it has ended. */
   readonly #meanwhile = new Map<Check, Touched[]>();
   #workers = 0;
@@ -68,7 +76,9 @@ export class Checks {
     this.#queues.get(check.owner)?.delete(check);
     this.#index.delete(check);
     this.#byOwner.get(check.owner)?.delete(check);
-    if (this.countOf(check.owner) === 0) this.#byOwner.delete(check.owner);
+    if (this.countOf(check.owner) > 0) return;
+    this.#byOwner.delete(check.owner);
+    this.#coveredAt.delete(check.owner);
   }
 
   /** Call this after each commit. */
@@ -150,10 +160,26 @@ export class Checks {
       const check = this.#take();
       if (check === null) break;
       this.#busyOwners.add(check.owner);
+      const began = this.#clock.monotonic();
       await this.catchUp(check);
-      this.#busyOwners.delete(check.owner);
+      this.#endTurn(check.owner, began);
     }
     this.#workers--;
+  }
+
+  /** Lets the owner have another turn, after a pause if they have used more than their share. */
+  #endTurn(owner: string, began: number): void {
+    const now = this.#clock.monotonic();
+    const usedMs = Math.min(countedMsMax, now - began);
+    const coveredAt = Math.max(began, this.#coveredAt.get(owner) ?? 0) + usedMs * shareFactor;
+    if (this.#byOwner.has(owner)) this.#coveredAt.set(owner, coveredAt);
+    const pauseMs = coveredAt - now - burstMsMax * shareFactor;
+    if (pauseMs <= 0) this.#busyOwners.delete(owner);
+    else
+      this.#clock.after(pauseMs, () => {
+        this.#busyOwners.delete(owner);
+        if (this.#workers < workersMax) void this.#work();
+      });
   }
 
   #take(): Check | null {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { on, once } from "node:events";
 import { createConnection } from "node:net";
 import { type TestContext, test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { WebSocket } from "ws";
 import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
@@ -18,7 +18,7 @@ import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { denyForbidden, type Policy, signedIn } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { topic } from "#kernel/declare/topic.ts";
-import { restMsMin } from "#kernel/live/checks.ts";
+import { Check, Checks, restMsMin } from "#kernel/live/checks.ts";
 import { sessionConnectionsMax } from "#kernel/live/live.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
@@ -361,4 +361,29 @@ test("more sessions don't let one person follow more", async (t) => {
   first.send({ drop: ["0"], listen: [{ topic: "chat.room/b" }] });
   await first.gets({ type: "listening" });
   await (await connect({ sync: 1 }, { authorization: "Bearer bob" })).gets({ type: "synced" });
+});
+
+test("one person's reads get only a part of the time, and others don't wait for them", async () => {
+  const clock = new ManualClock();
+  const checks = new Checks(clock);
+  const runs: string[] = [];
+  class SlowRead extends Check {
+    owner = "ada";
+    failed = assert.ifError;
+    async read() {
+      runs.push(this.owner);
+      clock.advance(100);
+    }
+  }
+  async function pass(ms: number) {
+    for (const endAt = clock.monotonic() + ms; clock.monotonic() < endAt; clock.advance(10)) await nextTurn();
+  }
+  for (let count = 0; count < 100; count++) checks.start(new SlowRead());
+  await pass(15_000);
+  assert(runs.length > 30 && runs.length < 60, `${runs.length} runs`);
+  checks.start(Object.assign(new SlowRead(), { owner: "bob" }));
+  await pass(200);
+  assert(runs.includes("bob"));
+  await pass(30_000);
+  assert.equal(runs.length, 101);
 });
