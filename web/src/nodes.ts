@@ -5,6 +5,7 @@
  */
 /** A node retries for 10 seconds, so one that takes longer than this is down. */
 const answerMsMax = 20_000;
+const readyMsMax = 2_000;
 
 /** Empty for the node that served the page; otherwise the origin of another one. */
 let current = "";
@@ -43,7 +44,7 @@ export async function fetchFromNodes(path: string, init: RequestInit): Promise<R
       });
       // A stream can take long. Its reader notices when the node goes silent.
       if (response.headers.get("content-type")?.startsWith("text/event-stream")) clearTimeout(timer);
-      current = node;
+      current = response.status === 503 ? await readyNode(node, order) : node;
       return response;
     } catch (error) {
       if (init.signal?.aborted) throw error;
@@ -51,6 +52,16 @@ export async function fetchFromNodes(path: string, init: RequestInit): Promise<R
     }
   }
   throw failure;
+}
+
+/** A node with a full disk or old data still answers, but refuses calls. Returns the node for the next attempt. */
+async function readyNode(refusing: string, all: readonly string[]): Promise<string> {
+  if (sisters.length === 0) return refusing;
+  for (const node of new Set([refusing, ...all])) {
+    const signal = AbortSignal.timeout(readyMsMax);
+    if ((await fetch(`${node}/readyz`, { signal }).catch(() => null))?.ok) return node;
+  }
+  return refusing;
 }
 
 /** Reloads the page from the node in use. */

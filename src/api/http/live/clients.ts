@@ -70,6 +70,10 @@ export class Clients {
   /** Throws if clients should use another node. */
   demandRoom(): void {
     if (this.#isClosed) throw new Unavailable(stopping);
+    const reason = this.#kernel.unready();
+    // Admins still work in a restored school that is closed.
+    if (reason !== null && this.#kernel.services.restoredCopy.closedSince() === null)
+      throw new Unavailable(reason);
     if (this.#count >= this.#countMax) throw new Unavailable("This node has too many live connections.");
   }
 

@@ -139,6 +139,7 @@ async function openChat(t: TestContext, store?: Store) {
     url,
     door,
     clock,
+    kernel: kernel.kernel,
     figures: kernel.kernel.live.figures,
     say: (id: string, roomId: string, text = id) => kernel.must("bob", "chat.say", { id, roomId, text }),
     async watch(roomId: string) {
@@ -306,6 +307,16 @@ test("requests that are sent ahead on a connection do nothing until it's their t
   const started = figures().live_connections;
   socket.destroy();
   assert.equal(started, 1);
+});
+
+test("a node that isn't ready sends its clients away, and doesn't take them back", async (t) => {
+  const { connect, kernel, clock } = await openChat(t);
+  const page = await connect({ sync: 1 });
+  await page.gets({ type: "synced" });
+  t.mock.method(kernel, "unready", () => "The disk is full.");
+  clock.advance(beatMs);
+  await page.gets({ type: "end", code: "unavailable" });
+  await assert.rejects(connect({}), /503/);
 });
 
 test("after an invalid frame, a client can't keep a connection that no longer counts as theirs", async (t) => {
