@@ -24,11 +24,14 @@ export async function throughFailover<T>(
   attempt: (msLeft: number) => Promise<T>,
 ): Promise<T> {
   const giveUpAt = clock.monotonic() + failoverMsMax;
+  let unknown: OutcomeUnknown | null = null;
   for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(pauseMs * 2, pauseMsMax)) {
     try {
       return await attempt(Math.max(1, giveUpAt - clock.monotonic()));
     } catch (error) {
-      if (!passes(error)) throw error;
+      // This attempt did nothing, but an earlier one may still count.
+      if (!passes(error)) throw unknown !== null && error instanceof Unavailable ? asFinal(unknown) : error;
+      if (error instanceof OutcomeUnknown) unknown = error;
       if (signal?.aborted === true) throw abandoned(error);
       if (clock.monotonic() + pauseMs >= giveUpAt) throw reasonOf(error);
       await leadership.changed(pauseMs, signal);
@@ -39,6 +42,11 @@ export async function throughFailover<T>(
 /** Whether the error only means that the leader is changing. */
 export function passes(error: unknown): boolean {
   return error instanceof NotLeader || error instanceof OutcomeUnknown;
+}
+
+/** The same error, but it isn't retried: the client decides. */
+export function asFinal({ message, retryAfterMs, cause }: OutcomeUnknown): Unavailable {
+  return new Unavailable(message, { retryAfterMs, cause });
 }
 
 /** The underlying reason, if the leader couldn't be reached. */

@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
 import { z } from "zod";
+import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
+import { OutcomeUnknown } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { auditPage } from "../audit/audit-search.ts";
 import { Refusal, Unavailable } from "../declare/errors.ts";
@@ -16,7 +18,8 @@ import { FileReference, uploadIdField } from "../files/held-blobs.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
 import { openKernelGroup } from "../testing/kernel-group.ts";
 import { personToken } from "../testing.ts";
-import { failoverMsMax } from "./failover.ts";
+import { failoverMsMax, throughFailover } from "./failover.ts";
+import type { Leadership } from "./leadership.ts";
 
 interface LedgerTables {
   entries: { id: string; text: string };
@@ -245,6 +248,17 @@ test("a command for which no leader is found in time is unavailable, and says wh
     return true;
   });
   assert.deepEqual(await entries(), []);
+});
+
+test("a retry that is rejected doesn't hide that the first attempt may count", async () => {
+  const errors = [new OutcomeUnknown("may be saved"), new Unavailable("rejected")];
+  const leadership = { changed: async () => {} } as unknown as Leadership;
+  await assert.rejects(
+    throughFailover({ clock: new ManualClock(), leadership }, undefined, () =>
+      Promise.reject(errors.shift()),
+    ),
+    { name: "Unavailable", message: "may be saved" },
+  );
 });
 
 test("a leader that cannot be reached is asked again, and then its successor", async (t) => {

@@ -11,14 +11,14 @@ import type { Database, ReadOptions } from "#engines/store/port.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { tokenLimited } from "../access/token-limits.ts";
 import { isView, readOnly } from "../access/view.ts";
-import { throughFailover } from "../cluster/failover.ts";
+import { asFinal, throughFailover } from "../cluster/failover.ts";
 import type { ForwardedCall } from "../cluster/forwarded-call.ts";
 import type { Leadership } from "../cluster/leadership.ts";
 import type { Readiness } from "../cluster/readiness.ts";
 import type { CommandRouter } from "../cluster/router.ts";
 import { type Actor, actorKey, anonymous } from "../declare/actor.ts";
 import type { ClusterSight } from "../declare/cluster-sight.ts";
-import { asRefusal, Refusal, toFailure, Unavailable } from "../declare/errors.ts";
+import { asRefusal, Refusal, toFailure } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
 import { refusalOfDecision } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
@@ -292,11 +292,6 @@ export async function command(kernel: Kernel, parts: CallParts, asked: Forwarded
   } catch (error) {
     return refuseIfUpdating(parts, error);
   }
-}
-
-/** Without a key, the command isn't retried: the client decides. */
-function asFinal({ message, retryAfterMs, cause }: OutcomeUnknown): Unavailable {
-  return new Unavailable(message, { retryAfterMs, cause });
 }
 
 /**

@@ -6,10 +6,13 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
-import { Unavailable } from "../../errors.ts";
+import { OutcomeUnknown, Unavailable } from "../../errors.ts";
 import { DataFolderRefused } from "../folder-refused.ts";
 import { FaultFiles } from "../log/fault-files.ts";
+import type { CommandTask } from "./batch.ts";
+import { sqliteLimits } from "./limits.ts";
 import { openSqliteStore } from "./open.ts";
+import { Replies } from "./replies.ts";
 import type { StoreReport } from "./report.ts";
 import {
   addNote,
@@ -19,6 +22,7 @@ import {
   notesMigration,
   temporaryFolder,
 } from "./test-store.ts";
+import { Trouble } from "./trouble.ts";
 
 /** A copy of the folder as a dead process would leave it. */
 function crashedCopy(folder: string, copy: string): void {
@@ -164,6 +168,24 @@ test("while the log finds no room commands are refused, reads go on, and room al
     ],
   );
   await store.close();
+});
+
+test("a command that is in the log when the disk fills up isn't called rejected, because it counts later", () => {
+  const ignore = () => {};
+  const trouble = new Trouble({
+    clock: new ManualClock(),
+    limits: sqliteLimits,
+    report: ignore,
+    onRefused: ignore,
+    onMended: ignore,
+    mend: async () => {},
+    position: () => 0,
+  });
+  const answers: Error[] = [];
+  const task = { reject: (error: Error) => answers.push(error) } as unknown as CommandTask;
+  new Replies(trouble).failed([task], "commit", { code: "ENOSPC" });
+  assert.ok(answers[0] instanceof OutcomeUnknown);
+  assert.match(answers[0].message, /^this change may still be saved later.*the disk is full$/);
 });
 
 test("a power failure between write and sync loses no answered command, and a torn write is reported", async (t) => {

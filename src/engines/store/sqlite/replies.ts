@@ -68,5 +68,8 @@ export class Replies {
 }
 
 function outcomeUnknown({ message, retryAfterMs, cause }: Unavailable): OutcomeUnknown {
-  return new OutcomeUnknown(message, { retryAfterMs, cause });
+  return new OutcomeUnknown(`this change may still be saved later, but new ${message}`, {
+    retryAfterMs,
+    cause,
+  });
 }
