@@ -8,6 +8,7 @@ import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { archiveFinding, verifyDataFolder } from "#engines/store/sqlite/verify.ts";
 import { checkMasterKey, MasterKeyWrong } from "#kernel/access/keyring.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
+import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
 import { clusterFindings } from "../cluster/folder-findings.ts";
 import { askRunningNode, isNodeRunning } from "../control-socket.ts";
 import type { Finding } from "../finding.ts";
@@ -69,7 +70,7 @@ export async function examine(config: Config): Promise<Finding[]> {
     ...(config.logArchive !== null && config.databaseUrl === null && existsSync(paths.store)
       ? [archiveFinding(paths.store, config.logArchive)]
       : []),
-    ...(isSchool ? await closedFindings(config) : []),
+    ...(isSchool ? [...(await closedFindings(config)), ...(await jobFindings(config))] : []),
     ...(await blobFindings(paths.blobs)),
     await keyFinding(config, paths.masterKey, isSchool),
     ...unreadableFiles(config).map((message) => ({ level: "error" as const, message })),
@@ -112,6 +113,22 @@ async function closedSince(config: Config): Promise<number | null> {
     // Another finding is about stores that can't be read.
     return null;
   }
+}
+
+/** Failed jobs wait for an admin, who may never open the Jobs page. */
+async function jobFindings(config: Config): Promise<readonly Finding[]> {
+  const parked = await readSchool(config)
+    .then((store) => store.read(countOpenJobs).finally(() => store.close()))
+    .then(({ value }) => value.parked)
+    // Another finding is about stores that can't be read.
+    .catch(() => 0);
+  if (parked === 0) return [];
+  return [
+    {
+      level: "warn",
+      message: `${parked === 1 ? "1 job has" : `${parked} jobs have`} failed. See why under School > Jobs, or with: lyceum system list-jobs --state parked`,
+    },
+  ];
 }
 
 function readSchool(config: Config) {

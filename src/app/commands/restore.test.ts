@@ -8,6 +8,8 @@ import { Readable } from "node:stream";
 import { after, before, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { enqueueJob } from "#kernel/jobs/job-queue.ts";
+import { updateJob } from "#kernel/jobs/leases.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
 import { type Config, readConfig } from "../settings/config.ts";
@@ -49,6 +51,13 @@ class School {
   async write(value: string): Promise<void> {
     const { position } = await this.#as("cluster.writeProbe", { key: "k", value });
     positions.set(value, position);
+  }
+
+  async parkJob(): Promise<void> {
+    await this.#node.kernel.store.write(async ({ database }) => {
+      const job = { id: "parked", type: { name: "identity.sendMail" }, input: {}, now: Date.now() };
+      await updateJob(database, await enqueueJob(database, job), { state: "parked" });
+    });
   }
 
   async read(): Promise<string | null> {
@@ -106,6 +115,7 @@ before(async () => {
   await withNode(config, async (school) => {
     await school.write("after");
     await school.addMaterial(token);
+    await school.parkJob();
     await school.write("last");
   });
 });
@@ -153,6 +163,11 @@ test("doctor says up to when the archive is complete", async () => {
   assert.ok(
     findings.some(({ level, message }) => level === "ok" && /log archive .* is complete/.test(message)),
   );
+});
+
+test("doctor warns about jobs that have failed", async () => {
+  const findings = await examine(configOf("data"));
+  assert.ok(findings.some(({ level, message }) => level === "warn" && /^1 job has failed/.test(message)));
 });
 
 test("doctor checks the chat model in the settings", async (t) => {
