@@ -6,8 +6,9 @@ import { randomInt } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import type { Config } from "../settings/config.ts";
+import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { seedDemoSchool } from "./seed.ts";
 
@@ -35,7 +36,12 @@ export async function makeDemo(
 ): Promise<void> {
   const { demoPassword, demoUnfinished } = dataPathsOf(config);
   say("Creating the demo school…");
-  await seedDemoSchool(kernel, { password, now: Date.now(), progress: (line) => say(`  ${line}`) });
+  try {
+    await seedDemoSchool(kernel, { password, now: Date.now(), progress: (line) => say(`  ${line}`) });
+  } catch (error) {
+    if (!(error instanceof Refusal && error.code === "weak_password")) throw error;
+    throw new ConfigError(`Can't use --demo-password. ${error.message}`);
+  }
   await writeFile(demoPassword, `${password}\n`, { mode: 0o600 });
   await rm(demoUnfinished);
 }
