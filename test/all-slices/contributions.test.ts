@@ -199,7 +199,9 @@ test("the web app has a label for every kind and tab, and declares the same kind
   const labels = webFiles("*/en/labels.json").flatMap((file) =>
     Object.keys(JSON.parse(readFileSync(file, "utf8"))),
   );
+  const notForTokens = ["system", "cluster", "models", "access", "observers"];
   const needed = [
+    ...product.flatMap(({ name }) => (notForTokens.includes(name) ? [] : [`tokens.area.${name}`])),
     ...[...inWeb("tabs")].map((name) => `course.${name}`),
     ...notification.of(product).flatMap(({ kind }) => [`notices.kind.${kind}`, `notices.reason.${kind}`]),
     ...searchable.of(product).flatMap(({ kind }) => [`kind.${kind}`, `search.kind.${kind}`]),

@@ -29,6 +29,13 @@ export const searchKinds = [...things]
   .sort((one, other) => one.searchOrder - other.searchOrder)
   .map(({ kind }) => kind);
 
+/** The slices that an access token can be limited to: those with a label `tokens.area.<slice>`, sorted by it. */
+export const tokenAreas = labels
+  .flatMap((catalog) => Object.entries(catalog))
+  .filter(([key]) => key.startsWith("tokens.area."))
+  .sort(([, one], [, other]) => one.localeCompare(other))
+  .map(([key]) => key.slice("tokens.area.".length));
+
 export function iconOf(kind: string): IconName {
   return things.get(kind)?.icon ?? "file";
 }

@@ -6,10 +6,9 @@ import { Paged } from "../../frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { DateTime, EmptyState } from "../../ui/pieces.tsx";
-import { locale, useText } from "../../ui/text.ts";
+import { labelOf, locale, useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { CreateAccessTokenDialog } from "./create-access-token.tsx";
-import { tokenAreas } from "./token-limits.tsx";
 
 type AccessToken = ReadOutput<"identity.listAccessTokens">["items"][number];
 
@@ -76,7 +75,7 @@ export function AccessTokensSection() {
 /** Empty if the token can do everything that its owner can. */
 function TokenLimits({ token: { readOnly, areas, courseIds } }: { readonly token: AccessToken }) {
   const text = useText();
-  const named = tokenAreas.filter((area) => areas.includes(area)).map((area) => text(`tokens.area.${area}`));
+  const named = areas.map((area) => labelOf(`tokens.area.${area}`));
   const limits = [
     ...(readOnly ? [text("tokens.readOnly")] : []),
     ...(areas.length === 0

@@ -1,21 +1,8 @@
 /** Limits a new access token to some areas or courses. */
 import { usePages } from "../../data.ts";
+import { tokenAreas } from "../../features.ts";
 import { Checkbox } from "../../ui/forms/choices.tsx";
-import { useText } from "../../ui/text.ts";
-
-/** Named like the operations. */
-export const tokenAreas = [
-  "courses",
-  "materials",
-  "assignments",
-  "grades",
-  "queries",
-  "calendar",
-  "notices",
-  "progress",
-  "search",
-  "identity",
-] as const;
+import { labelOf, useText } from "../../ui/text.ts";
 
 export interface ChosenLimits {
   readonly areas: readonly string[];
@@ -46,7 +33,7 @@ export function TokenLimitsFields({ value, onChange }: TokenLimitsFieldsProps) {
               isSelected={value.areas.includes(area)}
               onChange={(isChosen) => onChange({ ...value, areas: toggled(value.areas, area, isChosen) })}
             >
-              {text(`tokens.area.${area}`)}
+              {labelOf(`tokens.area.${area}`)}
             </Checkbox>
           ))}
         </fieldset>
