@@ -202,6 +202,9 @@ test("the web app has a label for every kind and tab, and declares the same kind
   const notForTokens = ["system", "cluster", "models", "access", "observers"];
   const needed = [
     ...product.flatMap(({ name }) => (notForTokens.includes(name) ? [] : [`tokens.area.${name}`])),
+    ...product
+      .filter(({ person }) => Object.values(person.tables).some((table) => table !== "nobody"))
+      .map(({ name }) => `data.area.${name}`),
     ...[...inWeb("tabs")].map((name) => `course.${name}`),
     ...notification.of(product).flatMap(({ kind }) => [`notices.kind.${kind}`, `notices.reason.${kind}`]),
     ...searchable.of(product).flatMap(({ kind }) => [`kind.${kind}`, `search.kind.${kind}`]),

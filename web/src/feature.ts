@@ -2,7 +2,8 @@
  * What a feature adds to pages that it doesn't own. It exports this as `feature` from its `feature.ts`, with texts in
  * its `en/labels.json`. Both load with every page, so they hold plain data only. Links come from the server.
  *
- * The label `tokens.area.<slice>` offers the slice as a limit for access tokens.
+ * The label `tokens.area.<slice>` offers the slice as a limit for access tokens, and `data.area.<slice>` names
+ * its data when a person is erased.
  */
 import type { IconName } from "./ui/icon.tsx";
 import type { Tone } from "./ui/pieces.tsx";

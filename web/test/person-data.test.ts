@@ -33,6 +33,7 @@ test("an admin erases somebody, and sees what that removes before and after", as
   await page.getByRole("button", { name: say("data.erase") }).click();
   const dialog = page.getByRole("alertdialog");
   await dialog.getByRole("cell", { name: say("data.area.assignments") }).waitFor();
+  await dialog.getByRole("cell", { name: say("data.area.quizzes") }).waitFor();
   const begin = dialog.getByRole("button", { name: say("data.erase") });
   assert(await begin.isDisabled(), "nothing is erased before the address is typed");
   await dialog.getByLabel(say("data.confirmEmail")).fill(jonas.email);

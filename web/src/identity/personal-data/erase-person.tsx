@@ -11,7 +11,7 @@ import { Form } from "../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";
-import { type MessageKey, useText } from "../../ui/text.ts";
+import { labelOf, useText } from "../../ui/text.ts";
 import type { PersonDetails } from "../people/get-person.tsx";
 import { ExportButton } from "./export-person.tsx";
 import "./person-data-messages.ts";
@@ -211,22 +211,8 @@ function Remains({ remains }: { readonly remains: Erasure["remains"] }) {
   );
 }
 
-const areas: readonly string[] = [
-  "identity",
-  "courses",
-  "materials",
-  "assignments",
-  "queries",
-  "grades",
-  "notices",
-  "calendar",
-  "system",
-];
-
 function Shares({ erasure }: { readonly erasure: Erasure }) {
   const text = useText();
-  const nameOf = (slice: string) =>
-    text(`data.area.${areas.includes(slice) ? slice : "other"}` as MessageKey);
   if (erasure.shares.length === 0) return null;
   return (
     <Table
@@ -234,7 +220,7 @@ function Shares({ erasure }: { readonly erasure: Erasure }) {
       rows={erasure.shares}
       keyOf={({ slice }) => slice}
       columns={[
-        { title: text("data.area"), cell: ({ slice }) => nameOf(slice), isLead: true },
+        { title: text("data.area"), cell: ({ slice }) => labelOf(`data.area.${slice}`), isLead: true },
         { title: text("data.removed"), cell: ({ removed }) => removed, align: "end" },
         { title: text("data.kept"), cell: ({ kept }) => kept, align: "end" },
         ...(erasure.state === "done"
