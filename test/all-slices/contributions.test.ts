@@ -150,6 +150,10 @@ eachCourse("a new slice", [...others, talks], (built) => {
     isTheTalk(modules.flatMap((each) => each.items));
     const { counts } = await call("instructor", "courses.previewCourseCopy", { courseId });
     assert.equal(counts.at(-1)?.choice, "talks");
+
+    const trail = await call("admin", "system.listAuditEntries", {});
+    const named = trail.items.flatMap(({ about }) => about).find((each) => each.id === id);
+    assert.equal(named?.name, "Comets");
   });
 });
 

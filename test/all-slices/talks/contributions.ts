@@ -2,6 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { idsOf, searchable } from "#kernel/declare/indexed-source.ts";
+import type { ThingKind } from "#kernel/declare/things.ts";
 import {
   audienceOfCourse,
   belongs,
@@ -36,6 +37,11 @@ export const talk = {
     return new Map(seen.map((row) => [row.id, row]));
   },
 } satisfies Subject;
+
+export const talkNames: ThingKind = {
+  kind: talk.kind,
+  named: async (database, ids) => new Map((await talksWith(database, "id", ids)).map((row) => [row.id, row])),
+};
 
 export const talksContributions = [
   notification({

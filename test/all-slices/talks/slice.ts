@@ -3,7 +3,7 @@ import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { talksContributions } from "./contributions.ts";
+import { talkNames, talksContributions } from "./contributions.ts";
 import { addTalk, listTalks } from "./operations.ts";
 import { createTalks, type TalksTables } from "./tables.ts";
 
@@ -18,5 +18,6 @@ export const talksSlice = {
   person: personLifeFor<TalksTables>()({
     tables: { talks: { key: ["id"], theirs: ["student_id"], shown: "Talks" } },
   }),
+  things: [talkNames],
   contributes: talksContributions,
 } as const satisfies Slice;
