@@ -12,14 +12,14 @@ const passagesPerMistake = 2;
 /** Without the embedding model: the share of a mistake's words that a passage must have. */
 const coverageMin = 0.4;
 
-type Place = Pick<Passage, "sourceId" | "place" | "heading" | "text">;
+type LinkedPassage = Pick<Passage, "sourceId" | "place" | "heading" | "text">;
 
 interface Reports {
   readonly mistakes: {
     readonly model: string | null;
     /** How many answers were looked at. */
     readonly covered: number;
-    readonly issues: readonly (Issue & { readonly passages: readonly Place[] })[];
+    readonly issues: readonly (Issue & { readonly passages: readonly LinkedPassage[] })[];
   };
   readonly similarity: Awaited<ReturnType<typeof findSimilar>> & { readonly covered: number };
 }
@@ -87,7 +87,7 @@ export async function reportMistakes(run: Run, work: Work): Promise<Outcome> {
 async function passagesAbout(
   { read, services, now, input }: Run,
   { title, description }: Issue,
-): Promise<Place[]> {
+): Promise<LinkedPassage[]> {
   const actor = await read((db) => actorOfPerson(db, input.personId));
   if (actor === null) return [];
   const { passages, gate, coverage } = await retrieve(

@@ -31,9 +31,9 @@ export function answersOf(db: Db, attemptId: string): Promise<QuizAnswersTable[]
     .execute();
 }
 
-type Place = { readonly attemptId: string; readonly position: number };
+type AnswerPosition = { readonly attemptId: string; readonly position: number };
 
-const answersAt = prepared<QuizzesTables>()((db, p: Parameter<Place>) =>
+const answersAt = prepared<QuizzesTables>()((db, p: Parameter<AnswerPosition>) =>
   db
     .selectFrom("quiz_answers")
     .selectAll()
@@ -42,7 +42,7 @@ const answersAt = prepared<QuizzesTables>()((db, p: Parameter<Place>) =>
 );
 
 /** Callers name a place in the attempt, never an item, so they can't reach another quiz's. */
-export async function answerAt(db: Db, place: Place): Promise<QuizAnswersTable> {
+export async function answerAt(db: Db, place: AnswerPosition): Promise<QuizAnswersTable> {
   const [answer] = await answersAt(db, place);
   if (answer === undefined) throw new Refusal("not_found", "This attempt has no such question.");
   return answer;

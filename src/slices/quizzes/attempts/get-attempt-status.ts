@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
 import { operation } from "../tables.ts";
-import { attemptStates, isInSession, standingOf } from "./holder.ts";
+import { attemptStates, isInSession, loadAttemptState } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
 import { endsAtField, heldFields, nowField } from "./schema.ts";
 
@@ -28,7 +28,7 @@ export const getAttemptStatus = operation({
       db,
       now,
     } = context;
-    const { state, rules } = await standingOf(db, context);
+    const { state, rules } = await loadAttemptState(db, context);
     const needsPassword = quiz.password !== null && !isInSession(row, actor);
     return { title: quiz.title, state, needsPassword, rules, endsAt: deadlineOf(rules, row.started_at), now };
   },

@@ -49,7 +49,7 @@ export function isRunning(
 }
 
 /** The state of an attempt for the tab that asks, and the student's rules. */
-export async function standingOf(
+export async function loadAttemptState(
   db: Kysely<QuizzesTables>,
   { found: { row, parent }, actor, input, now }: Asking,
 ): Promise<{ readonly state: AttemptState; readonly rules: QuizRules }> {
@@ -66,6 +66,6 @@ export function refusalIn(state: Exclude<AttemptState, "open">): Refusal {
 
 /** Refuses unless the attempt is open in the tab that asks. */
 export async function requireHeld(db: Kysely<QuizzesTables>, asking: Asking): Promise<void> {
-  const { state } = await standingOf(db, asking);
+  const { state } = await loadAttemptState(db, asking);
   if (state !== "open") throw refusalIn(state);
 }

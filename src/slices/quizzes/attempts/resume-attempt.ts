@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { operation } from "../tables.ts";
-import { heldRefusals, holderOf, isInSession, refusalIn, standingOf } from "./holder.ts";
+import { heldRefusals, holderOf, isInSession, loadAttemptState, refusalIn } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
 import { ownsAttempt } from "./policy.ts";
 import { attemptIdField, heldFields, passwordField } from "./schema.ts";
@@ -17,7 +17,7 @@ export const resumeAttempt = operation({
   prepare: async (context) => limitGuesses(context, context.found.parent),
   async handle(context) {
     const { input, found, actor, tx } = context;
-    const { state } = await standingOf(tx, context);
+    const { state } = await loadAttemptState(tx, context);
     if (state === "time_up" || state === "submitted") throw refusalIn(state);
     if (!isInSession(found.row, actor)) requirePassword(found.parent, input.password);
     await tx

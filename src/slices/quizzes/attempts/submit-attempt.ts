@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { operation } from "../tables.ts";
 import { finishAttempt } from "./finish.ts";
-import { heldRefusals, refusalIn, standingOf } from "./holder.ts";
+import { heldRefusals, loadAttemptState, refusalIn } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
 import { heldFields } from "./schema.ts";
 
@@ -15,7 +15,7 @@ export const submitAttempt = operation({
   policy: ownsAttempt,
   refusals: { attempt_elsewhere: heldRefusals.attempt_elsewhere },
   async handle(context) {
-    const { state, rules } = await standingOf(context.tx, context);
+    const { state, rules } = await loadAttemptState(context.tx, context);
     if (state === "elsewhere") throw refusalIn(state);
     return { submittedAt: await finishAttempt(context, context.found.row, rules) };
   },

@@ -4,7 +4,7 @@ import { gradeColumns, markKey, type StudentMark } from "#slices/courses/api.ts"
 import { loadClassRules } from "../accommodations/rules.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
 import { gradeAwaitsRelease, gradeShownFrom } from "../quiz/review.ts";
-import { loadStandings } from "../results/standing.ts";
+import { loadStudentResults } from "../results/student-results.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
@@ -31,11 +31,11 @@ export const quizColumns = gradeColumns({
 
   async marks(database, { courseId, studentIds, now }) {
     const quizzes = await gradedQuizzes(database, [courseId]);
-    const standingOf = await loadStandings(tablesOf(database), quizzes, studentIds, now);
+    const resultOf = await loadStudentResults(tablesOf(database), quizzes, studentIds, now);
     const marks = new Map<string, StudentMark>();
     for (const quiz of quizzes)
       for (const studentId of studentIds) {
-        const { rules, hundredths, isReleased, isExpected, submittedAt } = standingOf(quiz, studentId);
+        const { rules, hundredths, isReleased, isExpected, submittedAt } = resultOf(quiz, studentId);
         const ownDueAt = rules.closesAt === quiz.closes_at ? null : rules.closesAt;
         marks.set(markKey(quiz.id, studentId), {
           hundredths,
@@ -87,8 +87,8 @@ export const quizColumns = gradeColumns({
   async released(database, { personId, courseIds, since, limit, now }) {
     const db = tablesOf<QuizzesTables>(database);
     const quizzes = await gradedQuizzes(db, courseIds);
-    const standingOf = await loadStandings(db, quizzes, [personId], now);
-    const shown = quizzes.filter((quiz) => standingOf(quiz, personId).isReleased);
+    const resultOf = await loadStudentResults(db, quizzes, [personId], now);
+    const shown = quizzes.filter((quiz) => resultOf(quiz, personId).isReleased);
     if (shown.length === 0) return [];
     const rules = await loadClassRules(db, courseIds);
     const byHand = await db

@@ -6,7 +6,7 @@ import { addedMsMax } from "../accommodations/accommodation-schema.ts";
 import { loadClassRules, loadRules } from "../accommodations/rules.ts";
 import { accommodationGranted, quizGraded, quizPublished, resultsReleased } from "../events.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
-import { loadStandings } from "../results/standing.ts";
+import { loadStudentResults } from "../results/student-results.ts";
 import { quizSubject as about } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
@@ -103,9 +103,9 @@ async function closingBetween(
 async function owing(database: Database, { id, dueAt }: DueDate, studentIds: readonly string[]) {
   const [quiz] = await quizzesByIds(database, [id]);
   if (quiz?.published !== 1) return [];
-  const standingOf = await loadStandings(tablesOf(database), [quiz], studentIds, dueAt);
+  const resultOf = await loadStudentResults(tablesOf(database), [quiz], studentIds, dueAt);
   return studentIds.filter((studentId) => {
-    const { rules, isExpected, submittedAt } = standingOf(quiz, studentId);
+    const { rules, isExpected, submittedAt } = resultOf(quiz, studentId);
     return isExpected && submittedAt === null && rules.closesAt === dueAt;
   });
 }

@@ -2,7 +2,7 @@
 import { tablesOf } from "#engines/store/port.ts";
 import { dueWork, lastActive, markKey, type StudentWork } from "#slices/courses/api.ts";
 import { windowAt } from "../accommodations/rules.ts";
-import { loadStandings, type Standing } from "../results/standing.ts";
+import { loadStudentResults, type StudentResult } from "../results/student-results.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 import { gradedQuizzes } from "./grades.ts";
@@ -11,9 +11,9 @@ export const dueQuizzes = dueWork({
   about: quizSubject,
   async ofPerson(database, { personId, courseIds, now }) {
     const quizzes = await gradedQuizzes(database, courseIds);
-    const standingOf = await loadStandings(tablesOf(database), quizzes, [personId], now);
+    const resultOf = await loadStudentResults(tablesOf(database), quizzes, [personId], now);
     return quizzes.map((quiz) => {
-      const { state, rules, submittedAt } = standingOf(quiz, personId);
+      const { state, rules, submittedAt } = resultOf(quiz, personId);
       return {
         id: quiz.id,
         courseId: quiz.course_id,
@@ -30,17 +30,17 @@ export const dueQuizzes = dueWork({
   },
   async progress(database, { courseId, studentIds, excused, now }) {
     const quizzes = await gradedQuizzes(database, [courseId]);
-    const standingOf = await loadStandings(tablesOf(database), quizzes, studentIds, now);
-    const standingsOf = (studentId: string) =>
+    const resultOf = await loadStudentResults(tablesOf(database), quizzes, studentIds, now);
+    const resultsOf = (studentId: string) =>
       quizzes
         .filter(({ id }) => !excused.has(markKey(id, studentId)))
-        .map((quiz) => standingOf(quiz, studentId));
-    return { students: new Map(studentIds.map((id) => [id, workOf(standingsOf(id), now)])), unnamed: 0 };
+        .map((quiz) => resultOf(quiz, studentId));
+    return { students: new Map(studentIds.map((id) => [id, workOf(resultsOf(id), now)])), unnamed: 0 };
   },
 });
 
-function workOf(standings: readonly Standing[], now: number): StudentWork {
-  const expected = standings.filter(({ state }) => state !== "closed");
+function workOf(results: readonly StudentResult[], now: number): StudentWork {
+  const expected = results.filter(({ state }) => state !== "closed");
   const submitted = expected.flatMap(({ submittedAt }) => submittedAt ?? []);
   return {
     expected: expected.length,

@@ -6,7 +6,7 @@ import { fromHundredths } from "#slices/assignments/api.ts";
 import { type InCourse, studentIdsOf, studies, teaches, WorkState } from "#slices/courses/api.ts";
 import { QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { pointsOf } from "../results/grade.ts";
-import { loadStandings } from "../results/standing.ts";
+import { loadStudentResults } from "../results/student-results.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 const QuizCounts = z
@@ -48,10 +48,10 @@ export async function summariesOf(
 ): Promise<QuizSummary[]> {
   if (quizzes.length === 0) return [];
   const personId = changedBy(actor);
-  const standingOf = studies(found.access) ? await loadStandings(db, quizzes, [personId], now) : null;
+  const resultOf = studies(found.access) ? await loadStudentResults(db, quizzes, [personId], now) : null;
   const countsOf = teaches(found.access) ? await loadCounts(db, found.courseId, quizzes) : null;
   return quizzes.map((quiz) => {
-    const own = standingOf?.(quiz, personId);
+    const own = resultOf?.(quiz, personId);
     return {
       quizId: quiz.id,
       courseId: quiz.course_id,

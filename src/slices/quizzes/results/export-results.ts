@@ -12,7 +12,7 @@ import { operation } from "../tables.ts";
 import { askedItems, loadContents } from "./answers.ts";
 import { gradeOfAttempt, pointsOf } from "./grade.ts";
 import { responseText } from "./response-text.ts";
-import { loadStandings } from "./standing.ts";
+import { loadStudentResults } from "./student-results.ts";
 
 const studentsAtOnce = 100;
 const titles = ["Name", "Email", "Grade", "Out of", "Attempt", "Started", "Submitted", "Points"];
@@ -44,7 +44,7 @@ export const exportResults = operation({
       const studentIds = page.items.map(({ personId }) => personId);
       if (studentIds.length === 0) break;
       const people = await peopleByIds(db, studentIds);
-      const standingOf = await loadStandings(db, [quiz], studentIds, now);
+      const resultOf = await loadStudentResults(db, [quiz], studentIds, now);
       const submitted = db
         .selectFrom("quiz_attempts")
         .select("id")
@@ -74,7 +74,7 @@ export const exportResults = operation({
           return draw === null ? cells.slice(1) : cells;
         });
       const lines = page.items.flatMap(({ personId, name }) => {
-        const { attempts, hundredths } = standingOf(quiz, personId);
+        const { attempts, hundredths } = resultOf(quiz, personId);
         const student = [
           name,
           people.get(personId)?.email ?? "",

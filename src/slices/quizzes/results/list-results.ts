@@ -7,7 +7,7 @@ import { teachesQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { gradeOfAttempt, pointsOf } from "./grade.ts";
-import { loadStandings } from "./standing.ts";
+import { loadStudentResults } from "./student-results.ts";
 
 const Filter = z.enum(["all", "in_progress", "submitted", "not_started"]).meta({ id: "QuizResultFilter" });
 
@@ -50,16 +50,16 @@ export const listResults = operation({
     const among = await studentsWith(db, quiz, input.filter);
     const page = await studentsByName(db, quiz.course_id, { ...input, among });
     const studentIds = page.items.map(({ personId }) => personId);
-    const standingOf = await loadStandings(db, [quiz], studentIds, now);
+    const resultOf = await loadStudentResults(db, [quiz], studentIds, now);
     const open = studentIds
-      .flatMap((id) => standingOf(quiz, id).attempts)
+      .flatMap((id) => resultOf(quiz, id).attempts)
       .filter((row) => row.submitted_at === null);
     const answered = await countAnswered(
       db,
       open.map(({ id }) => id),
     );
     const items = page.items.map(({ personId: studentId, name }) => {
-      const { state, hundredths, rules, attempts } = standingOf(quiz, studentId);
+      const { state, hundredths, rules, attempts } = resultOf(quiz, studentId);
       return {
         studentId,
         name,

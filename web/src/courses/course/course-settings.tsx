@@ -40,7 +40,7 @@ function Settings({ course }: { readonly course: Course }) {
       />
       {course.mayManage ? (
         <>
-          <Standing course={course} />
+          <CourseState course={course} />
           <Facts course={course} />
           <section className="section" aria-labelledby="copy">
             <h2 id="copy">{text("settings.copy")}</h2>
@@ -61,13 +61,13 @@ function Settings({ course }: { readonly course: Course }) {
   );
 }
 
-const standings = {
+const stateTexts = {
   draft: "settings.stateDraft",
   published: "settings.statePublished",
   archived: "settings.stateArchived",
 } as const satisfies Record<Course["state"], MessageKey>;
 
-function Standing({ course }: { readonly course: Course }) {
+function CourseState({ course }: { readonly course: Course }) {
   const text = useText();
   const { courseId, state, title } = course;
   const publish = useCommand("courses.publishCourse");
@@ -78,10 +78,10 @@ function Standing({ course }: { readonly course: Course }) {
   // The error appears below.
   const shown = () => {};
   return (
-    <section className="section" aria-labelledby="standing">
-      <h2 id="standing">{text("settings.state")}</h2>
+    <section className="section" aria-labelledby="course-state">
+      <h2 id="course-state">{text("settings.state")}</h2>
       <p className="prose">
-        {text(standings[state])} <AccessLink kind="course" id={courseId} />
+        {text(stateTexts[state])} <AccessLink kind="course" id={courseId} />
       </p>
       <ErrorNotice error={publish.error ?? reopen.error} />
       <div className="row">

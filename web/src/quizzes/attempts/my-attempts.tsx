@@ -16,12 +16,12 @@ import { tab } from "./this-tab.ts";
 import "./messages.ts";
 
 type Mine = ReadOutput<"quizzes.getMyAttempts">;
-type Place = Readonly<Record<"courseId" | "quizId", string>>;
+type QuizAddress = Readonly<Record<"courseId" | "quizId", string>>;
 
 const takePath = "/courses/$courseId/quizzes/$quizId/take/$attemptId";
 const reviewPath = "/courses/$courseId/quizzes/$quizId/attempts/$attemptId";
 
-export function MyAttempts(place: Place) {
+export function MyAttempts(place: QuizAddress) {
   const mine = useRead("quizzes.getMyAttempts", { quizId: place.quizId });
   return (
     <Loaded of={mine} lines={1}>
@@ -30,7 +30,7 @@ export function MyAttempts(place: Place) {
   );
 }
 
-function Attempts({ place, mine }: { readonly place: Place; readonly mine: Mine }) {
+function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine: Mine }) {
   const text = useText();
   const [isStarting, setStarting] = useState(false);
   const { attempts, obstacle } = mine;
@@ -86,7 +86,7 @@ function StartDialog({
   mine: { rules, needsPassword },
   onClose,
 }: {
-  readonly place: Place;
+  readonly place: QuizAddress;
   readonly mine: Mine;
   readonly onClose: () => void;
 }) {

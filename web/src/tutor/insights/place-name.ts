@@ -1,9 +1,9 @@
 import type { ReadOutput } from "../../contract.ts";
 import { placeLabel } from "../../materials/places/place-label.ts";
 
-type Place = ReadOutput<"tutor.listTopics">["items"][number]["place"];
+type TopicPlace = ReadOutput<"tutor.listTopics">["items"][number]["place"];
 
 /** Names a place by its material, its innermost heading and its page. */
-export function placeName({ title, heading, place }: Place): string {
+export function placeName({ title, heading, place }: TopicPlace): string {
   return [...new Set([title, heading.split(" › ").at(-1), placeLabel(place)])].filter(Boolean).join(" › ");
 }

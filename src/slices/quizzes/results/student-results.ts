@@ -7,7 +7,7 @@ import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.t
 import { gradeOf, type ScoredAttempt } from "./grade.ts";
 
 /** One student and one quiz. */
-export interface Standing {
+export interface StudentResult {
   readonly rules: QuizRules;
   readonly state: WorkState;
   /** Oldest first. */
@@ -21,13 +21,13 @@ export interface Standing {
   readonly isExpected: boolean;
 }
 
-/** Loads the standing of these students in these quizzes, in three queries. */
-export async function loadStandings(
+/** Loads the results of these students in these quizzes, in three queries. */
+export async function loadStudentResults(
   db: Kysely<QuizzesTables>,
   quizzes: readonly QuizzesTable[],
   studentIds: readonly string[],
   now: number,
-): Promise<(quiz: QuizzesTable, studentId: string) => Standing> {
+): Promise<(quiz: QuizzesTable, studentId: string) => StudentResult> {
   const courseIds = [...new Set(quizzes.map((quiz) => quiz.course_id))];
   const classRules = await loadClassRules(db, courseIds);
   const since = await joinedAt(db, { courseIds, personIds: studentIds });
@@ -67,7 +67,7 @@ export async function loadStandings(
 }
 
 function stateOf(
-  { rules, attempts, isReleased, isExpected }: Omit<Standing, "state">,
+  { rules, attempts, isReleased, isExpected }: Omit<StudentResult, "state">,
   now: number,
 ): WorkState {
   if (attempts.some((row) => row.submitted_at === null)) return "draft";
