@@ -16,9 +16,9 @@ export function chatModel(adapter: Complete, about: Pick<ChatModel, "name" | "se
     stream: ({ signal, ...completion }) => complete(completion, signal),
     text: ({ signal, ...completion }) => textOf(complete(completion, signal)),
     async object({ signal, schema, onRepair, ...completion }) {
-      const jsonSchema = jsonSchemaOf(schema);
+      const jsonSchema = jsonSchemaOf(schema, withoutTextLimit);
       // Servers enforce a schema without showing it to the model, and some ignore it.
-      const system = `${completion.system}\n\nReply with JSON only, following this schema:\n${JSON.stringify(jsonSchema)}`;
+      const system = `${completion.system}\n\nReply with JSON only, following this schema:\n${JSON.stringify(jsonSchemaOf(schema))}`;
       const ask = (messages: readonly ChatMessage[]) =>
         textOf(complete({ ...completion, system, messages, jsonSchema }, signal));
       const text = await ask(completion.messages);
@@ -40,10 +40,22 @@ export function chatModel(adapter: Complete, about: Pick<ChatModel, "name" | "se
   };
 }
 
-/** A Zod schema in the form that model servers take. */
-export function jsonSchemaOf(schema: z.ZodType): JsonObject {
-  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema);
+type Part = z.core.JSONSchema.BaseSchema;
+
+/** A Zod schema in the form that model servers take. `adjust` can change each of its parts. */
+export function jsonSchemaOf(schema: z.ZodType, adjust: (part: Part) => void = () => {}): JsonObject {
+  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
+    override: ({ jsonSchema }) => adjust(jsonSchema),
+  });
   return rest as JsonObject;
+}
+
+/**
+ * llama-cpp-python nests its grammar once for each character, and crashes above 256. A server that can enforce the limit
+ * cuts the text off in the middle of a word. So we check the length ourselves.
+ */
+function withoutTextLimit(part: Part): void {
+  delete part.maxLength;
 }
 
 function withoutImages(message: ChatMessage): ChatMessage {

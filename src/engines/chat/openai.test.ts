@@ -79,6 +79,15 @@ test("it finds out once which fields and which form of structured output a serve
   assert.equal(server.requests[3]?.body.max_completion_tokens, 20);
 });
 
+test("the model is told how long a text can be, but the server doesn't have to enforce it", async () => {
+  script({ json: { notes: ["Too long."] } }, { json: { notes: ["Fine."] } });
+  const short = z.object({ notes: z.array(z.string().max(5)) });
+  assert.deepEqual(await server.model().object({ ...request, schema: short }), { notes: ["Fine."] });
+  const { messages, response_format } = server.requests[0]?.body ?? assert.fail();
+  assert.match(JSON.stringify(messages), /maxLength/);
+  assert.doesNotMatch(JSON.stringify(response_format), /maxLength/);
+});
+
 test("broken JSON is repaired once", async () => {
   script('{"sum": ', { json: { sum: 5 } }, "Five.", { json: { sum: "five" } });
   assert.deepEqual(await server.model().object({ ...request, schema }), { sum: 5 });
