@@ -32,6 +32,8 @@ export interface Things {
   readonly documentId: string;
   readonly exportId: string;
   readonly feedToken: string;
+  /** Takes several files, because its draft also accepts some of the wrong ones. */
+  readonly assignmentId: string;
   readonly quiz: Readonly<Record<"imageId" | "itemId" | "quizId" | "attemptId", string>>;
 }
 
@@ -45,7 +47,11 @@ export async function makeThings(school: SchoolBehindDoor): Promise<Things> {
   const [{ materialId: recordingId }, { materialId: documentId }] = [await add(recording), await add(office)];
   const { exportId } = await school.must<{ exportId: string }>("student", "identity.exportPerson", {});
   const { link } = await school.must<{ link: string }>("student", "calendar.openFeed", {});
+  const { assignmentId } = await school.must<Things>("teacher", "assignments.createAssignment", {
+    ...{ courseId, title: "Programs", pointsMax: 10, filesMax: 10, published: true },
+  });
   return {
+    assignmentId,
     quiz: await startQuiz(school, courseId),
     recordingId,
     documentId,
@@ -76,7 +82,7 @@ async function startQuiz(school: SchoolBehindDoor, courseId: string): Promise<Th
 }
 
 /** By operation. If one is missing here, it is not tested, and the proof says so. */
-export function handsOf({ quiz, recordingId }: Things): Readonly<Record<string, Hand>> {
+export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<Record<string, Hand>> {
   const people = [
     "name,email,roles",
     "Ada Byron,ada@lindenhof.example,student",
@@ -101,7 +107,11 @@ export function handsOf({ quiz, recordingId }: Things): Readonly<Record<string, 
     "grades.uploadGradeImport": { by: "teacher", file: text("marks.csv", ["email;Oral", "a@b.example;7,5"]) },
     "assignments.addAssignmentAttachment": { by: "teacher", file: office },
     "assignments.replaceAssignmentAttachment": { by: "teacher", file: { ...office, fileName: "Neu.docx" } },
-    "assignments.addDraftFile": { by: "student", file: text("measure.py", ["print(1)"]) },
+    "assignments.addDraftFile": {
+      by: "student",
+      file: text("measure.py", ["print(1)"]),
+      input: { assignmentId },
+    },
     "assignments.submitAssignment": { by: "student", file: { ...pdf, fileName: "Größe 🌍.pdf" } },
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
@@ -165,7 +175,7 @@ export function preferencesOfPeople(
     "identity.getPersonExport": { exportId: things.exportId },
     "calendar.readFeed": { token: things.feedToken },
     "assignments.downloadDraftFile": {
-      ...school.inputOf("assignments.downloadDraftFile"),
+      assignmentId: things.assignmentId,
       fileId: String(file?.fileId ?? file?.id ?? ""),
     },
   };
