@@ -102,8 +102,27 @@ function passagesOf({ id, title, entries }: Document): MaterialPassage[] {
   }));
 }
 
-/** Pearson's test against the uniform distribution, at 5%. If there are too few questions, they're used again. */
+/**
+ * Pearson's test against the uniform distribution, at 5%. A fair shuffle fails one such test in twenty, so we also repeat
+ * it and count the failures.
+ */
 function positionsOf(written: string, questions: readonly Question[], size: number, random: Random) {
+  const limit = chiSquaredDistributionTable[3][0.05];
+  const first = shuffled(questions, size, random);
+  const repeats = Array.from({ length: 100 }, () => shuffled(questions, size, random));
+  return {
+    written,
+    items: size,
+    different: Math.min(size, questions.length),
+    ...first,
+    limit,
+    isUniform: first.chiSquare < limit,
+    failuresIn100: repeats.filter(({ chiSquare }) => chiSquare >= limit).length,
+  };
+}
+
+/** How often the key lands in each place. If there are too few questions, they're used again. */
+function shuffled(questions: readonly Question[], size: number, random: Random) {
   const positions = Array.from({ length: size }, (_, at) => questions[at % questions.length] ?? [])
     .flat()
     .map((question) => {
@@ -112,17 +131,7 @@ function positionsOf(written: string, questions: readonly Question[], size: numb
     });
   const keys = [0, 1, 2, 3].map((place) => positions.filter((each) => each === place).length);
   const expected = size / keys.length;
-  const chiSquare = Number(sum(keys.map((count) => (count - expected) ** 2 / expected)).toFixed(2));
-  const limit = chiSquaredDistributionTable[3][0.05];
-  return {
-    written,
-    items: size,
-    different: Math.min(size, questions.length),
-    keys,
-    chiSquare,
-    limit,
-    isUniform: chiSquare < limit,
-  };
+  return { keys, chiSquare: Number(sum(keys.map((count) => (count - expected) ** 2 / expected)).toFixed(2)) };
 }
 
 /** Takes questions through all checks as a scripted model's own. It names the key first, and solves correctly. */
