@@ -12,16 +12,11 @@ const filesMax = 24;
 /** Browser tests take seconds each, so they come in smaller batches. */
 const browserFilesMax = 6;
 
-/** Splits sorted files into batches of neighbors, which load the same code. The slowest kinds come first. */
+/** Splits sorted files into batches of neighbors, which load the same code. The slowest kind comes first. */
 export function inBatches(files: readonly string[]): string[][] {
   const inBrowser = (file: string) => /^web.test$/.test(dirname(file));
-  const ofAllSlices = (file: string) => /^test.all-slices$/.test(dirname(file));
-  const others = files.filter((file) => !inBrowser(file) && !ofAllSlices(file));
-  return [
-    ...split(files.filter(inBrowser), browserFilesMax),
-    ...split(files.filter(ofAllSlices), filesMax),
-    ...split(others, filesMax),
-  ];
+  const others = files.filter((file) => !inBrowser(file));
+  return [...split(files.filter(inBrowser), browserFilesMax), ...split(others, filesMax)];
 }
 
 function split(files: readonly string[], size: number): string[][] {
