@@ -35,7 +35,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   notices: ["identity", "courses"],
   search: ["courses"],
   proposals: ["identity", "courses", "materials", "assignments", "search", "models"],
-  progress: ["identity", "courses", "observers", "materials", "queries", "grades"],
+  progress: ["identity", "courses", "observers"],
   models: ["identity", "courses"],
   tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models"],
   items: ["identity", "courses", "materials", "assignments", "search", "models"],

@@ -35,7 +35,12 @@ export {
   type DatedThing,
   dateKinds,
 } from "./contributions/calendar.ts";
-export { type ActivityChange, courseContents } from "./contributions/contents.ts";
+export {
+  type ActivityChange,
+  activityPositions,
+  type ContentsPosition,
+  courseContents,
+} from "./contributions/contents.ts";
 export { copyChoice, groupSetUses } from "./contributions/course-setup.ts";
 export {
   type Deciding,
@@ -45,6 +50,7 @@ export {
   gradableWork,
   type TaskAddress,
 } from "./contributions/gradable.ts";
+export { gradebookFacts, type TotalsQuestion } from "./contributions/gradebook.ts";
 export {
   type GradedWork,
   type GraderQuestion,
@@ -57,7 +63,13 @@ export {
   unmarked,
   type WaitingWork,
 } from "./contributions/grades.ts";
-export { type NewsQuestion, type NewThing, news } from "./contributions/news.ts";
+export {
+  type NewsQuestion,
+  type NewThing,
+  news,
+  type UnansweredQuestion,
+  unansweredQuestions,
+} from "./contributions/news.ts";
 export {
   type DueDate,
   type NotificationKind,
@@ -70,6 +82,16 @@ export {
   type ClosedBook,
   closedBooks,
 } from "./contributions/open-work.ts";
+export {
+  courseReading,
+  MaterialLock,
+  type OwnReading,
+  type ReaderQuestion,
+  readingStates,
+  type StartedQuestion,
+  type StartedReading,
+  type StudentReading,
+} from "./contributions/reading.ts";
 export {
   pathField,
   type SeenSubject,

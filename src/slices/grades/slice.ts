@@ -1,11 +1,13 @@
 /** Everything that belongs to the grades slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
 import { actsOn } from "#kernel/declare/things.ts";
+import { gradebookFacts } from "#slices/courses/api.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
 import { gradesLife } from "./course-life.ts";
 import { exportGradebook } from "./export-gradebook.ts";
 import { getGradebook } from "./get-gradebook.ts";
 import { getStudentGrades } from "./get-student-grades.ts";
+import { excusedIn, hiddenColumns, totalsOfStudents } from "./gradebook-facts.ts";
 import { applyGradeImport } from "./imports/apply-grade-import.ts";
 import { cancelGradeImport } from "./imports/cancel-grade-import.ts";
 import { getGradeImport } from "./imports/get-grade-import.ts";
@@ -57,6 +59,7 @@ export const gradesSlice = {
   course: gradesLife,
   person: gradesPerson,
   contributes: [
+    gradebookFacts({ excused: excusedIn, hiddenColumns, totals: totalsOfStudents }),
     actsOn({
       kind: "course",
       acts: [

@@ -22,6 +22,7 @@ import {
   courseRow,
   decideInCourse,
   type InCourse,
+  type MaterialLock,
   moduleOf,
   roleOf,
   teaches,
@@ -29,7 +30,6 @@ import {
 import { stateAt } from "./contents/release.ts";
 import { datesOf } from "./material/materials.ts";
 import { loadLocks, viewerOf } from "./reading/viewing.ts";
-import type { MaterialLock } from "./schema.ts";
 import type { MaterialsTables } from "./tables.ts";
 
 /** What the decision depends on. */

@@ -4,7 +4,7 @@ import { documentFormats } from "#engines/inspector/port.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
-import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
+import { CourseName, idField, MaterialLock, PersonName } from "#slices/courses/api.ts";
 
 export const titleLengthMax = 200;
 export const descriptionLengthMax = 4_000;
@@ -80,22 +80,6 @@ export const Prerequisite = z
     id: z.string().min(1).max(64),
   })
   .meta({ id: "Prerequisite" });
-
-export const MaterialLock = z
-  .object({
-    kind: z.enum(["from", "until", "after_material", "after_assignment", "group"]),
-    at: z.int().nullable().meta({ description: "The date for `from` and `until`, in milliseconds UTC." }),
-    materialId: z.string().nullable(),
-    materialTitle: z
-      .string()
-      .nullable()
-      .meta({ description: "The material to read first. Null if it's a draft." }),
-    assignmentId: z.string().nullable(),
-    groupIds: z.array(z.string()).meta({ description: "The groups that can open it." }),
-    reason: z.string().meta({ description: "The reason as a sentence, and what unlocks the material." }),
-  })
-  .meta({ id: "MaterialLock" });
-export type MaterialLock = z.output<typeof MaterialLock>;
 
 export const MaterialRelease = z
   .object({

@@ -1,6 +1,6 @@
 /** Everything that belongs to the materials slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
-import { calendarDates, copyChoice, news } from "#slices/courses/api.ts";
+import { activityPositions, calendarDates, copyChoice, courseReading, news } from "#slices/courses/api.ts";
 import { addCaptions, getCaptions, removeCaptions } from "./captions/material-captions.ts";
 import { getCourseContents } from "./contents/get-course-contents.ts";
 import { listActivities } from "./contents/list-activities.ts";
@@ -41,7 +41,13 @@ import { savePage } from "./pages/save-page.ts";
 import { materialsPerson } from "./personal-data/person-life.ts";
 import { listMaterialReaders, listReaders, listStudentReading } from "./reading/list-readers.ts";
 import { listRecentReading } from "./reading/list-recent-reading.ts";
-import { materialsReleasedSince } from "./reading/reading-of-courses.ts";
+import {
+  materialsReleasedSince,
+  positionsOfActivities,
+  readingOfCourse,
+  readingOfStudent,
+  startedReading,
+} from "./reading/reading-of-courses.ts";
 import { markMaterialRead, recordReading } from "./reading/readings.ts";
 import { listMaterialRevisions } from "./revisions/list-material-revisions.ts";
 import { restoreMaterialRevision } from "./revisions/restore-material-revision.ts";
@@ -108,6 +114,13 @@ export const materialsSlice = {
     materialsOfGroupSet,
     calendarDates({ about: materialSubject, between: datedMaterials }),
     news({ kind: "material", about: materialSubject, since: materialsReleasedSince }),
+    courseReading({
+      about: materialSubject,
+      ofStudent: readingOfStudent,
+      ofClass: readingOfCourse,
+      started: startedReading,
+    }),
+    activityPositions(positionsOfActivities),
     copyChoice({
       name: "materials",
       isDefault: true,

@@ -1,4 +1,5 @@
 /** Calculates progress and the next step. */
+import { readingStates } from "#slices/courses/api.ts";
 import type { NextStep, ProgressCount, ProgressItem } from "./schema.ts";
 
 type Parts = Pick<ProgressCount, "read" | "materials" | "handedIn" | "assignments">;
@@ -10,10 +11,14 @@ export function withPercent(parts: Parts): ProgressCount {
   return { ...parts, percent: all === 0 ? null : Math.floor((100 * done) / all) };
 }
 
+function isReading({ state }: ProgressItem): boolean {
+  return readingStates.some((each) => each === state);
+}
+
 export function countOf(items: readonly ProgressItem[]): ProgressCount {
   const counted = items.filter(({ isCounted }) => isCounted);
-  const materials = counted.filter(({ kind }) => kind === "material");
-  const work = counted.filter(({ kind }) => kind !== "material");
+  const materials = counted.filter(isReading);
+  const work = counted.filter((item) => !isReading(item));
   return withPercent({
     read: materials.filter(({ isDone }) => isDone).length,
     materials: materials.length,
@@ -35,12 +40,12 @@ export function nextStepOf(
   const open = items.filter((item) => {
     if (item.isDone || !item.isCounted) return false;
     const until = untilOf.get(item.id) ?? null;
-    return item.kind === "material"
+    return isReading(item)
       ? item.state !== "locked"
       : item.state !== "upcoming" && (until === null || now <= until);
   });
   const assignments = open
-    .filter(({ kind, dueAt }) => kind !== "material" && dueAt !== null)
+    .filter(({ dueAt }) => dueAt !== null)
     .sort((one, other) => (one.dueAt ?? 0) - (other.dueAt ?? 0));
   const overdue = assignments.find(({ state }) => state === "missing");
   if (overdue !== undefined) return { why: "overdue", item: overdue };
@@ -50,5 +55,5 @@ export function nextStepOf(
   if (begun !== undefined) return { why: "go_on", item: begun };
   const [first] = open;
   if (first === undefined) return null;
-  return { why: first.kind === "material" ? "read" : "hand_in", item: first };
+  return { why: isReading(first) ? "read" : "hand_in", item: first };
 }

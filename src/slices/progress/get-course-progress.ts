@@ -4,6 +4,7 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import {
+  type ContentsPosition,
   courseIdField,
   courseName,
   courseTimeZone,
@@ -13,19 +14,18 @@ import {
   roleOf,
   teaches,
 } from "#slices/courses/api.ts";
-import { excusedIn } from "#slices/grades/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import {
-  countsForStudent,
-  type Material,
-  materialSubject,
-  materialsOfStudent,
-  placesOfAssignments,
-} from "#slices/materials/api.ts";
 import { countOf, nextStepOf } from "./counting.ts";
 import { seesProgress } from "./policy.ts";
 import { CourseProgress, type ProgressItem, type ProgressModule, studentIdField } from "./schema.ts";
-import { type Work, workOfPerson } from "./sources.ts";
+import {
+  excusedIn,
+  positionsIn,
+  readingOfStudent,
+  type Sources,
+  type Work,
+  workOfPerson,
+} from "./sources.ts";
 import { operation, type ProgressTables } from "./tables.ts";
 
 type Db = Kysely<ProgressTables>;
@@ -46,27 +46,31 @@ export const getCourseProgress = operation({
   output: CourseProgress,
   policy: seesProgress,
   async handle({ input, actor, db, now, slices }) {
+    const sources = { db, slices };
     const { courseId } = input;
     const { personId } = personOf(actor);
     const studentId = input.studentId ?? personId;
     if ((await roleOf(db, courseId, studentId)) !== "student")
       throw new Refusal("not_found", "This course doesn't have this student.");
     const people = await peopleByIds(db, [studentId]);
-    const due = await workOfPerson({ db, slices }, { personId: studentId, courseIds: [courseId], now });
+    const due = await workOfPerson(sources, { personId: studentId, courseIds: [courseId], now });
     const work = due.filter(({ isProgress }) => isProgress);
     // Graders must not see anonymous work next to a name.
     const isStaff = studentId !== personId && teaches(await loadCourseAccess(db, actor, courseId));
     const isForGraders = isStaff || isLookedAs(actor);
-    const materials = await materialsOfStudent(db, { courseId, studentId, isForGraders, now });
+    const reading = await readingOfStudent(sources, { courseId, studentId, isForGraders, now });
     const isObserver = studentId !== personId && !isStaff;
     const named = work
       .filter(({ hidesNames }) => !hidesNames || !isForGraders)
       // Observers don't see drafts.
       .map((each) => (isObserver && each.state === "draft" ? { ...each, state: "to_do" as const } : each));
-    const excused = await excusedIn(db, courseId, studentId);
+    const excused = await excusedIn(sources, courseId, studentId);
     const modules = await modulesOf(db, courseId, [
-      ...materials.map((material) => placedMaterial(material)),
-      ...(await placedWork(db, { courseId, studentId, work: named, excused })),
+      ...reading.map(({ position, locks, ...item }) => ({
+        ...position,
+        item: { ...item, locks: [...locks], isDone: item.state === "read", dueAt: null },
+      })),
+      ...(await placedWork(sources, { courseId, studentId, work: named, excused })),
     ]);
     const items = modules.flatMap((each) => each.items);
     return {
@@ -84,35 +88,13 @@ export const getCourseProgress = operation({
   },
 });
 
-interface Placed {
-  readonly moduleId: string;
-  readonly place: number;
+interface Placed extends ContentsPosition {
   readonly item: ProgressItem;
-}
-
-function placedMaterial(material: Material): Placed {
-  const { materialId: id, title, locks, myReading } = material;
-  const isRead = myReading?.readAt != null;
-  const open = myReading === null ? "unread" : "opened";
-  return {
-    moduleId: material.moduleId ?? "",
-    place: material.order,
-    item: {
-      kind: "material",
-      id,
-      title,
-      path: materialSubject.path({ courseId: material.courseId, id }),
-      state: isRead ? "read" : locks.length > 0 ? "locked" : open,
-      isDone: isRead,
-      isCounted: countsForStudent(material),
-      ...{ locks, dueAt: null, place: myReading?.place ?? null },
-    },
-  };
 }
 
 /** Assignments that aren't among the materials come last. */
 async function placedWork(
-  db: Db,
+  sources: Sources,
   {
     courseId,
     studentId,
@@ -125,15 +107,15 @@ async function placedWork(
     readonly excused: ReadonlySet<string>;
   },
 ): Promise<Placed[]> {
-  const places = await placesOfAssignments(db, courseId);
+  const positions = await positionsIn(sources, courseId);
   return work.map((each) => {
     const { kind, id, path, title, dueAt } = each;
     const isExcused = excused.has(markKey(id, studentId));
     const isDone = each.receivedAt !== null;
-    const found = places.get(id);
+    const found = positions.get(id);
     return {
       moduleId: found?.moduleId ?? "",
-      place: found?.place ?? Number.MAX_SAFE_INTEGER,
+      order: found?.order ?? Number.MAX_SAFE_INTEGER,
       item: {
         kind,
         id,
@@ -175,7 +157,7 @@ async function modulesOf(
     .map((each) => ({
       ...each,
       items: each.items
-        .toSorted((one, other) => one.place - other.place || (one.item.id < other.item.id ? -1 : 1))
+        .toSorted((one, other) => one.order - other.order || (one.item.id < other.item.id ? -1 : 1))
         .map(({ item }) => item),
     }));
 }

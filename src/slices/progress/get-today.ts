@@ -4,11 +4,16 @@ import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { type AttendedCourse, attendedCourses } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
-import { recentReading } from "#slices/materials/api.ts";
-import { waitingQueries } from "#slices/queries/api.ts";
 import { type Courses, dueItems, markOf, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
-import { newGrades, newThings, type Sources, waitingWork } from "./sources.ts";
+import {
+  newGrades,
+  newThings,
+  type Sources,
+  startedReading,
+  waitingQuestions,
+  waitingWork,
+} from "./sources.ts";
 import { operation } from "./tables.ts";
 import { isNewVisit, newsSince } from "./visits.ts";
 
@@ -44,9 +49,14 @@ export const getToday = operation({
       .where("person_id", "=", person.personId)
       .executeTakeFirst();
     const since = newsSince(visit, now);
-    const reading = await recentReading(db, person, { courseIds: studied, limit: recentMax, now });
+    const reading = await startedReading(sources, {
+      actor: person,
+      courseIds: studied,
+      limit: recentMax,
+      now,
+    });
     const grading = await waitingWork(sources, { taught, managed, limit: waitingMax });
-    const queries = await waitingQueries(db, taught, waitingMax);
+    const queries = await waitingQuestions(sources, taught, waitingMax);
     return {
       studies: studied.length > 0,
       teaches: taught.length > 0,
@@ -59,20 +69,17 @@ export const getToday = operation({
       news: await newsItems(sources, person, courses, { studied, since, now }),
       newsSince: since,
       recordsVisit: person.view === undefined && isNewVisit(visit, now),
-      reading: reading.map((material) => ({
-        ...markOf(courses, material.courseId),
-        materialId: material.materialId,
-        title: material.title,
-        place: material.myReading?.place ?? null,
-        pages: material.pages,
-        openedAt: material.myReading?.openedAt ?? now,
+      reading: reading.map(({ id, ...one }) => ({
+        ...one,
+        materialId: id,
+        ...markOf(courses, one.courseId),
       })),
       grading: grading.map(({ id, ...one }) => ({
         ...one,
         assignmentId: id,
         ...markOf(courses, one.courseId),
       })),
-      queries: queries.map((one) => ({ ...one, ...markOf(courses, one.courseId) })),
+      queries: queries.map(({ id, ...one }) => ({ ...one, queryId: id, ...markOf(courses, one.courseId) })),
     };
   },
 });

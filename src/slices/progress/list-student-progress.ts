@@ -2,21 +2,13 @@ import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import {
-  courseIdField,
-  lastActive,
-  membersOfGroups,
-  type StudentWork,
-  studentsSince,
-} from "#slices/courses/api.ts";
-import { excusedIn, totalsOfStudents } from "#slices/grades/api.ts";
+import { courseIdField, lastActive, membersOfGroups, studentsSince } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { readingOfCourse } from "#slices/materials/api.ts";
 import { medianShare, reasonsOf, weightOf } from "./behind.ts";
 import { withPercent } from "./counting.ts";
 import { seesEverybodysProgress } from "./policy.ts";
 import { ProgressFilter, ProgressSort, StudentProgress } from "./schema.ts";
-import { type Sources, workOfClass } from "./sources.ts";
+import { excusedIn, readingOfClass, type Sources, totalsOf, workOfClass } from "./sources.ts";
 import { operation } from "./tables.ts";
 
 type Student = Omit<StudentProgress, "totalPercent"> & { readonly nameKey: string };
@@ -61,12 +53,7 @@ export const listStudentProgress = operation({
         (members == null || members.has(one.student.personId)),
     );
     const totalsFor = (students: readonly Student[]) =>
-      totalsOfStudents(db, {
-        courseId,
-        now,
-        slices,
-        studentIds: students.map((one) => one.student.personId),
-      });
+      totalsOf({ db, slices }, { courseId, now, studentIds: students.map((one) => one.student.personId) });
     const sortTotals = sort === "total" ? await totalsFor(wanted) : new Map<string, number | null>();
     const keyed = wanted
       .map((one) => ({ one, key: keyOf(one, sort, sortTotals) }))
@@ -110,17 +97,15 @@ async function everybody(
   const students = await studentsSince(db, courseId);
   const studentIds = students.map(({ personId }) => personId);
   const people = await peopleByIds(db, studentIds);
-  const reading = await readingOfCourse(db, { courseId, studentIds, now });
-  const excused = await excusedIn(db, courseId);
+  const reading = await readingOfClass({ db, slices }, { courseId, studentIds, now });
+  const excused = await excusedIn({ db, slices }, courseId);
   const work = await workOfClass({ db, slices }, { courseId, studentIds, excused, now });
   const active = await gather(await lastActive.ready(db, slices), async (read) => [await read(db, courseId)]);
   const facts = students.map(({ personId, since }) => {
-    const read = reading.get(personId);
+    const read = reading.of(personId);
     const done = work.of(personId);
-    const sum = (figure: Exclude<keyof StudentWork, "lastHandedInAt">) =>
-      done.reduce((total, each) => total + each[figure], 0);
     const moments = [
-      read?.lastOpenedAt,
+      ...read.map((each) => each.lastOpenedAt),
       ...done.map((each) => each.lastHandedInAt),
       ...active.map((each) => each.get(personId)),
     ].filter((at) => at != null);
@@ -128,14 +113,14 @@ async function everybody(
       personId,
       since,
       count: withPercent({
-        read: read?.read ?? 0,
-        materials: read?.expected ?? 0,
-        handedIn: sum("handedIn"),
-        assignments: sum("expected"),
+        read: sum(read, "read"),
+        materials: sum(read, "expected"),
+        handedIn: sum(done, "handedIn"),
+        assignments: sum(done, "expected"),
       }),
-      late: sum("late"),
-      missing: sum("missing"),
-      due: sum("due"),
+      late: sum(done, "late"),
+      missing: sum(done, "missing"),
+      due: sum(done, "due"),
       lastActiveAt: moments.length === 0 ? null : Math.max(...moments),
     };
   });
@@ -159,6 +144,13 @@ async function everybody(
     };
   });
   return { all, unnamed: work.unnamed };
+}
+
+function sum<Figure extends string>(
+  kinds: readonly Record<NoInfer<Figure>, number>[],
+  figure: Figure,
+): number {
+  return kinds.reduce((total, each) => total + each[figure], 0);
 }
 
 function fits({ reasons, missing }: Student, filter: ProgressFilter): boolean {

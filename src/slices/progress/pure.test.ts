@@ -128,7 +128,7 @@ test("a percentage is rounded down, so that 100 % means everything", () => {
   assert.equal(countOf([...many, item("last")]).percent, 99);
   assert.equal(countOf([...many, item("last", done)]).percent, 100);
   assert.equal(countOf([item("not for them", { isCounted: false })]).percent, null);
-  assert.deepEqual(countOf([item("a", done), item("b", { kind: "assignment" })]), {
+  assert.deepEqual(countOf([item("a", done), item("b", { kind: "assignment", state: "to_do" })]), {
     ...{ read: 1, materials: 1, handedIn: 0, assignments: 1, percent: 50 },
   });
 });

@@ -3,15 +3,17 @@ import { z } from "zod";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
 import {
   CourseName,
+  courseReading,
   dueWork,
   idField,
+  MaterialLock,
   news,
   PersonName,
   pathField,
+  readingStates,
   subjectKindField,
   WorkState,
 } from "#slices/courses/api.ts";
-import { MaterialLock } from "#slices/materials/api.ts";
 
 export const studentIdField = idField("the student");
 
@@ -136,24 +138,12 @@ export const Today = z
 
 export const ProgressItem = z
   .object({
-    kind: declaredKinds((slices) => ["material", ...dueWork.of(slices).map(({ about }) => about.kind)]),
+    kind: declaredKinds((slices) =>
+      [...courseReading.of(slices), ...dueWork.of(slices)].map(({ about }) => about.kind),
+    ),
     id: z.string(),
     title: z.string(),
-    state: z.enum([
-      "unread",
-      "opened",
-      "read",
-      "locked",
-      "upcoming",
-      "to_do",
-      "draft",
-      "handed_in",
-      "late",
-      "graded",
-      "missing",
-      "closed",
-      "excused",
-    ]),
+    state: z.enum([...readingStates, ...WorkState.options, "excused"]),
     isDone: z.boolean(),
     isCounted: z.boolean().meta({
       description:

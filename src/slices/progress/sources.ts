@@ -1,18 +1,25 @@
-/** Collects work, grades and news from the slices that contribute them. */
+/** Collects work, reading, grades, questions and news from the slices that contribute them. */
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import {
+  activityPositions,
   type ClassQuestion,
+  courseReading,
   dueWork,
   type GraderQuestion,
+  gradebookFacts,
   gradeColumns,
   type NewGradesQuestion,
   type NewsQuestion,
   news,
   type PersonQuestion,
+  type ReaderQuestion,
+  type StartedQuestion,
+  type StudentReading,
   type StudentWork,
+  type TotalsQuestion,
+  unansweredQuestions,
 } from "#slices/courses/api.ts";
-import { hiddenColumns } from "#slices/grades/api.ts";
 
 export interface Sources {
   readonly db: Database;
@@ -45,6 +52,48 @@ export async function workOfClass({ db, slices }: Sources, question: ClassQuesti
   };
 }
 
+/** Where activities are in the contents of a course, by id. */
+export async function positionsIn({ db, slices }: Sources, courseId: string) {
+  return new Map(await gather(await activityPositions.ready(db, slices), (read) => read(db, courseId)));
+}
+
+/** What a student has to read in a course, of all kinds. */
+export async function readingOfStudent({ db, slices }: Sources, question: ReaderQuestion) {
+  return gather(await courseReading.ready(db, slices), async ({ about, ofStudent }) =>
+    (await ofStudent(db, question)).map((reading) => ({
+      ...reading,
+      kind: about.kind,
+      path: about.path({ courseId: question.courseId, id: reading.id }),
+    })),
+  );
+}
+
+/** What a class has read. `of` has a student's figures, one entry for each kind. */
+export async function readingOfClass({ db, slices }: Sources, question: Omit<ClassQuestion, "excused">) {
+  const kinds = await gather(await courseReading.ready(db, slices), async ({ ofClass }) => [
+    await ofClass(db, question),
+  ]);
+  return {
+    of: (studentId: string): StudentReading[] => kinds.flatMap((students) => students.get(studentId) ?? []),
+  };
+}
+
+/** What a student has started to read, latest first. */
+export async function startedReading({ db, slices }: Sources, question: StartedQuestion) {
+  if (question.courseIds.length === 0) return [];
+  const all = await gather(await courseReading.ready(db, slices), ({ started }) => started(db, question));
+  return all.sort((one, other) => other.openedAt - one.openedAt).slice(0, question.limit);
+}
+
+/** What there is to answer in the courses that someone teaches, longest waiting first. */
+export async function waitingQuestions({ db, slices }: Sources, taught: readonly string[], limit: number) {
+  if (taught.length === 0) return [];
+  const all = await gather(await unansweredQuestions.ready(db, slices), (waiting) =>
+    waiting(db, taught, limit),
+  );
+  return all.sort((one, other) => one.waitingSince - other.waitingSince).slice(0, limit);
+}
+
 /** What there is to grade or release, longest waiting first. */
 export async function waitingWork({ db, slices }: Sources, question: GraderQuestion) {
   if (question.taught.length === 0) return [];
@@ -61,7 +110,11 @@ export async function waitingWork({ db, slices }: Sources, question: GraderQuest
 /** A student's new grades, latest first, without columns that students can't see. Includes anonymous work. */
 export async function newGrades({ db, slices }: Sources, question: NewGradesQuestion) {
   if (question.courseIds.length === 0) return [];
-  const hidden = await hiddenColumns(db, question.courseIds);
+  const hidden = new Set(
+    await gather(await gradebookFacts.ready(db, slices), ({ hiddenColumns }) =>
+      hiddenColumns(db, question.courseIds),
+    ),
+  );
   const all = await gather(await gradeColumns.ready(db, slices), async ({ about, released }) =>
     ((await released?.(db, question)) ?? []).map((grade) => ({
       ...grade,
@@ -73,6 +126,20 @@ export async function newGrades({ db, slices }: Sources, question: NewGradesQues
     .filter(({ id }) => !hidden.has(id))
     .sort((one, other) => other.at - one.at)
     .slice(0, question.limit);
+}
+
+/** Who is excused from what, by `markKey`: everyone in the course, or one student. */
+export async function excusedIn({ db, slices }: Sources, courseId: string, studentId?: string) {
+  return new Set(
+    await gather(await gradebookFacts.ready(db, slices), ({ excused }) => excused(db, courseId, studentId)),
+  );
+}
+
+/** Each student's total in percent. */
+export async function totalsOf({ db, slices }: Sources, question: Omit<TotalsQuestion, "slices">) {
+  return new Map(
+    await gather(await gradebookFacts.ready(db, slices), ({ totals }) => totals(db, { ...question, slices })),
+  );
 }
 
 /** Everything else that is new for a student. */

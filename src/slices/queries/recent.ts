@@ -1,6 +1,6 @@
 /** Recent answers and questions, for the home page and progress reports. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { NewsQuestion, NewThing } from "#slices/courses/api.ts";
+import type { NewsQuestion, NewThing, UnansweredQuestion } from "#slices/courses/api.ts";
 import type { QueriesTables } from "./tables.ts";
 
 /** Answers by others since `since` to the person's questions in these courses, latest first. */
@@ -51,4 +51,25 @@ export async function lastAsked(database: Database, courseId: string): Promise<R
     .groupBy("asker_id")
     .execute();
   return new Map(rows.map((row) => [row.asker_id, Number(row.at)]));
+}
+
+/** The open questions of these courses, longest waiting first. For instructors. */
+export async function waitingQueries(
+  database: Database,
+  courseIds: readonly string[],
+  limit: number,
+): Promise<UnansweredQuestion[]> {
+  const rows = await tablesOf<QueriesTables>(database)
+    .selectFrom("queries")
+    .select(["id", "course_id as courseId", "title", "waiting_since as waitingSince"])
+    .where("course_id", "in", courseIds)
+    .where("state_rank", "=", 0)
+    .where("merged_into", "is", null)
+    .orderBy("order_key")
+    .orderBy("id")
+    .limit(limit)
+    .execute();
+  return rows.flatMap(({ waitingSince, ...row }) =>
+    waitingSince === null ? [] : [{ ...row, waitingSince }],
+  );
 }

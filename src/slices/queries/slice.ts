@@ -1,6 +1,6 @@
 /** Everything that belongs to the queries slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
-import { lastActive, news } from "#slices/courses/api.ts";
+import { lastActive, news, unansweredQuestions } from "#slices/courses/api.ts";
 import { announceAnswering } from "./answers/announce-answering.ts";
 import { answerQuery } from "./answers/answer-query.ts";
 import { editAnswer } from "./answers/edit-answer.ts";
@@ -23,7 +23,7 @@ import { queries } from "./migrations/0001-queries.ts";
 import { forTheClass } from "./migrations/0002-for-the-class.ts";
 import { queriesNotifications } from "./notifications.ts";
 import { queriesPerson } from "./personal-data/person-life.ts";
-import { answersSince, lastAsked } from "./recent.ts";
+import { answersSince, lastAsked, waitingQueries } from "./recent.ts";
 import { reopenQuery } from "./reopen-query.ts";
 import { setQueryVisibility } from "./set-query-visibility.ts";
 import { querySubject } from "./subjects.ts";
@@ -67,6 +67,7 @@ export const queriesSlice = {
     ...queriesNotifications,
     indexedQueries,
     news({ kind: "answer", about: querySubject, since: answersSince }),
+    unansweredQuestions(waitingQueries),
     lastActive(lastAsked),
   ],
 } as const satisfies Slice;

@@ -26,3 +26,17 @@ export const courseContents = contributionPoint<{
   /** An activity can be placed after its first `drafted` or `published`. */
   readonly changes: readonly EventRule<ActivityChange>[];
 }>();
+
+/** Where something is in the contents of a course. */
+export interface ContentsPosition {
+  /** Empty for the general contents. */
+  readonly moduleId: string;
+  /** Lower numbers come first in the module. */
+  readonly order: number;
+}
+
+/** Where instructors have placed the activities of a course, by id. Progress lists them in that order. */
+export const activityPositions =
+  contributionPoint<
+    (database: Database, courseId: string) => Promise<ReadonlyMap<string, ContentsPosition>>
+  >();

@@ -1,5 +1,6 @@
-/** What a slice lists on a student's home page as new since the last visit. */
+/** What a slice lists on the home page: news for students, and unanswered questions for instructors. */
 
+import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import type { AttendedCourse } from "../members/attended.ts";
@@ -29,3 +30,18 @@ export const news = contributionPoint<{
   /** Up to `limit` new things that the actor may see. */
   since(question: NewsQuestion): Promise<readonly NewThing[]>;
 }>();
+
+export interface UnansweredQuestion extends Omit<NewThing, "at"> {
+  /** Milliseconds UTC. */
+  readonly waitingSince: number;
+}
+
+/** Up to `limit` questions that wait for an instructor, longest waiting first. `courseIds` is never empty. */
+export const unansweredQuestions =
+  contributionPoint<
+    (
+      database: Database,
+      courseIds: readonly string[],
+      limit: number,
+    ) => Promise<readonly UnansweredQuestion[]>
+  >();

@@ -1,30 +1,30 @@
 /** Reading activity for progress reports: of one student, of a whole course by student, and what is new. */
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { membersOfGroups, type NewsQuestion, type NewThing } from "#slices/courses/api.ts";
+import {
+  type ContentsPosition,
+  membersOfGroups,
+  type NewsQuestion,
+  type NewThing,
+  type OwnReading,
+  type ReaderQuestion,
+  type StartedQuestion,
+  type StartedReading,
+  type StudentReading,
+} from "#slices/courses/api.ts";
 import { openMaterials } from "../contents/open-materials.ts";
 import type { Material } from "../schema.ts";
 import type { MaterialsTables } from "../tables.ts";
+import { recentReading } from "./list-recent-reading.ts";
 import { materialsAsSeen, seenModuleIds, studentViewer } from "./viewing.ts";
 
 type Db = Kysely<MaterialsTables>;
 
 /** The materials of a course as this student sees them, with locks and reading activity. */
-export async function materialsOfStudent(
+export async function readingOfStudent(
   database: Database,
-  {
-    courseId,
-    studentId,
-    isForGraders,
-    now,
-  }: {
-    readonly courseId: string;
-    readonly studentId: string;
-    /** Whether the answer is for people who grade this student. */
-    readonly isForGraders: boolean;
-    readonly now: number;
-  },
-): Promise<Material[]> {
+  { courseId, studentId, isForGraders, now }: ReaderQuestion,
+): Promise<OwnReading[]> {
   const rows = await tablesOf<MaterialsTables>(database)
     .selectFrom("materials")
     .selectAll()
@@ -35,19 +35,43 @@ export async function materialsOfStudent(
     .orderBy("place")
     .orderBy("id")
     .execute();
-  return materialsAsSeen(database, studentViewer(studentId, { isForGraders }), rows, now);
+  const materials = await materialsAsSeen(database, studentViewer(studentId, { isForGraders }), rows, now);
+  return materials.map((material) => ({
+    id: material.materialId,
+    title: material.title,
+    position: { moduleId: material.moduleId ?? "", order: material.order },
+    state: stateOf(material),
+    isCounted: countsForStudent(material),
+    locks: material.locks,
+    place: material.myReading?.place ?? null,
+  }));
+}
+
+function stateOf({ myReading, locks }: Material): OwnReading["state"] {
+  if (myReading?.readAt != null) return "read";
+  if (locks.length > 0) return "locked";
+  return myReading === null ? "unread" : "opened";
 }
 
 /** Whether a material counts toward a student's progress. It doesn't if it is for another group or has closed. */
-export function countsForStudent({ locks }: Pick<Material, "locks">): boolean {
+function countsForStudent({ locks }: Pick<Material, "locks">): boolean {
   return !locks.some(({ kind }) => kind === "group" || kind === "until");
 }
 
-export interface StudentReading {
-  /** Materials for this student. */
-  readonly expected: number;
-  readonly read: number;
-  readonly lastOpenedAt: number | null;
+/** Where the person left off, for the home page. */
+export async function startedReading(
+  database: Database,
+  { actor, ...question }: StartedQuestion,
+): Promise<StartedReading[]> {
+  const materials = await recentReading(database, actor, question);
+  return materials.map(({ materialId: id, courseId, title, pages, myReading }) => ({
+    id,
+    courseId,
+    title,
+    pages,
+    place: myReading?.place ?? null,
+    openedAt: myReading?.openedAt ?? question.now,
+  }));
 }
 
 /**
@@ -184,16 +208,16 @@ export async function materialsReleasedSince({
   });
 }
 
-/** The module of each assignment among the materials, by id. Empty for the general contents. */
-export async function placesOfAssignments(
+/** Where each activity is among the materials, by id. */
+export async function positionsOfActivities(
   database: Database,
   courseId: string,
-): Promise<ReadonlyMap<string, { readonly moduleId: string; readonly place: number }>> {
+): Promise<ReadonlyMap<string, ContentsPosition>> {
   const rows = await tablesOf<MaterialsTables>(database)
     .selectFrom("course_assignments")
     .select(["assignment_id", "module_id", "place"])
     .where("course_id", "=", courseId)
     .where("placed", "=", 1)
     .execute();
-  return new Map(rows.map((row) => [row.assignment_id, { moduleId: row.module_id, place: row.place }]));
+  return new Map(rows.map((row) => [row.assignment_id, { moduleId: row.module_id, order: row.place }]));
 }

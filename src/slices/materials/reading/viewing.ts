@@ -12,6 +12,7 @@ import {
   type CourseAccess,
   groupNamesOf,
   groupsOfPerson,
+  type MaterialLock,
   outlineOf,
   studies,
   teaches,
@@ -19,7 +20,7 @@ import {
 import { captionsOf } from "../captions/captions.ts";
 import { type Lock, locksOf, type ReaderFacts, type ReleaseRules, stateAt } from "../contents/release.ts";
 import { datesOf, materialOf } from "../material/materials.ts";
-import type { Material, MaterialLock, Prerequisite } from "../schema.ts";
+import type { Material, Prerequisite } from "../schema.ts";
 import type { MaterialReadingsTable, MaterialsTable, MaterialsTables } from "../tables.ts";
 
 type Db = Kysely<MaterialsTables>;
