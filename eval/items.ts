@@ -7,7 +7,7 @@ import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
 import { contentOf } from "#slices/items/generation/writing/content-of.ts";
 import { distractorCount, gapMark, type Question } from "#slices/items/generation/writing/question.ts";
 import { writeQuestions } from "#slices/items/generation/writing/write-questions.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 import type { Document } from "./course.ts";
 import { type Report, table } from "./figures.ts";
 import { BadInput } from "./inputs.ts";
@@ -91,9 +91,9 @@ export async function evaluateItems(
 const asTexts = (row: object) =>
   Object.fromEntries(Object.entries(row).map(([name, value]) => [name, [value].flat().join(" ")]));
 
-function passagesOf({ id, title, entries }: Document): MaterialPassage[] {
+function passagesOf({ id, title, entries }: Document): IndexedPassage[] {
   return entries.map(({ place, heading, body, markdown = body }) => ({
-    materialId: id,
+    sourceId: id,
     title,
     place,
     heading,

@@ -1,5 +1,5 @@
 /** What other slices may use from materials. Everything else in this folder is private. */
 
 export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
-export { Material, materialIdField, revisionField } from "./schema.ts";
+export { Material, materialIdField, materialIdsField, revisionField } from "./schema.ts";
 export { materialSubject } from "./subjects.ts";

@@ -12,6 +12,8 @@ export const descriptionLengthMax = 4_000;
 export const materialsMax = 2_000;
 /** Materials and assignments per module, and in the general contents. */
 export const moduleItemsMax = 500;
+/** Materials that people can choose to generate questions or slides from. */
+const chosenMax = 50;
 /** The largest file in a course. The blob store may allow less. */
 export const materialBytesMax = 4 * 1024 ** 3;
 /** Revisions per material. Another one deletes the oldest. */
@@ -29,6 +31,11 @@ export const publishedAtOnceMax = 100;
 export const revisionNoteLengthMax = 200;
 
 export const materialIdField = idField("the material");
+/** The input field for choosing materials. */
+export const materialIdsField = z
+  .array(idField("a material"))
+  .max(chosenMax, `Choose up to ${chosenMax} materials.`)
+  .meta({ description: "The materials to use, in order." });
 export const moduleIdField = z
   .string()
   .max(64)

@@ -3,7 +3,6 @@ export { searchTerms, stopWords } from "#engines/text-index/ranking/terms.ts";
 export type { Search } from "./access.ts";
 export { closedBookRefusals, requireOpenBook } from "./closed-books.ts";
 export { embedNext } from "./embed-passages.ts";
-export { type MaterialPassage, materialIdsField, passagesOfMaterials } from "./material-passages.ts";
 export {
   neighborsOf,
   type Passage,
@@ -12,3 +11,4 @@ export {
   retrieve,
   stillReadable,
 } from "./retrieve.ts";
+export { type IndexedPassage, passagesOfSources } from "./source-passages.ts";

@@ -1,8 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
-import { openMaterials } from "#slices/materials/api.ts";
-import { materialIdsField } from "#slices/search/api.ts";
+import { materialIdsField, openMaterials } from "#slices/materials/api.ts";
 import { Outline } from "../content/outline.ts";
 import { plainText, slidesMax } from "../content/slide.ts";
 import { ThemeName } from "../content/themes.ts";

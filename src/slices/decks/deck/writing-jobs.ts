@@ -5,8 +5,9 @@ import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { nextVersion } from "#slices/courses/api.ts";
+import { materialSubject } from "#slices/materials/api.ts";
 import { modelsForJob, type NoModelReason } from "#slices/models/api.ts";
-import { passagesOfMaterials } from "#slices/search/api.ts";
+import { passagesOfSources } from "#slices/search/api.ts";
 import { deckFailed, deckWritten } from "../events.ts";
 import { slideIn, slidesOf } from "../slides/slides.ts";
 import { type DeckRow, type DecksTables, job } from "../tables.ts";
@@ -23,7 +24,11 @@ async function begin(run: Run): Promise<{ deck: DeckRow; writer: Writer } | null
   const deck = await run.read((db) => findDeck(db, deckId));
   if (deck?.job_id !== run.jobId) return null;
   run.progress(0, "Reading the materials");
-  const passages = await passagesOfMaterials(run, { courseId, materialIds: JSON.parse(deck.material_ids) });
+  const passages = await passagesOfSources(run, {
+    courseId,
+    kind: materialSubject.kind,
+    sourceIds: JSON.parse(deck.material_ids),
+  });
   const models = await modelsForJob(run, { personId, courseId, purpose: "slides" });
   const chat = models.chat ?? failingModel(models.reason);
   return { deck, writer: { chat, passages, prompt: deck.prompt, signal: run.signal } };

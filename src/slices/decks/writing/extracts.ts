@@ -7,11 +7,11 @@ import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import { capitalized, statementsOf, teachingPartsOf } from "#engines/prose/statements.ts";
 import { sharedCount, shareIn, termsOf } from "#engines/prose/wording.ts";
 import { gapMark, optionsOf, questionsFromText } from "#slices/items/api.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 import type { SlideKind } from "../content/slide.ts";
 import { dedented } from "./briefs.ts";
 
-type Passages = readonly MaterialPassage[];
+type Passages = readonly IndexedPassage[];
 
 /** What an audience can read while it listens. */
 const slideSize = { points: 5, letters: 430, pointLetters: 220, codeLines: 16 };

@@ -2,27 +2,27 @@
 import { setImmediate } from "node:timers/promises";
 import { spread } from "#engines/prose/focus.ts";
 import { teachingPartsOf } from "#engines/prose/statements.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 import { passagesPerSlideMax } from "./writer.ts";
 
 export interface Section {
   readonly title: string;
-  readonly passages: readonly MaterialPassage[];
+  readonly passages: readonly IndexedPassage[];
 }
 
 const depthMax = 4;
 const announcement = /\bwhat this \w+ is about$/i;
 
 /** At most three times `count` sections, in reading order. */
-export async function sectionsOf(passages: readonly MaterialPassage[], count: number): Promise<Section[]> {
-  const teaching: MaterialPassage[] = [];
+export async function sectionsOf(passages: readonly IndexedPassage[], count: number): Promise<Section[]> {
+  const teaching: IndexedPassage[] = [];
   for (const passage of passages) {
     await setImmediate();
     if (teachingPartsOf(passage).length > 0 && !announcement.test(passage.heading)) teaching.push(passage);
   }
   const atDepth = (depth: number) => {
-    const pathOf = ({ title, heading }: MaterialPassage) => (heading || title).split(" › ").slice(0, depth);
-    const groups = Map.groupBy(teaching, (each) => [each.materialId, ...pathOf(each)].join("\n"));
+    const pathOf = ({ title, heading }: IndexedPassage) => (heading || title).split(" › ").slice(0, depth);
+    const groups = Map.groupBy(teaching, (each) => [each.sourceId, ...pathOf(each)].join("\n"));
     return [...groups].map(([path, own]) => ({
       title: path.slice(path.lastIndexOf("\n") + 1),
       passages: own,

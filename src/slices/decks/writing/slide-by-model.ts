@@ -7,7 +7,7 @@ import { numbered, tagged } from "#engines/chat/untrusted.ts";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
 import { sourceTextOf } from "#engines/prose/support.ts";
 import { explanationWithoutLetters, optionsOf, unmarkedOptions, visibleText } from "#slices/items/api.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 import { Slide, type SlideRepair } from "../content/slide.ts";
 import { listMark } from "./briefs.ts";
 import { clipped, requestFor, type Writer } from "./writer.ts";
@@ -76,7 +76,7 @@ interface Wanted {
   readonly title: string;
   readonly kind: keyof typeof forms;
   readonly task: string;
-  readonly passages: readonly MaterialPassage[];
+  readonly passages: readonly IndexedPassage[];
 }
 
 /** A slide that breaks a rule goes back to the model once. Throws `ModelFailure`. */

@@ -2,7 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import { supportFor } from "#engines/prose/support.ts";
 import { hasPhrase } from "#engines/prose/wording.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 import { Slide, type SlideSource, statementLengthMax } from "../content/slide.ts";
 import { clipped } from "./writer.ts";
 
@@ -26,7 +26,7 @@ export function claimsOf({ bullets, columns, code, table, chart, quote, quiz }: 
 /** The slide with its sources, and the claims that have none. */
 export async function withSources(
   slide: Slide,
-  passages: readonly MaterialPassage[],
+  passages: readonly IndexedPassage[],
 ): Promise<{ slide: Slide; unsupported: string[] }> {
   const sources: SlideSource[] = [];
   const unsupported: string[] = [];
@@ -36,7 +36,7 @@ export async function withSources(
     const found = supportFor(claim, passages, slide.quote ? "quoted" : "reworded");
     if (found === null) unsupported.push(claim);
     else if (!isOneThing || sources.every(({ place }) => place !== found.passage.place)) {
-      const { materialId, title, place } = found.passage;
+      const { sourceId: materialId, title, place } = found.passage;
       const statement = isOneThing ? "" : clipped(claim, statementLengthMax);
       sources.push({
         statement,

@@ -4,7 +4,7 @@ import { formulaPattern } from "#base/plain-text.ts";
 import { focusOn, taughtTermsOf } from "#engines/prose/focus.ts";
 import { statementsOf } from "#engines/prose/statements.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import { Slide, type SlideKind, type SlideRepair } from "../content/slide.ts";
 import { needs, slideOfBrief } from "./briefs.ts";
@@ -19,7 +19,7 @@ export interface WrittenSlide {
 }
 
 interface Plan extends OutlineEntry {
-  readonly passages: readonly MaterialPassage[];
+  readonly passages: readonly IndexedPassage[];
   /** What the slide said until now. */
   readonly shown: string;
   readonly wish: string;
@@ -86,7 +86,7 @@ const asBullets = (kind: SlideKind): SlideRepair => ({ what: "Made a slide with 
 async function passagesFor(
   { passages, signal }: Writer,
   { passageIds, title, brief }: OutlineEntry,
-): Promise<MaterialPassage[]> {
+): Promise<IndexedPassage[]> {
   const named =
     passageIds.length === 0 ? [] : passages.filter((each) => passageIds.includes(passageIdOf(each)));
   if (named.length > 0) return named.slice(0, passagesPerSlideMax);
@@ -151,7 +151,7 @@ async function slideFromText({ chat, passages: all, signal }: Writer, plan: Plan
 }
 
 /** What the materials say beyond the slide. */
-function notesFor(slide: Slide, passages: readonly MaterialPassage[]): string {
+function notesFor(slide: Slide, passages: readonly IndexedPassage[]): string {
   if (slide.bullets === undefined) return "";
   const said = claimsOf(slide).map(termsOf);
   let notes = "";

@@ -2,12 +2,12 @@
 import { hash } from "node:crypto";
 import { type ChatModel, type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
 import { loadPrompt } from "#engines/chat/prompts.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 
 export interface Writer {
   /** Without one, slides are made from the words of the outline and the materials. */
   readonly chat: ChatModel | null;
-  readonly passages: readonly MaterialPassage[];
+  readonly passages: readonly IndexedPassage[];
   /** The instructor's topic or wishes. */
   readonly prompt: string;
   readonly signal: AbortSignal;
@@ -16,7 +16,7 @@ export interface Writer {
 export const passagesPerSlideMax = 12;
 
 /** The same on every node, as long as the text doesn't change. */
-export function passageIdOf({ text }: MaterialPassage): string {
+export function passageIdOf({ text }: IndexedPassage): string {
   return hash("sha256", text, "base64url").slice(0, 12);
 }
 

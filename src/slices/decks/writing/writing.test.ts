@@ -17,7 +17,7 @@ const chapter = readFileSync(
 );
 const passages = passagesOf(chapter).map(({ body, markdown = body, ...rest }) => ({
   ...rest,
-  materialId: "m",
+  sourceId: "m",
   text: body,
   markdown,
 }));
@@ -121,7 +121,7 @@ test("a statement that turns its source around, or an invented author, gets a wa
     "An outlier is a value that lies far from all the others. Outliers do not move the median much.";
   const model = (json: JsonObject) => ({
     ...withModel({ json: { ...json, notes: "" } }),
-    passages: [{ materialId: "m", title: "Words", place: "", heading: "Outliers", text, markdown: text }],
+    passages: [{ sourceId: "m", title: "Words", place: "", heading: "Outliers", text, markdown: text }],
   });
   const points = [
     "Outliers don't move the median",

@@ -7,7 +7,7 @@ import { focusOn } from "#engines/prose/focus.ts";
 import { type Job, type JobType, lanes } from "#kernel/declare/job.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { modelsForJob, type NoModelReason } from "#slices/models/api.ts";
-import { passagesOfMaterials } from "#slices/search/api.ts";
+import { passagesOfSources } from "#slices/search/api.ts";
 import { draftsWritten } from "../events.ts";
 import { NewItem } from "../schema.ts";
 import { type ItemsTables, job } from "../tables.ts";
@@ -43,7 +43,11 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     let done = await read((db) => countDrafts(db, row.id));
     const report = () => progress(done / wanted, `${done} of ${wanted} questions`);
     report();
-    const all = await passagesOfMaterials(run, { courseId, materialIds: JSON.parse(row.material_ids) });
+    const all = await passagesOfSources(run, {
+      courseId,
+      kind: materialSubject.kind,
+      sourceIds: JSON.parse(row.material_ids),
+    });
     const models = row.uses_model ? await modelsForJob(run, { ...input, purpose: "questions" }) : null;
     if (models?.reason) await save({ reason: models.reason });
     const writing = {
@@ -130,8 +134,8 @@ async function askedBefore(
 
 function columnsOf(question: Question, row: ItemGenerationsTable) {
   const { text, key, quote } = question;
-  const { materialId, title, heading, place, markdown } = question.passage;
-  const path = placeAddress(materialSubject.path({ courseId: row.course_id, id: materialId }), place, quote);
+  const { sourceId, title, heading, place, markdown } = question.passage;
+  const path = placeAddress(materialSubject.path({ courseId: row.course_id, id: sourceId }), place, quote);
   const item = NewItem.parse({
     content: contentOf(question, systemRandom),
     category: [row.title],

@@ -4,7 +4,7 @@ import type { ChatModel } from "#engines/chat/port.ts";
 import { loadPrompt } from "#engines/chat/prompts.ts";
 import { tagged } from "#engines/chat/untrusted.ts";
 import { sourceTextOf, supportFor } from "#engines/prose/support.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 import { type Flaw, flawOf } from "./checks.ts";
 import { explanationWithoutLetters, unmarkedOptions, visibleText } from "./model-text.ts";
 import { type Asked, distractorCount, optionsOf, type Question, type Writing } from "./question.ts";
@@ -43,7 +43,7 @@ function request(name: string, parts: readonly string[], signal: AbortSignal) {
 /** A question about a passage, or what is wrong with it. Throws `ModelFailure`. */
 export async function askAbout(
   chat: ChatModel,
-  passage: MaterialPassage,
+  passage: IndexedPassage,
   { asked, signal }: { readonly asked: readonly Asked[]; readonly signal: AbortSignal },
 ): Promise<Question | Flaw> {
   const earlier = asked.slice(-5).map(({ text }) => tagged("question", text));

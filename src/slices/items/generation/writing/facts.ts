@@ -3,11 +3,11 @@ import { setImmediate } from "node:timers/promises";
 import { plainText } from "#base/plain-text.ts";
 import { definedTermsIn, isTerm, withoutBold } from "#engines/prose/defined-terms.ts";
 import { anyOf, type Statement, statementsOf } from "#engines/prose/statements.ts";
-import { type MaterialPassage, stopWords } from "#slices/search/api.ts";
+import { type IndexedPassage, stopWords } from "#slices/search/api.ts";
 import { type Vocabulary, vocabularyOf } from "./vocabulary.ts";
 
 export interface Fact {
-  readonly passage: MaterialPassage;
+  readonly passage: IndexedPassage;
   /** Of the passage, from 0 to 1. */
   readonly position: number;
   readonly statement: Statement;
@@ -51,7 +51,7 @@ const markedMin = 8;
 
 /** The facts of some passages, in reading order. */
 export async function factsOf(
-  passages: readonly MaterialPassage[],
+  passages: readonly IndexedPassage[],
 ): Promise<{ facts: Fact[]; vocabulary: Vocabulary }> {
   const sentences = [];
   for (const [at, passage] of passages.entries()) {

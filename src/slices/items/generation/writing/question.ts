@@ -1,7 +1,7 @@
 /** A question while it's being written. Its options have no order yet, so no writer can favor a position. */
 import type { Random } from "#base/random.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
-import type { MaterialPassage } from "#slices/search/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 
 export const gapMark = "[[1]]";
 export const distractorCount = 3;
@@ -20,11 +20,11 @@ export interface Question extends Asked {
   /** None if the answer is typed. */
   readonly distractors: readonly string[];
   readonly explanation: string;
-  readonly passage: MaterialPassage;
+  readonly passage: IndexedPassage;
 }
 
 export interface Writing {
-  readonly passages: readonly MaterialPassage[];
+  readonly passages: readonly IndexedPassage[];
   /** Questions that must not come again, the newest last. */
   readonly asked: readonly Asked[];
   readonly embedder: Embedder;
