@@ -1,8 +1,9 @@
 /** Writes a notification from the current state of its subject, which the reader may no longer be allowed to see. */
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { courseNames, coursesOf, type Subject, type Viewing } from "#slices/courses/api.ts";
+import { courseNames, coursesOf, type Viewing } from "#slices/courses/api.ts";
 import { kindNamed } from "./kinds.ts";
+import { subjectFields } from "./older-clients.ts";
 import type { Notice } from "./schema.ts";
 import type { NoticesTable } from "./tables.ts";
 
@@ -55,16 +56,4 @@ async function lookUp<Source, Found>(
       return rows.map((row) => [row.id, found?.get(row.subject_id)] as const);
     }),
   );
-}
-
-/** For existing clients, which look for the id in a field of its kind. */
-function subjectFields(about: Subject, id: string, parentId: string | null): Notice["subject"] {
-  const idOf = (kind: string) => (kind === about.kind ? id : kind === about.parentKind ? parentId : null);
-  return {
-    announcementId: idOf("announcement"),
-    materialId: idOf("material"),
-    assignmentId: idOf("assignment"),
-    queryId: idOf("query"),
-    submissionId: idOf("submission"),
-  };
 }

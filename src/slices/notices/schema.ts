@@ -3,6 +3,7 @@ import { z } from "zod";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
 import { CourseName, idField, pathField, subjectKindField } from "#slices/courses/api.ts";
 import { kindNames } from "./kinds.ts";
+import { NoticeSubject } from "./older-clients.ts";
 
 /** How long notifications are kept, read or unread. */
 export const noticeRetentionMs = 180 * 24 * 3_600_000;
@@ -29,20 +30,6 @@ export const MailMode = z
   .enum(mailModes)
   .meta({ id: "MailMode", description: "When to send an email: soon, in the daily digest, or never." });
 export type MailMode = z.output<typeof MailMode>;
-
-/** What a notification is about. Newer kinds of things aren't added here: see `subjectId`. */
-export const NoticeSubject = z
-  .object({
-    announcementId: z.string().nullable(),
-    materialId: z.string().nullable(),
-    assignmentId: z.string().nullable(),
-    queryId: z.string().nullable(),
-    submissionId: z
-      .string()
-      .nullable()
-      .meta({ description: "The submission to look at. Only for people who grade it." }),
-  })
-  .meta({ id: "NoticeSubject" });
 
 export const Notice = z
   .object({
