@@ -3,22 +3,15 @@
  * can't repeat them in the wrong time zone. The text doesn't depend on when it was written.
  */
 import ical, { ICalCalendarMethod, ICalEventTransparency } from "ical-generator";
-import type { CalendarItem, CalendarItemKind } from "./schema.ts";
+import { dateMeanings } from "#slices/courses/api.ts";
+import type { CalendarItem } from "./schema.ts";
 
-const words: Readonly<Record<CalendarItemKind, string>> = {
-  event: "",
-  due: "Due: ",
-  until: "Closes: ",
-  available: "Opens: ",
-  announcement: "",
-  material_available: "Opens: ",
-  material_until: "Closes: ",
-};
+const words = { event: "", due: "Due: ", closes: "Closes: ", opens: "Opens: " } as const;
 
 /** How often programs should check for updates. */
 const refreshSeconds = 3_600;
 
-/** The items as a calendar, each with its course's code. Announcements are left out, because they aren't dates. */
+/** The items as a calendar, each with its course's code. When something was posted is left out: no one plans for that. */
 export function iCalendarOf(
   items: readonly CalendarItem[],
   courses: readonly { readonly courseId: string; readonly code: string }[],
@@ -31,11 +24,12 @@ export function iCalendarOf(
     ttl: refreshSeconds,
   });
   for (const item of items) {
-    if (item.kind === "announcement") continue;
+    const meaning = item.kind === "event" ? item.kind : dateMeanings[item.kind];
+    if (meaning === "posted") continue;
     calendar.createEvent({
       id: `${item.kind}-${item.subjectId}@lyceum`,
       sequence: item.version - 1,
-      summary: `${codes.get(item.courseId) ?? ""} ${words[item.kind]}${item.title}`.trim(),
+      summary: `${codes.get(item.courseId) ?? ""} ${words[meaning]}${item.title}`.trim(),
       start: new Date(item.startsAt),
       end: new Date(item.endsAt ?? item.startsAt),
       stamp: new Date(item.updatedAt),

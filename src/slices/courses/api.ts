@@ -34,6 +34,7 @@ export {
   calendarDates,
   type DatedThing,
   dateKinds,
+  dateMeanings,
 } from "./contributions/calendar.ts";
 export {
   type ActivityChange,

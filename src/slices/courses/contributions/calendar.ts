@@ -3,7 +3,7 @@ import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { AttendedCourse } from "../members/attended.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
-/** What a date can mean, for any subject. The last two mean `available` and `until`, and stay for existing clients. */
+/** The kinds of dates, for any subject. The last two stay for older clients. */
 export const dateKinds = [
   "due",
   "until",
@@ -12,6 +12,16 @@ export const dateKinds = [
   "material_available",
   "material_until",
 ] as const;
+
+/** What each kind of date means, so that the calendar doesn't have to know whose it is. */
+export const dateMeanings = {
+  due: "due",
+  until: "closes",
+  available: "opens",
+  announcement: "posted",
+  material_available: "opens",
+  material_until: "closes",
+} as const satisfies Record<(typeof dateKinds)[number], string>;
 
 export interface CalendarQuestion extends Viewing {
   /** The actor's courses. Never empty. */
