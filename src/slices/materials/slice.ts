@@ -11,7 +11,6 @@ import { placeAssignment } from "./contents/place-assignment.ts";
 import { publishMaterials } from "./contents/publish-materials.ts";
 import { releaseDue } from "./contents/release-due.ts";
 import { removeMaterial } from "./contents/remove-material.ts";
-import { replaceMaterialFile } from "./contents/replace-material-file.ts";
 import { setMaterialRelease } from "./contents/set-material-release.ts";
 import { materialsLife, materialsOfGroupSet } from "./course-life.ts";
 import { datedMaterials } from "./dated.ts";
@@ -21,7 +20,6 @@ import { readDocument } from "./documents/read-document.ts";
 import { indexedMaterials } from "./indexed.ts";
 import { addLink } from "./material/add-link.ts";
 import { changeLink } from "./material/change-link.ts";
-import { courseMaterialUpload } from "./material/course-material-upload.ts";
 import { downloadMaterials } from "./material/download-materials.ts";
 import { getCourseMaterial } from "./material/get-course-material.ts";
 import { getMaterial } from "./material/get-material.ts";
@@ -55,6 +53,8 @@ import { withdrawMaterialRevision } from "./revisions/withdraw-material-revision
 import { materialSubject } from "./subjects.ts";
 import { materialsTables } from "./tables.ts";
 import { materialsActs, materialsThings } from "./things.ts";
+import { courseMaterialUpload } from "./uploads/course-material-upload.ts";
+import { replaceMaterialFile } from "./uploads/replace-material-file.ts";
 
 export const materialsSlice = {
   name: "materials",

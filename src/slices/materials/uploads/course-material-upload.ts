@@ -5,6 +5,9 @@ import { fileRefusals, pagesOf, requireFile } from "#kernel/files/file-kinds.ts"
 import { type UploadedBlob, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { courseIdField, requireStorage, teachesCourse } from "#slices/courses/api.ts";
 import { wantDocument } from "../documents/documents.ts";
+import { holderOf } from "../material/materials.ts";
+import { addingRefusals, addMaterial, emptyRevision } from "../material/new-material.ts";
+import { storageRefusals } from "../material/storage.ts";
 import { shownToStaff } from "../reading/viewing.ts";
 import {
   descriptionField,
@@ -15,9 +18,6 @@ import {
   titleField,
 } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { holderOf } from "./materials.ts";
-import { addingRefusals, addMaterial, emptyRevision } from "./new-material.ts";
-import { storageRefusals } from "./storage.ts";
 
 /** Adds a file to the end of a course's contents. It is a draft unless you publish it. */
 export const courseMaterialUpload = operation({

@@ -3,7 +3,6 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireStorage, versionField } from "#slices/courses/api.ts";
-import { checkedFile } from "../material/course-material-upload.ts";
 import { requireThere } from "../material/materials.ts";
 import { storageRefusals } from "../material/storage.ts";
 import { changesMaterial, materialRows } from "../policy.ts";
@@ -11,6 +10,7 @@ import { shownToStaff } from "../reading/viewing.ts";
 import { reviseMaterial } from "../revisions/revise-material.ts";
 import { Material, materialIdField, revisionNoteField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { checkedFile } from "./course-material-upload.ts";
 
 /** Replaces the file of a material, as a new revision. Links to the old one still open that. */
 export const replaceMaterialFile = operation({
