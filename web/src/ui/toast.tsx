@@ -52,3 +52,8 @@ export function Toasts() {
     </ToastRegion>
   );
 }
+
+/** Why something failed, for a toast. */
+export function reasonOf(error: unknown): string {
+  return error instanceof Error ? error.message : "";
+}

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { command } from "../../client.ts";
 import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
+import { reasonOf, toast } from "../../ui/toast.tsx";
 import "../messages.ts";
 
 export function PreviewCourse({ courseId }: { readonly courseId: string }) {
@@ -16,7 +16,7 @@ export function PreviewCourse({ courseId }: { readonly courseId: string }) {
       // Reload, so that nothing the instructor has read stays in memory.
       location.reload();
     } catch (error) {
-      toast(text("preview.failed", { reason: error instanceof Error ? error.message : "" }));
+      toast(text("preview.failed", { reason: reasonOf(error) }));
       setPending(false);
     }
   }

@@ -5,9 +5,9 @@ import { Icon } from "../../ui/icon.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { Badge, Skeleton } from "../../ui/pieces.tsx";
 import { labelOf, useText } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
+import { reasonOf, toast } from "../../ui/toast.tsx";
 import { PlaceLink } from "../material/place-link.tsx";
-import { type Moves, moveActions, reasonOf } from "./moves.ts";
+import { type Moves, moveActions } from "./moves.ts";
 import { useActivity } from "./use-activity.ts";
 import "../messages.ts";
 

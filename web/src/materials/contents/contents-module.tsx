@@ -3,16 +3,16 @@
 import { type DragEvent, useState } from "react";
 import type { Course, Outline } from "../../contract.ts";
 import { isOpen } from "../../courses/course-context.ts";
+import { OutlineActions } from "../../courses/outline/outline-actions.tsx";
 import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
+import { reasonOf, toast } from "../../ui/toast.tsx";
 import { AssignmentRow } from "./assignment-row.tsx";
 import { type ContentsItem, type ContentsPart, modulesOf, placeIn, stepOf } from "./contents-order.ts";
 import { MaterialRow } from "./material-row.tsx";
-import { type OpenDialog, reasonOf } from "./moves.ts";
-import { OutlineActions } from "./outline-actions.tsx";
+import type { OpenDialog } from "./moves.ts";
 import "../messages.ts";
 
 export interface ContentsModuleProps {

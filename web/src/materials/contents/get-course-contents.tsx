@@ -1,6 +1,7 @@
 /** The contents of a course. Instructors can also add, sort, publish and remove them. */
 import { useState } from "react";
 import { isOpen, useCourse } from "../../courses/course-context.ts";
+import { OutlineActions } from "../../courses/outline/outline-actions.tsx";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
@@ -15,7 +16,6 @@ import { AddToContents } from "./add-to-contents.tsx";
 import { ContentsModule } from "./contents-module.tsx";
 import { contentsOf } from "./contents-order.ts";
 import type { OpenDialog } from "./moves.ts";
-import { OutlineActions } from "./outline-actions.tsx";
 import { MaterialReleaseDialog } from "./set-material-release.tsx";
 import { useWhole } from "./use-whole.ts";
 import "../messages.ts";

@@ -7,11 +7,11 @@ import { Icon } from "../../ui/icon.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Badge, bytesText, dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
+import { reasonOf, toast } from "../../ui/toast.tsx";
 import { iconOfKind, kindKey, kindOfMaterial } from "../material/file-kind.ts";
 import { PlaceLink, places } from "../material/place-link.tsx";
 import { LockReasons } from "./lock-reasons.tsx";
-import { type Moves, moveActions, type OpenDialog, reasonOf } from "./moves.ts";
+import { type Moves, moveActions, type OpenDialog } from "./moves.ts";
 import "../messages.ts";
 
 export interface MaterialRowProps {

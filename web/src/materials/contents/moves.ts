@@ -27,7 +27,3 @@ export function moveActions({ up, down, into }: Moves, text: typeof textOf): Men
     })),
   ];
 }
-
-export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : "";
-}

@@ -3,7 +3,7 @@ import type { Material } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
+import { reasonOf, toast } from "../../ui/toast.tsx";
 import "../messages.ts";
 
 export function ReadMark({ material }: { readonly material: Material }) {
@@ -19,9 +19,7 @@ export function ReadMark({ material }: { readonly material: Material }) {
       onPress={() =>
         void mark
           .run({ materialId: material.materialId, read: !isRead })
-          .catch((error: unknown) =>
-            toast(text("materials.failed", { reason: error instanceof Error ? error.message : "" })),
-          )
+          .catch((error: unknown) => toast(text("materials.failed", { reason: reasonOf(error) })))
       }
     >
       {text(isRead ? "reader.read" : "reader.markRead")}

@@ -8,8 +8,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { useText } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
-import { reasonOf } from "./moves.ts";
+import { reasonOf, toast } from "../../ui/toast.tsx";
 import "../messages.ts";
 
 type Section = Outline["sections"][number];
@@ -28,13 +27,13 @@ export function OutlineActions({ outline, section, module }: OutlineActionsProps
   const thing = module ?? section;
   if (thing === undefined) return null;
   const isDraft = thing.state === "draft";
-  const sayFailed = (error: unknown) => toast(text("materials.failed", { reason: reasonOf(error) }));
+  const sayFailed = (error: unknown) => toast(text("outline.failed", { reason: reasonOf(error) }));
   const attempt = (work: Promise<unknown>) => void work.catch(sayFailed);
   const actions: MenuAction[] = [
     { id: "rename", label: text("rename"), icon: "task", run: () => setRenaming(true) },
     {
       id: "publish",
-      label: text(isDraft ? "materials.publish" : "materials.unpublish"),
+      label: text(isDraft ? "outline.publish" : "outline.unpublish"),
       icon: "check",
       run: () => attempt(change.update({ published: isDraft })),
     },
@@ -43,7 +42,7 @@ export function OutlineActions({ outline, section, module }: OutlineActionsProps
       .map(({ id, label, run }) => ({ id, label: text(label), run: () => attempt(run()) })),
     ...sectionsFor(outline, module).map(({ sectionId, title }) => ({
       id: `under ${sectionId}`,
-      label: text("materials.moveInto", { module: title ?? text("module.noSection") }),
+      label: text("outline.moveInto", { section: title ?? text("outline.noSection") }),
       run: () => attempt(change.moveUnder(sectionId)),
     })),
     {
@@ -118,7 +117,7 @@ function useChanges(section: Section | undefined, module: Module | undefined) {
     if (module) {
       const { moduleId, title } = module;
       await removeModule.run({ moduleId });
-      toast(text("materials.removed", { title }), () => void restoreModule.run({ moduleId }));
+      toast(text("outline.removed", { title }), () => void restoreModule.run({ moduleId }));
     } else if (section) await removeSection.run({ sectionId: section.sectionId });
   }
   /** Finds the new neighbor of a section or module that moves one step up or down. */
@@ -135,10 +134,10 @@ function useChanges(section: Section | undefined, module: Module | undefined) {
         : moveSection.run({ sectionId: section?.sectionId ?? "", afterSectionId: id });
     return [
       ...(at > 0
-        ? [{ id: "up", label: "materials.moveUp" as const, run: after(siblings[at - 2] ?? null) }]
+        ? [{ id: "up", label: "outline.moveUp" as const, run: after(siblings[at - 2] ?? null) }]
         : []),
       ...(at < siblings.length - 1
-        ? [{ id: "down", label: "materials.moveDown" as const, run: after(siblings[at + 1] ?? null) }]
+        ? [{ id: "down", label: "outline.moveDown" as const, run: after(siblings[at + 1] ?? null) }]
         : []),
     ];
   }
