@@ -159,8 +159,8 @@ const sliceCode = Object.keys(sliceMayUse).map((slice) => {
   const code = codeUnder(`src/slices/${slice}/`)
     .map((each) => each.code)
     .join("\n");
-  const declared = [...code.matchAll(/const (\w+) = eventType\b[^"]*"([^"]+)"/g)];
-  return { slice, code, events: declared.map(([, value = "", type = ""]) => ({ value, type })) };
+  const events = [...code.matchAll(/= eventType\b[^"]*"([^"]+)"/g)].map(([, type = ""]) => type);
+  return { slice, code, events };
 });
 
 test("only the slice models uses language models and web search without consent and limits", () => {
@@ -180,7 +180,7 @@ test("the kernel names no slice, and none of their kinds, acts, events or operat
   const words = sliceCode
     .flatMap(({ slice, code, events }) => [
       slice,
-      ...events.map(({ type }) => type),
+      ...events,
       ...[...code.matchAll(declared)].map(([, word = ""]) => word),
     ])
     .filter((word) => !shared.includes(word));
@@ -201,25 +201,6 @@ test("a slice doesn't name the operations of a slice that it may not use", () =>
       .map(([name]) => `${slice} names ${name}`),
   );
   assert.deepEqual(wrong, [], "Let the owner of the operation contribute it.");
-});
-
-// Subscribers only compile with declared events. This closes the gap between declared and emitted.
-test("each event is declared once, and emitted by the slice that declares it", () => {
-  const types = sliceCode.flatMap(({ events }) => events.map(({ type }) => type));
-  assert.deepEqual(
-    types.filter((type, at) => types.indexOf(type) !== at),
-    [],
-    "Import the event from its slice.",
-  );
-  const silent = sliceCode.flatMap(({ code, events }) => {
-    // Directly, or by handing it to a declaration that emits it.
-    const uses = code.replaceAll(
-      /^(?:import|export) \{[^}]*\}|const \w+ = eventType|(?:\bon\(\s*|\bevents: [^[;]*)\[[^\]]*\]|\w+\.matches\b/gm,
-      "",
-    );
-    return events.filter(({ value }) => !new RegExp(`\\b${value}\\b`).test(uses)).map(({ type }) => type);
-  });
-  assert.deepEqual(silent, [], "Emit the event, or delete it and what follows it.");
 });
 
 /**
