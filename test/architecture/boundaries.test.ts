@@ -203,6 +203,21 @@ test("a slice doesn't name the operations of a slice that it may not use", () =>
   assert.deepEqual(wrong, [], "Let the owner of the operation contribute it.");
 });
 
+test("the slices that show what others contribute don't treat a kind of theirs differently", () => {
+  const readers = ["notices", "search", "calendar", "progress", "grades"];
+  const kinds = sliceCode.flatMap(({ code }) =>
+    [...code.matchAll(/Subject = \{\s*kind: "(\w+)"/g)].map(([, kind]) => kind),
+  );
+  assert(kinds.includes("material") && kinds.includes("quiz"));
+  // A course is what they all have in common.
+  const foreign = kinds.filter((kind) => kind !== "course").join("|");
+  const named = new RegExp(`(?:[kK]ind(?::| [!=]==| =)|\\bcase) "(?:${foreign})"`, "g");
+  const wrong = readers
+    .flatMap((slice) => codeUnder(`src/slices/${slice}/`))
+    .flatMap(({ file, code }) => (code.match(named) ?? []).map((found) => `${file} has ${found}`));
+  assert.deepEqual(wrong, [], "Let the slice that owns the kind contribute what is different.");
+});
+
 /**
  * Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them.
  */
