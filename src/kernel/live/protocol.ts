@@ -42,7 +42,7 @@ export type LiveMessage =
       readonly position: string;
     }
   | { readonly type: "synced"; readonly sync: number }
-  /** The client has everything up to `seq`. With `gap`, it was away for too long and must read the state again. */
+  /** The client has everything up to `seq`. With `gap`, we can't continue from its `after`, so it must read the state again. */
   | { readonly type: "listening"; readonly topic: string; readonly seq: string; readonly gap: boolean }
   | {
       readonly type: "message";

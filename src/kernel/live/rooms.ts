@@ -3,7 +3,7 @@
  * same order. So a client can continue on any node, from the last one that it got.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Store } from "#engines/store/port.ts";
+import type { Database, Store } from "#engines/store/port.ts";
 import type { LoggedEvent } from "../declare/event.ts";
 import type { Topic } from "../declare/topic.ts";
 import { readEvents } from "../events/event-log.ts";
@@ -52,15 +52,9 @@ export class Rooms {
   async join(listener: Listener, after: string | undefined): Promise<void> {
     const wakes = this.#wakes;
     const asked = after === undefined ? null : positionOf(after, this.#store);
-    const { value } = await this.#store.read(async (database) => {
-      const end = await eventLogEnd(database);
-      return {
-        end,
-        canResume: asked !== null && asked >= Math.max(await eventLogStart(database), end - resumeEventsMax),
-      };
-    });
-    const { end, canResume } = value;
-    listener.seq = canResume ? (asked ?? end) : end;
+    const { start, end } = await this.#logEnds(asked);
+    const canResume = asked !== null && asked >= Math.max(start, end - resumeEventsMax) && asked <= end;
+    listener.seq = canResume ? asked : end;
     if (this.#rooms.size === 0) this.#cursor = Math.max(this.#cursor, end);
     await this.#checks.catchUp(listener);
     while (!listener.isEnded && listener.seq < this.#cursor) {
@@ -94,6 +88,16 @@ export class Rooms {
 
   async idle(): Promise<void> {
     await this.#sending;
+  }
+
+  /** If the client is ahead, this node may only be behind. So it catches up before it doubts the client. */
+  async #logEnds(asked: number | null) {
+    const ends = async (database: Database) => ({
+      start: asked === null ? 0 : await eventLogStart(database),
+      end: await eventLogEnd(database),
+    });
+    const { value } = await this.#store.read(ends);
+    return (asked ?? 0) <= value.end ? value : (await this.#store.read(ends, { strong: true })).value;
   }
 
   async #sendNew(): Promise<void> {

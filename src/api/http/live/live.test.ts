@@ -212,6 +212,10 @@ eachEngine("live updates", (engine) => {
     await second.gets({ type: "synced" });
     second.send({ drop: ["a", "c"], listen: [{ topic: room, after: "1.0badc0de" }] });
     await second.gets({ type: "listening", gap: true });
+    second.send({ listen: [{ topic: room, after: seq.replace(/^\d+/, "999999") }] });
+    await second.gets({ type: "listening", gap: true });
+    await say("5", "a");
+    await second.gets({ type: "message", data: { text: "5" } });
     // The commit that takes the right away has a message too.
     await say("locked", "a");
     await second.gets({ type: "refused", id: room, code: "forbidden" });
