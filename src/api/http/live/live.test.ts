@@ -222,6 +222,21 @@ eachEngine("live updates", (engine) => {
   });
 });
 
+test("a node that is behind the client catches up, instead of reporting a gap", async (t) => {
+  const { connect, say, kernel } = await openChat(t);
+  const page = await connect({ listen: [{ topic: room }] });
+  const { seq } = await page.gets({ type: "listening" });
+  const after = seq.replace(/^\d+/, (position) => String(Number(position) + 1));
+  const read = kernel.store.read.bind(kernel.store);
+  const readLate: Store["read"] = async (work, options) => {
+    if (options?.strong) await say("1", "b");
+    return read(work, options);
+  };
+  t.mock.method(kernel.store, "read", readLate);
+  page.send({ listen: [{ topic: room, after }] });
+  await page.gets({ type: "listening", seq: after, gap: false });
+});
+
 test("a commit only repeats the reads of its own rows", async (t) => {
   const { connect, watch, say, figures } = await openChat(t);
   const page = await connect({ watch: await Promise.all(["a", "b", "c"].map(watch)), sync: 1 });
