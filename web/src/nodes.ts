@@ -29,9 +29,13 @@ export function hasMoved(): boolean {
   return current !== "";
 }
 
+function nodesInOrder(): string[] {
+  return [current, ...["", ...sisters].filter((node) => node !== current)];
+}
+
 /** Tries the node in use first, then all others. */
 export async function fetchFromNodes(path: string, init: RequestInit): Promise<Response> {
-  const order = [current, ...["", ...sisters].filter((node) => node !== current)];
+  const order = nodesInOrder();
   let failure: unknown = null;
   for (const node of order) {
     const limit = new AbortController();
@@ -62,6 +66,14 @@ async function readyNode(refusing: string, all: readonly string[]): Promise<stri
     if ((await fetch(`${node}/readyz`, { signal }).catch(() => null))?.ok) return node;
   }
   return refusing;
+}
+
+/** Moves to another node if the one in use doesn't quickly say that it's ready. Returns whether it has moved. */
+export async function leaveUnlessReady(): Promise<boolean> {
+  const doubted = current;
+  const ready = await readyNode(doubted, nodesInOrder());
+  if (ready !== doubted) current = ready;
+  return ready !== doubted;
 }
 
 /** Reloads the page from the node in use. */

@@ -1,14 +1,14 @@
 /** The page's one live connection. It connects again after a break, and rests while the page is hidden. */
 import { latestPosition, pathOf, problemOf, sessionHeaders } from "../client.ts";
 import type { LiveMessage, LiveRequest } from "../contract.ts";
-import { fetchFromNodes } from "../nodes.ts";
+import { fetchFromNodes, leaveUnlessReady } from "../nodes.ts";
 import { callPausesMs, spread } from "../patience.ts";
 import { askIfSignedOut } from "../session.ts";
 import { openEventStream, openSocket, type Send } from "./channel.ts";
 
 const openMsMax = 5_000;
-/** Two beats are missing. */
-const silenceMsMax = 35_000;
+/** Nodes send a beat every 10 seconds. A busy one can be late. */
+const silenceMsMax = 16_000;
 /** A connection that lasted this long was fine, so the pauses start from the beginning. */
 const stableMs = 5_000;
 const longPauseMs = 15_000;
@@ -70,12 +70,12 @@ export class Link {
       signal: closing.signal,
     });
     this.#channel = { send, closing };
-    this.#after(openMsMax, () => this.#lost());
+    this.#after(openMsMax, () => void this.#wentSilent());
   }
 
   #heard(message: LiveMessage): void {
     this.#openedAt ??= performance.now();
-    this.#after(silenceMsMax, () => this.#lost());
+    this.#after(silenceMsMax, () => void this.#wentSilent());
     if (message.type === "end") this.#lost(message.retryAfterMs ?? 0);
     else if (message.type === "synced") this.#settle(message.sync, true);
     else this.#options.onMessage(message);
@@ -89,6 +89,12 @@ export class Link {
     }
     this.#close();
     this.#after(retryAfterMs + spread(callPausesMs[this.#failures++] ?? longPauseMs), () => this.reconnect());
+  }
+
+  /** A frozen node doesn't refuse anything, so a normal request would wait for it too long. */
+  async #wentSilent(): Promise<void> {
+    this.#lost();
+    if (await leaveUnlessReady()) this.reconnect();
   }
 
   /** Browsers don't say why a socket didn't open. A request does, and it also finds another node. */

@@ -6,8 +6,10 @@ import { Unavailable } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { Caller, LiveConnection, Wire } from "#kernel/live/connection.ts";
 
-/** Less than the time after which clients and load balancers close idle connections. */
-export const beatMs = 15_000;
+/** Pages leave a node whose beat is missing (`web/src/live/link.ts`). */
+export const beatMs = 10_000;
+/** A lost client is less urgent than a lost node, so not every beat comes with a ping. */
+export const beatsPerPing = 2;
 /** Clients get their beats in this many groups, one after the other. */
 const groupCount = 100;
 /** What can wait for a client, in addition to the system's own buffer. */
@@ -105,9 +107,10 @@ export class Clients {
     return this.#clock.after(beatMs / groupCount, () => {
       // A node that is cut off hears of no changes. The load balancer finds a better one.
       const reason = this.#kernel.unready();
+      const isPingDue = Math.floor(this.#beats / groupCount) % beatsPerPing === 0;
       for (const [connection, transport] of this.#groups[this.#beats++ % groupCount] ?? []) {
         if (reason !== null) connection.failed(new Unavailable(reason));
-        else if (transport.ping()) connection.tell({ type: "beat" });
+        else if (!isPingDue || transport.ping()) connection.tell({ type: "beat" });
         else transport.stream.destroy();
       }
       this.#cancelBeat = this.#count === 0 ? null : this.#nextBeat();

@@ -24,7 +24,7 @@ import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
 import { createHttpDoor } from "../server.ts";
 import { sendRaw } from "../test-door.ts";
-import { beatMs } from "./clients.ts";
+import { beatMs, beatsPerPing } from "./clients.ts";
 import { livePath } from "./routes.ts";
 
 type Tables = { lines: { id: string; room_id: string; text: string } };
@@ -291,7 +291,7 @@ test("clients that stop reading are dropped: when too much waits, or when they m
   for (let sent = 0; sent < 200 && figures().live_connections === 2; sent++)
     await say("1", "a", "x".repeat(200_000));
   assert.equal(figures().live_connections, 1);
-  clock.advance(2 * beatMs);
+  clock.advance(2 * beatsPerPing * beatMs);
   for (let waits = 0; waits < 100 && figures().live_connections !== 0; waits++) await sleep(10);
   assert.equal(figures().live_connections, 0);
 });

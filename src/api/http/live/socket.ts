@@ -8,7 +8,7 @@ import { requestLimits } from "#kernel/live/protocol.ts";
 import { requireModest } from "#kernel/run/input-limits.ts";
 import type { Clients, Transport } from "./clients.ts";
 
-/** How many frames that no other limit counts, such as pings, a client can send between two beats. */
+/** How many frames that no other limit counts, such as pings, a client can send between two of our pings. */
 const extraFramesMax = 100;
 
 /** Connects an open socket. */

@@ -1,0 +1,85 @@
+/** How long a page stays with a node that has frozen: its connections stay open, but nothing comes back. */
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { askAlso, findNode } from "../nodes.ts";
+import { Link } from "./link.ts";
+
+/** A page of node `a` that also knows node `b`, in virtual time. */
+async function openPage(t: TestContext, { beatMs }: { readonly beatMs: number }) {
+  const frozen = new Set<string>();
+  const sockets: FakeSocket[] = [];
+  const hostOf = (url: string) => new URL(url, "http://a").host;
+  class FakeSocket extends EventTarget {
+    readonly host: string;
+    readonly #beats = setInterval(() => this.#beat(), beatMs);
+    constructor(url: string) {
+      super();
+      this.host = hostOf(url);
+      sockets.push(this);
+      setTimeout(() => this.#beat(), 0);
+    }
+    close = () => clearInterval(this.#beats);
+    #beat(): void {
+      if (!frozen.has(this.host))
+        this.dispatchEvent(new MessageEvent("message", { data: '{"type":"beat"}' }));
+    }
+  }
+  const browser = {
+    WebSocket: FakeSocket,
+    document: new EventTarget(),
+    location: { origin: "http://a" },
+    addEventListener: () => {},
+  };
+  const before = Object.getOwnPropertyDescriptors(globalThis);
+  Object.assign(globalThis, browser);
+  t.mock.timers.enable({ apis: ["setTimeout", "setInterval"] });
+  t.mock.method(AbortSignal, "timeout", (ms: number) => {
+    const limit = new AbortController();
+    setTimeout(() => limit.abort(), ms);
+    return limit.signal;
+  });
+  let isReachable = (_host: string) => true;
+  t.mock.method(globalThis, "fetch", async (url: string, { signal }: RequestInit) => {
+    if (!isReachable(hostOf(url))) throw new TypeError("fetch failed");
+    if (frozen.has(hostOf(url))) await new Promise((_, reject) => signal?.addEventListener("abort", reject));
+    return new Response("{}");
+  });
+  /** The node in use outlasts a test. */
+  async function returnToFirstNode(): Promise<void> {
+    frozen.clear();
+    isReachable = (host) => host === "a";
+    await findNode();
+    isReachable = () => true;
+  }
+  t.after(async () => {
+    await returnToFirstNode();
+    for (const name of Object.keys(browser))
+      if (before[name] === undefined) Reflect.deleteProperty(globalThis, name);
+      else Object.defineProperty(globalThis, name, before[name]);
+  });
+  await returnToFirstNode();
+  askAlso(["http://b"]);
+  new Link({ everything: () => ({}), onMessage: () => {} });
+  async function pass(ms: number): Promise<void> {
+    for (let passed = 0; passed < ms; passed += 250) {
+      t.mock.timers.tick(250);
+      await nextTurn();
+    }
+  }
+  return { frozen, pass, hosts: () => sockets.map(({ host }) => host) };
+}
+
+test("a page is at another node within 20 seconds, even if its own froze just after a beat", async (t) => {
+  const { frozen, pass, hosts } = await openPage(t, { beatMs: 10_000 });
+  await pass(10_250);
+  frozen.add("a");
+  await pass(20_000);
+  assert.equal(hosts().at(-1), "b");
+});
+
+test("a page stays with a node whose beats are 5 seconds late", async (t) => {
+  const { pass, hosts } = await openPage(t, { beatMs: 15_000 });
+  await pass(60_000);
+  assert.deepEqual(hosts(), ["a"]);
+});
