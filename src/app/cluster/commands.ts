@@ -6,7 +6,7 @@
 import type { ComposedCommand, Hands } from "#api/cli/composed-command.ts";
 import { failureOf, usage } from "#api/cli/failure.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { type ClusterState, findNode, healthOf, type NodeState, statusText } from "./status.ts";
+import { type ClusterState, findNode, healthOf, type NodeState, statusText, versionsOf } from "./status.ts";
 
 /** How long a token works. */
 const lifetimeMinutes = 60;
@@ -18,13 +18,18 @@ const unhealthyExit = 1;
 export const clusterCommands: readonly ComposedCommand[] = [
   {
     words: ["cluster", "status"],
-    summary: "Shows the nodes, the leader, and any problems. The exit status is 0 if all is well.",
+    summary: "Shows the nodes, the leader, and any problems. The exit status is 0 if there are none.",
     options: [],
     async run(hands) {
       const state = await stateOf(hands);
       const health = healthOf(state);
       hands.show(
-        { ...(state as unknown as JsonObject), healthy: health.length === 0, problems: [...health] },
+        {
+          ...(state as unknown as JsonObject),
+          healthy: health.length === 0,
+          problems: [...health],
+          updating: versionsOf(state).size > 1,
+        },
         statusText(state, health, hands.now()),
       );
       return health.length === 0 ? 0 : unhealthyExit;

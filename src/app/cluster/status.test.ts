@@ -52,6 +52,23 @@ test("a sound cluster has nothing to look at", () => {
   assert.match(text, /All is well\.\n$/);
 });
 
+test("nodes with different versions mean that an update is under way", () => {
+  const textOf = (third: Partial<NodeState>, first = "0.2.0") => {
+    const of = state([node("1", { isLeader: true, version: first }), node("2"), node("3", third)]);
+    return statusText(of, healthOf(of), 0);
+  };
+  assert.match(
+    textOf({}),
+    /\n\nAn update is under way: 0\.2\.0 on 1; 0\.1\.0 on 2, 3\. Update the next node/,
+  );
+  assert.doesNotMatch(textOf({}), /All is well/);
+  assert.match(
+    textOf({ isReachable: false }),
+    /can't be reached.*\nAn update .* Fix the problems above before/,
+  );
+  assert.match(textOf({ version: null }, "0.1.0"), /All is well/);
+});
+
 const sick: readonly { readonly of: ClusterState; readonly says: readonly RegExp[] }[] = [
   {
     of: state([node("1", { isLeader: true }), node("2"), node("3")], {

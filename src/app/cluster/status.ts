@@ -75,6 +75,26 @@ export function troubleOf(node: NodeState, mayRemove: boolean): string[] {
   ];
 }
 
+/** The nodes by version. With more than one, an update is under way. */
+export function versionsOf({ nodes }: ClusterState): ReadonlyMap<string | null, readonly NodeState[]> {
+  return Map.groupBy(
+    nodes.filter(({ version }) => version !== null),
+    ({ version }) => version,
+  );
+}
+
+/** An update isn't one of the problems, because admins and scripts wait for those to end before the next node. */
+function updateText(versions: ReturnType<typeof versionsOf>, problems: readonly string[]): string {
+  const where = [...versions].map(
+    ([version, nodes]) => `${version} on ${nodes.map(({ name }) => name).join(", ")}`,
+  );
+  const next =
+    problems.length === 0
+      ? "Update the next node."
+      : "Fix the problems above before you update the next node.";
+  return `An update is under way: ${where.join("; ")}. ${next} Some requests can fail until all nodes run the same version.`;
+}
+
 export function statusText(state: ClusterState, problems: readonly string[], now: number): string {
   if (state.kind === "database")
     return "This school's data is in PostgreSQL. Use its own tools to check it.\n";
@@ -94,11 +114,13 @@ export function statusText(state: ClusterState, problems: readonly string[], now
       version: node.version,
     })),
   );
-  const verdict =
-    problems.length === 0 ? "All is well.\n" : problems.map((problem) => `! ${problem}\n`).join("");
+  const lines = problems.map((problem) => `! ${problem}`);
+  const versions = versionsOf(state);
+  if (versions.size > 1) lines.push(updateText(versions, problems));
+  const verdict = lines.length === 0 ? "All is well." : lines.join("\n");
   return (
     `Cluster ${state.clusterId}, leader: ${leader === undefined ? "none" : leader.name}${since}.\n\n` +
-    `${table}\n${verdict}`
+    `${table}\n${verdict}\n`
   );
 }
 
