@@ -77,13 +77,21 @@ export async function findJob(database: Database, id: string): Promise<JobEntry 
   return row === undefined ? null : entryOf(row);
 }
 
-/** Restarts a parked or canceled job with all its attempts. */
+/**
+ * Restarts a job now, with all its attempts, if it's parked, canceled or waiting for its next attempt. A job that is
+ * planned for later keeps its time.
+ */
 export async function requeueJob(database: Database, id: string, now: number): Promise<void> {
   await tablesOf<EventLogTables>(database)
     .updateTable("jobs")
     .set({ state: "waiting", attempt: 0, due_at: now, finished_at: null })
     .where("id", "=", id)
-    .where("state", "in", ["parked", "cancelled"])
+    .where((each) =>
+      each.or([
+        each("state", "in", ["parked", "cancelled"]),
+        each("state", "=", "waiting").and("attempt", ">", 0),
+      ]),
+    )
     .execute();
 }
 

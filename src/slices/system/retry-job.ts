@@ -5,10 +5,10 @@ import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy
 import { findJob, requeueJob } from "#kernel/jobs/job-admin.ts";
 import { idField, Job, operation, withTitle } from "./schema.ts";
 
-/** Gives a parked job all its attempts again. If it is waiting or running, nothing changes, so it's safe to repeat. */
+/** Gives a job all its attempts again. If it is running or hasn't started yet, nothing changes. */
 export const retryJob = operation({
   name: "system.retryJob",
-  summary: "Restarts a parked or canceled job.",
+  summary: "Restarts a job that is parked, canceled or waiting for its next attempt.",
   kind: "command",
   input: z.strictObject({ jobId: idField }),
   output: Job,

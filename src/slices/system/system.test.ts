@@ -54,10 +54,12 @@ function printingSlice(fails: () => boolean): Slice {
         name: "printing.printPage",
         summary: "Prints a page.",
         kind: "command",
-        input: z.strictObject({ page: z.int() }),
+        input: z.strictObject({ page: z.int(), notBefore: z.int().optional() }),
         output: z.object({ jobId: z.string() }),
         policy: anyone,
-        handle: async ({ input, enqueue }) => ({ jobId: await enqueue(print, input) }),
+        handle: async ({ input: { page, notBefore }, now, enqueue }) => ({
+          jobId: await enqueue(print, { page }, { notBefore: notBefore ?? now }),
+        }),
       }),
     ],
     migrations: [],
@@ -161,6 +163,24 @@ eachEngine("system", (engine) => {
     assert.deepEqual([retried.state, retried.attempt], ["waiting", 0]);
     await kernel.settle();
     assert.equal((await jobs()).items[0]?.state, "done");
+  });
+
+  test("a job that waits for its next attempt can run now, but not one that is planned for later", async (t) => {
+    const { kernel, clock, must, printer, print, jobs } = await setUp(t, engine);
+    printer.fails = true;
+    const failed = await print(1);
+    const planned = await must<{ jobId: string }>(admin, "printing.printPage", {
+      page: 2,
+      notBefore: clock.now() + 60_000,
+    });
+    await kernel.settle();
+    printer.fails = false;
+    for (const jobId of [failed, planned.jobId]) await must(admin, "system.retryJob", { jobId });
+    await kernel.settle();
+    assert.deepEqual(
+      (await jobs()).items.map(({ state }) => state),
+      ["waiting", "done"],
+    );
   });
 
   test("a cancelled job is not begun; one that is done is neither cancelled nor done again", async (t) => {

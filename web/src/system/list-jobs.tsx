@@ -150,7 +150,8 @@ function WhenCell({ job }: { readonly job: Job }) {
 
 function ActionsCell({ job, onStep }: { readonly job: Job; readonly onStep: (step: Step) => void }) {
   const text = useText();
-  const mayRetry = job.state === "parked" || job.state === "cancelled";
+  const mayRetry =
+    job.state === "parked" || job.state === "cancelled" || (job.state === "waiting" && job.attempt > 0);
   const mayCancel = job.state === "parked" || job.state === "waiting" || job.state === "running";
   return (
     <span className="row system-actions">
