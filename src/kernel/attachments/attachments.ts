@@ -14,12 +14,22 @@ import { columnsOfFile, type FileColumns } from "./file-columns.ts";
 
 type Column<Row> = keyof Row & string;
 
+/** If `sha256` is empty, the row has no file, like a submission that is only text. */
+type FileRow = Omit<FileColumns, "media_type">;
+
 export interface AttachmentSpec<Tables, Row> {
   readonly table: TablesWith<Tables, Row>;
   /** The primary key. Files are listed in this order. */
   readonly key: readonly Column<Row>[];
-  /** The name under which a row holds its blob. It's stored, so never change it. Rows that share one must go together. */
+  /**
+   * The name under which a row holds its blob. It's stored, so never change it. Rows that share one must be deleted
+   * together, or declare `isStillUsed`.
+   */
   holder(row: Row): string;
+  /** Whether another row with the same holder has the file that this row just gave up. */
+  isStillUsed?(db: Kysely<Tables>, row: Row): Promise<boolean>;
+  /** For a table without the column `media_type`, because all its files have the same type. */
+  readonly withoutMediaType?: true;
 }
 
 /** Chooses rows: each column has this value, or one from this list or subquery. */
@@ -75,7 +85,7 @@ export function matching(match: object) {
 }
 
 /** Declares a kind of attachment. For files that people add while they write, use `textAttachments`. */
-export function attachments<Tables, Row extends FileColumns>(spec: AttachmentSpec<Tables, Row>) {
+export function attachments<Tables, Row extends FileRow>(spec: AttachmentSpec<Tables, Row>) {
   type Db = Kysely<Tables>;
   type Writer = Pick<Step<Tables>, "tx" | "blobs">;
   const table: string = spec.table;
@@ -85,24 +95,31 @@ export function attachments<Tables, Row extends FileColumns>(spec: AttachmentSpe
     untyped(db).selectFrom(table).selectAll().where(matching(match)).$castTo<Row>();
   const pick = (row: Row, columns: readonly Column<Row>[]) =>
     Object.fromEntries(columns.map((column) => [column, row[column]]));
+  const itself = (row: Row) => matching(pick(row, spec.key));
+
+  async function hold({ blobs }: Writer, row: Row): Promise<void> {
+    if (row.sha256 !== "") await blobs.hold(row, spec.holder(row));
+  }
+
+  async function release({ tx, blobs }: Writer, row: Row): Promise<void> {
+    if (row.sha256 === "" || (await spec.isStillUsed?.(tx, row))) return;
+    await blobs.release(row.sha256, spec.holder(row));
+  }
 
   /** Adds a row for a file that is already stored, as in a copy of a course. */
-  async function insert({ tx, blobs }: Writer, row: Row): Promise<void> {
-    await blobs.hold(row, spec.holder(row));
-    await untyped(tx)
+  async function insert(step: Writer, row: Row): Promise<void> {
+    await hold(step, row);
+    await untyped(step.tx)
       .insertInto(table)
       .values(row as AnyTables[string])
       .execute();
   }
 
   /** Deletes these files permanently. */
-  async function remove({ tx, blobs }: Writer, rows: readonly Row[]): Promise<void> {
+  async function remove(step: Writer, rows: readonly Row[]): Promise<void> {
     for (const row of rows) {
-      await blobs.release(row.sha256, spec.holder(row));
-      await untyped(tx)
-        .deleteFrom(table)
-        .where(matching(pick(row, spec.key)))
-        .execute();
+      await untyped(step.tx).deleteFrom(table).where(itself(row)).execute();
+      await release(step, row);
     }
   }
 
@@ -110,13 +127,28 @@ export function attachments<Tables, Row extends FileColumns>(spec: AttachmentSpe
     insert,
     remove,
 
+    /** Gives a row another file or another holder, and returns the new row. */
+    async update(step: Writer, row: Row, changes: Partial<Row>): Promise<Row> {
+      const updated = { ...row, ...changes };
+      await hold(step, updated);
+      await untyped(step.tx)
+        .updateTable(table)
+        .set(changes as AnyTables[string])
+        .where(itself(row))
+        .execute();
+      if (updated.sha256 !== row.sha256 || spec.holder(updated) !== spec.holder(row))
+        await release(step, row);
+      return updated;
+    },
+
     /** Attaches the command's upload, and returns its row. */
     async add(
       context: Writer & { readonly blob: UploadedBlob | null },
       columns: Omit<Row, keyof FileColumns>,
       limit?: CountLimit<Row>,
     ): Promise<Row> {
-      const row = { ...columns, ...columnsOfFile(uploadOf(context)) } as Row;
+      const { media_type, ...file } = columnsOfFile(uploadOf(context));
+      const row = { ...columns, ...file, ...(spec.withoutMediaType ? {} : { media_type }) } as Row;
       if (limit !== undefined) {
         const others = await select(context.tx, pick(row, limit.per)).limit(limit.max).execute();
         if (others.length >= limit.max) throw new Refusal(limit.code, limit.message);
