@@ -4,7 +4,6 @@ import { tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { groupSetUses } from "#slices/courses/api.ts";
-import { holderOfAttempt } from "./assignment/assignments.ts";
 import { dueKey } from "./assignment/settings.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
 import { gradingRows, purgeGrading, rubricRows } from "./grading/grading-life.ts";
@@ -49,7 +48,6 @@ const assignmentRows = coursePartFor<AssignmentsTables>()({
   },
 });
 
-const attemptsPurgedAtOnce = 80;
 const rowsPurgedAtOnce = 300;
 
 export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
@@ -57,7 +55,7 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
   async purge(step, courseId) {
     if (await purgeGrading(step, courseId)) return true;
     if (await purgeHandingIn(step, courseId)) return true;
-    if (await purgeWork(step, courseId)) return true;
+    if (await purgeSubmissions(step, courseId)) return true;
     if (await purgeAttachments(step, courseId)) return true;
     for (const table of ["grades", "assignment_extensions", "assignments"] as const) {
       const rows = await step.tx
@@ -96,25 +94,8 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
   },
 });
 
-/** Deletes attempts with their files, then submissions without attempts. Returns whether there are more. */
-async function purgeWork({ tx, blobs }: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
-  const attempts = await tx
-    .selectFrom("assignments")
-    .innerJoin("submissions", "submissions.assignment_id", "assignments.id")
-    .innerJoin("submission_attempts", "submission_attempts.submission_id", "submissions.id")
-    .select(["submissions.id as id", "submission_attempts.attempt as attempt", "sha256"])
-    .where("assignments.course_id", "=", courseId)
-    .limit(attemptsPurgedAtOnce)
-    .execute();
-  for (const { id, attempt, sha256 } of attempts) {
-    await blobs.release(sha256, holderOfAttempt(id, attempt));
-    await tx
-      .deleteFrom("submission_attempts")
-      .where("submission_id", "=", id)
-      .where("attempt", "=", attempt)
-      .execute();
-  }
-  if (attempts.length > 0) return true;
+/** Deletes a limited number of submissions, whose attempts must be gone. Returns whether there are more. */
+async function purgeSubmissions({ tx }: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
   const submissions = await tx
     .selectFrom("assignments")
     .innerJoin("submissions", "submissions.assignment_id", "assignments.id")

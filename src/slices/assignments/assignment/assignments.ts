@@ -89,8 +89,3 @@ export function gradeOf(
     feedbackFiles: [...(parts.files.get(row.submission_id) ?? [])],
   };
 }
-
-/** The name under which an attempt holds its blob. */
-export function holderOfAttempt(submissionId: string, attempt: number): string {
-  return `submissions:${submissionId}:${attempt}`;
-}

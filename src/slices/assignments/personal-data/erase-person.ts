@@ -3,13 +3,11 @@
  * stays as long as someone else had a part in it, and then belongs to them.
  */
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/declare/person-life.ts";
-import { holderOfAttempt } from "../assignment/assignments.ts";
 import { draftFiles } from "../drafts/drafts.ts";
 import { feedbackFiles } from "../grading/feedback-files.ts";
+import { attemptRows, furtherFiles } from "../submissions/attempts.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
-/** A file takes three rows: its own, its hold, and what we know of its bytes. */
-const filesAtOnce = 80;
 const rowsAtOnce = 300;
 
 type Step = EraseStep<AssignmentsTables>;
@@ -41,13 +39,7 @@ export const eraseSubmission = rowErasure(async (step, [id = ""], personId) => {
     count({ rows: 1 });
     return false;
   }
-  return (
-    (await dropFeedbackFiles(step, id)) ||
-    (await dropFurtherFiles(step, id)) ||
-    (await dropAttempts(step, id)) ||
-    (await dropRows(step, id)) ||
-    (await dropSubmission(step, id))
-  );
+  return (await dropFiles(step, id)) || (await dropRows(step, id)) || (await dropSubmission(step, id));
 });
 
 /** The receipt of a group's attempt names who submitted it. It is deleted, and the proof with it. */
@@ -69,50 +61,18 @@ export const eraseDraftFile = rowErasure(async (step, [id = ""], personId) => {
   return false;
 });
 
-async function dropFeedbackFiles(step: Step, id: string): Promise<boolean> {
-  const files = await feedbackFiles.drop(step, { submission_id: id });
+/** Deletes some attempts and files. Returns whether there were any. */
+async function dropFiles(step: Step, id: string): Promise<boolean> {
+  const match = { submission_id: id };
+  const onlyText = await attemptRows.drop(step, { ...match, file_name: "" });
+  step.count({ rows: onlyText });
+  if (onlyText > 0) return true;
+  const files =
+    (await feedbackFiles.drop(step, match)) ||
+    (await furtherFiles.drop(step, match)) ||
+    (await attemptRows.drop(step, match));
   step.count({ rows: files, files });
   return files > 0;
-}
-
-async function dropFurtherFiles({ tx, blobs, count }: Step, id: string): Promise<boolean> {
-  const files = await tx
-    .selectFrom("submission_files")
-    .select(["attempt", "place", "sha256"])
-    .where("submission_id", "=", id)
-    .limit(filesAtOnce)
-    .execute();
-  for (const { attempt, place, sha256 } of files) {
-    await blobs.release(sha256, holderOfAttempt(id, attempt));
-    await tx
-      .deleteFrom("submission_files")
-      .where("submission_id", "=", id)
-      .where("attempt", "=", attempt)
-      .where("place", "=", place)
-      .execute();
-  }
-  count({ rows: files.length, files: files.length });
-  return files.length > 0;
-}
-
-async function dropAttempts({ tx, blobs, count }: Step, id: string): Promise<boolean> {
-  const attempts = await tx
-    .selectFrom("submission_attempts")
-    .select(["attempt", "sha256", "file_name"])
-    .where("submission_id", "=", id)
-    .limit(filesAtOnce)
-    .execute();
-  for (const { attempt, sha256 } of attempts) {
-    await blobs.release(sha256, holderOfAttempt(id, attempt));
-    await tx
-      .deleteFrom("submission_attempts")
-      .where("submission_id", "=", id)
-      .where("attempt", "=", attempt)
-      .execute();
-  }
-  const files = attempts.filter(({ file_name }) => file_name !== "").length;
-  count({ rows: attempts.length, files });
-  return attempts.length > 0;
 }
 
 /** Feedback and decisions about the submission: a few rows for each attempt. */

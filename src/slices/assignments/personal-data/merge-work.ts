@@ -6,7 +6,7 @@
 import type { Kysely } from "kysely";
 import type { AccountMerge } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { holderOfAttempt } from "../assignment/assignments.ts";
+import { attemptRows, furtherFiles } from "../submissions/attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { mergeMarks } from "./merge-marks.ts";
 
@@ -95,10 +95,11 @@ async function latestOf(db: Db, { id }: SubmissionsTable): Promise<number> {
 
 /** Moves the first remaining attempt with its files. Returns whether there was one. */
 async function moveNextAttempt(
-  { tx, blobs }: WorkStep,
+  step: WorkStep,
   older: SubmissionsTable,
   newer: SubmissionsTable,
 ): Promise<boolean> {
+  const { tx } = step;
   const next = await tx
     .selectFrom("submission_attempts")
     .selectAll()
@@ -108,24 +109,16 @@ async function moveNextAttempt(
     .executeTakeFirst();
   if (next === undefined) return false;
   const { attempt } = next;
-  const further = await tx
-    .selectFrom("submission_files")
-    .selectAll()
+  const place = { submission_id: older.id, attempt: older.attempt + 1 };
+  await attemptRows.update(step, next, place);
+  for (const file of await furtherFiles.list(tx, { submission_id: newer.id, attempt }))
+    await furtherFiles.update(step, file, place);
+  await tx
+    .updateTable("submission_members")
+    .set(place)
     .where("submission_id", "=", newer.id)
     .where("attempt", "=", attempt)
     .execute();
-  const place = { submission_id: older.id, attempt: older.attempt + 1 };
-  for (const table of ["submission_attempts", "submission_files", "submission_members"] as const)
-    await tx
-      .updateTable(table)
-      .set(place)
-      .where("submission_id", "=", newer.id)
-      .where("attempt", "=", attempt)
-      .execute();
-  for (const file of [...(next.file_name === "" ? [] : [next]), ...further]) {
-    await blobs.hold(file, holderOfAttempt(place.submission_id, place.attempt));
-    await blobs.release(file.sha256, holderOfAttempt(newer.id, attempt));
-  }
   await tx
     .insertInto("moved_attempts")
     .values({

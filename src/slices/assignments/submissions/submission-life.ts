@@ -1,8 +1,8 @@
-/** Deletes drafts, further files and extensions with their course. */
+/** Deletes drafts, attempts and extensions with their course. */
 import type { Step } from "#kernel/declare/step.ts";
-import { holderOfAttempt } from "../assignment/assignments.ts";
 import { draftFiles } from "../drafts/drafts.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { attemptRows, furtherFiles } from "./attempts.ts";
 
 const rowsPurgedAtOnce = 80;
 
@@ -12,31 +12,21 @@ const rowsPurgedAtOnce = 80;
  */
 export async function purgeHandingIn(step: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
   return (
-    (await purgeFurtherFiles(step, courseId)) ||
+    (await purgeAttempts(step, courseId)) ||
     (await purgeMembers(step, courseId)) ||
     (await purgeDraftFiles(step, courseId)) ||
     (await purgeByCourse(step, courseId))
   );
 }
 
-async function purgeFurtherFiles({ tx, blobs }: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
-  const files = await tx
-    .selectFrom("submission_files")
-    .innerJoin("submissions", "submissions.id", "submission_files.submission_id")
-    .select(["submission_id as id", "submission_files.attempt as attempt", "place", "sha256"])
-    .where("submissions.course_id", "=", courseId)
-    .limit(rowsPurgedAtOnce)
-    .execute();
-  for (const { id, attempt, place, sha256 } of files) {
-    await blobs.release(sha256, holderOfAttempt(id, attempt));
-    await tx
-      .deleteFrom("submission_files")
-      .where("submission_id", "=", id)
-      .where("attempt", "=", attempt)
-      .where("place", "=", place)
-      .execute();
-  }
-  return files.length > 0;
+async function purgeAttempts(step: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
+  const ofCourse = step.tx
+    .selectFrom("assignments")
+    .innerJoin("submissions", "submissions.assignment_id", "assignments.id")
+    .select("submissions.id as id")
+    .where("assignments.course_id", "=", courseId);
+  const match = { submission_id: ofCourse };
+  return (await furtherFiles.drop(step, match)) > 0 || (await attemptRows.drop(step, match)) > 0;
 }
 
 async function purgeMembers({ tx }: Step<AssignmentsTables>, courseId: string): Promise<boolean> {

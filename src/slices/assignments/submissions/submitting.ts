@@ -6,7 +6,6 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
-import { holderOfAttempt } from "../assignment/assignments.ts";
 import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
 import { datesOf, extensionOf } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
@@ -17,6 +16,7 @@ import type {
   AssignmentsTables,
   SubmissionsTable,
 } from "../tables.ts";
+import { attemptRows, furtherFiles } from "./attempts.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
 import { type Sign, writeReceipt } from "./receipt.ts";
 import { type Allowance, handIn, type SubmissionState } from "./submission.ts";
@@ -125,7 +125,6 @@ export async function takeAttempt(
       .execute();
   else await tx.updateTable("submissions").set(moved).where("id", "=", submissionId).execute();
 
-  for (const file of files) await blobs.hold(file, holderOfAttempt(submissionId, attempt));
   const late = isLate(dates.dueAt, now);
   const textFacts = text === null ? null : factsOfText(text);
   const receipt = writeReceipt(
@@ -143,33 +142,21 @@ export async function takeAttempt(
     sign,
   );
   const [first, ...further] = files;
-  await tx
-    .insertInto("submission_attempts")
-    .values({
-      submission_id: submissionId,
-      attempt,
-      ...(first === undefined ? noFile : fileColumnsOf(first)),
-      received_at: now,
-      late: late ? 1 : 0,
-      handed_in_by: personId,
-      text_answer: text,
-      text_sha256: textFacts?.sha256 ?? null,
-      receipt_text: receipt,
-      withdrawn_at: null,
-    })
-    .execute();
-  if (further.length > 0)
-    await tx
-      .insertInto("submission_files")
-      .values(
-        further.map((file, at) => ({
-          submission_id: submissionId,
-          attempt,
-          place: at + 2,
-          ...fileColumnsOf(file),
-        })),
-      )
-      .execute();
+  const step = { tx, blobs };
+  const ofAttempt = { submission_id: submissionId, attempt };
+  await attemptRows.insert(step, {
+    ...ofAttempt,
+    ...fileColumnsOf(first ?? noFile),
+    received_at: now,
+    late: late ? 1 : 0,
+    handed_in_by: personId,
+    text_answer: text,
+    text_sha256: textFacts?.sha256 ?? null,
+    receipt_text: receipt,
+    withdrawn_at: null,
+  });
+  for (const [at, file] of further.entries())
+    await furtherFiles.insert(step, { ...ofAttempt, place: at + 2, ...fileColumnsOf(file) });
   if (owner.groupId !== null)
     await tx
       .insertInto("submission_members")

@@ -1,6 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
+import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { markKey } from "#slices/courses/api.ts";
@@ -8,12 +8,8 @@ import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "../draf
 import { submissionWithdrawn } from "../events.ts";
 import { handsInAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
-import {
-  type AssignmentsTables,
-  operation,
-  type SubmissionAttemptsTable,
-  type SubmissionsTable,
-} from "../tables.ts";
+import { type AssignmentsTables, operation, type SubmissionsTable } from "../tables.ts";
+import { filesOf, furtherFiles } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
 import { submissionOf } from "./owners.ts";
 import { Draft } from "./submission-schema.ts";
@@ -58,7 +54,6 @@ export const withdrawSubmission = operation({
     const next = withdrawn(submitter, await stateOf(tx, row), allowance, now);
     const changes = { withdrawn_at: now, version: next.version, updated_by: personId, updated_at: now };
     await tx.updateTable("submissions").set(changes).where("id", "=", row.id).execute();
-    const ofAttempt = { submission_id: row.id, attempt: row.attempt };
     const attempt = await tx
       .updateTable("submission_attempts")
       .set({ withdrawn_at: now })
@@ -73,30 +68,20 @@ export const withdrawSubmission = operation({
     const draft = await draftRow(tx, submitter);
     const isEmpty = (draft?.text ?? "") === "" && (await filesInDraft(tx, submitter)).length === 0;
     if (isEmpty) {
-      const further = await tx
-        .selectFrom("submission_files")
-        .selectAll()
-        .where("submission_id", "=", ofAttempt.submission_id)
-        .where("attempt", "=", ofAttempt.attempt)
-        .orderBy("place")
-        .execute();
+      const further = await furtherFiles.list(tx, { submission_id: row.id, attempt: row.attempt });
       const inDraft = {
         assignment_id: assignment.id,
         owner_key: owner.key,
         added_by: personId,
         added_at: now,
       };
-      for (const file of [...firstOf(attempt), ...further].map(fileOf))
+      for (const file of filesOf(attempt, further))
         await draftFiles.insert({ tx, blobs }, { id: newId(), ...inDraft, ...columnsOfFile(file) });
       await touchDraft({ tx, now }, submitter, personId, draft, attempt.text_answer ?? "");
     }
     return draftOf(tx, submitter);
   },
 });
-
-function firstOf(attempt: SubmissionAttemptsTable): SubmissionAttemptsTable[] {
-  return attempt.file_name === "" ? [] : [attempt];
-}
 
 /** Everyone it belonged to. The group may have other members now. */
 async function studentsOfAttempt(
