@@ -8,11 +8,9 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { groupSetUses, outlineOf } from "#slices/courses/api.ts";
 import { releaseDueAt } from "./contents/release.ts";
-import { holderOf } from "./material/materials.ts";
+import { captionFiles, currentFiles, pageImages, releaseFiles } from "./material/material-files.ts";
 import { bytesByCourse } from "./material/storage.ts";
-import { pageImages } from "./pages/page-images.ts";
-import { blobsOf } from "./revisions/revise-material.ts";
-import type { MaterialsTables } from "./tables.ts";
+import type { CaptionsTable, MaterialsTables, PageImagesTable } from "./tables.ts";
 
 const part = coursePartFor<MaterialsTables>();
 
@@ -47,47 +45,44 @@ const materialRows = part({
       const at = row[field];
       return at === null ? [] : [{ title: row.title, field, at }];
     }),
-  async write({ tx, now, courseId, by, newIdOf, newIdIfCopied, shift, relinked, blobs }, rows) {
+  async write(step, rows) {
+    const { tx, now, courseId, by, newIdOf, newIdIfCopied, shift, relinked } = step;
     for (const { page_text, isHidden, ...row } of rows) {
       const id = newIdOf(row.id);
       const moduleId = newIdIfCopied(row.module_id);
       // It was hidden with its module, so it must not appear without it.
       const becomesDraft = isHidden && moduleId === null;
       const published = becomesDraft ? 0 : row.published;
-      if (row.sha256 !== "") await blobs.hold(row, holderOf(id));
       const dates = {
         published: published === 1,
         publishAt: becomesDraft ? null : shift(row.publish_at),
         availableFrom: shift(row.available_from),
         availableUntil: shift(row.available_until),
       };
-      await tx
-        .insertInto("materials")
-        .values({
-          ...row,
-          id,
-          course_id: courseId,
-          module_id: moduleId ?? "",
-          published,
-          description: relinked(row.description),
-          publish_at: dates.publishAt,
-          available_from: dates.availableFrom,
-          available_until: dates.availableUntil,
-          // Students aren't notified about what is open from the start.
-          released_at: published === 1 && (dates.availableFrom ?? 0) <= now ? now : null,
-          release_due_at: releaseDueAt(dates, false, now),
-          revision: 1,
-          revision_note: "",
-          revised_by: by,
-          revised_at: now,
-          revision_shown: 0,
-          version: 1,
-          created_by: by,
-          created_at: now,
-          updated_by: by,
-          updated_at: now,
-        })
-        .execute();
+      await currentFiles.insert(step, {
+        ...row,
+        id,
+        course_id: courseId,
+        module_id: moduleId ?? "",
+        published,
+        description: relinked(row.description),
+        publish_at: dates.publishAt,
+        available_from: dates.availableFrom,
+        available_until: dates.availableUntil,
+        // Students aren't notified about what is open from the start.
+        released_at: published === 1 && (dates.availableFrom ?? 0) <= now ? now : null,
+        release_due_at: releaseDueAt(dates, false, now),
+        revision: 1,
+        revision_note: "",
+        revised_by: by,
+        revised_at: now,
+        revision_shown: 0,
+        version: 1,
+        created_by: by,
+        created_at: now,
+        updated_by: by,
+        updated_at: now,
+      });
       if (page_text !== null)
         await tx
           .insertInto("material_page_texts")
@@ -100,45 +95,31 @@ const materialRows = part({
 const ofThere = (db: Tx, courseId: string) =>
   db.selectFrom("materials").select("id").where("course_id", "=", courseId).where("removed_at", "is", null);
 
-const images = part({
-  choice: "materials",
-  read: ({ db, courseId }) => pageImages.list(db, { material_id: ofThere(db, courseId) }),
-  idOf: (row) => row.id,
-  async write(step, rows) {
-    const { now, by, newIdOf } = step;
-    for (const row of rows)
-      await pageImages.insert(step, {
-        ...row,
-        id: newIdOf(row.id),
-        material_id: newIdOf(row.material_id),
-        created_by: by,
-        created_at: now,
-      });
-  },
-});
+/** Copies the images or captions of materials. */
+function filesPart<Row extends PageImagesTable | CaptionsTable>(files: {
+  list(db: Tx, match: { readonly material_id: ReturnType<typeof ofThere> }): Promise<Row[]>;
+  insert(step: Step<MaterialsTables>, row: Row): Promise<void>;
+}) {
+  return part({
+    choice: "materials",
+    read: ({ db, courseId }) => files.list(db, { material_id: ofThere(db, courseId) }),
+    idOf: (row) => row.id,
+    async write(step, rows) {
+      const { now, by, newIdOf } = step;
+      for (const row of rows)
+        await files.insert(step, {
+          ...row,
+          id: newIdOf(row.id),
+          material_id: newIdOf(row.material_id),
+          created_by: by,
+          created_at: now,
+        });
+    },
+  });
+}
 
-const captions = part({
-  choice: "materials",
-  read: ({ db, courseId }) =>
-    db
-      .selectFrom("material_captions")
-      .selectAll()
-      .where("material_id", "in", ofThere(db, courseId))
-      .orderBy("id")
-      .execute(),
-  idOf: (row) => row.id,
-  async write({ tx, now, by, newIdOf, blobs }, rows) {
-    for (const row of rows) {
-      const material_id = newIdOf(row.material_id);
-      await blobs.hold(row, holderOf(material_id));
-      const fresh = { id: newIdOf(row.id), material_id, created_by: by, created_at: now };
-      await tx
-        .insertInto("material_captions")
-        .values({ ...row, ...fresh })
-        .execute();
-    }
-  },
-});
+const images = filesPart(pageImages);
+const captions = filesPart(captionFiles);
 
 const prerequisites = part({
   choice: "materials",
@@ -229,7 +210,7 @@ export const materialsLife = courseLifeFor<MaterialsTables>()({
       .executeTakeFirst();
     if (row === undefined) return false;
     // Revisions, images, captions and rules have limits, so one material has a few hundred rows at most.
-    for (const { sha256 } of await blobsOf(tx, row.id)) await blobs.release(sha256, holderOf(row.id));
+    await releaseFiles({ tx, blobs }, row.id);
     for (const table of [
       "material_revisions",
       "material_page_texts",

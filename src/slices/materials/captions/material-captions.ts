@@ -5,10 +5,10 @@ import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { changedBy, idField, requireStorage } from "#slices/courses/api.ts";
 import { materialUpdated } from "../events.ts";
-import { holderOf, requireThere } from "../material/materials.ts";
+import { captionFiles } from "../material/material-files.ts";
+import { requireThere } from "../material/materials.ts";
 import { storageRefusals } from "../material/storage.ts";
 import { changesMaterial, opensMaterial } from "../policy.ts";
-import { blobsOf } from "../revisions/revise-material.ts";
 import { Caption, captionBytesMax, captionsMax, materialIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { captionOf, isRecording } from "./captions.ts";
@@ -51,32 +51,27 @@ export const addCaptions = operation({
     const message = `This isn't a valid WebVTT file. Line ${verdict.line}: ${verdict.message}`;
     throw new Refusal("not_webvtt", message, { problems: [{ field: "uploadId", message }] });
   },
-  async handle({ input, found: { row }, actor, tx, now, newId, blob, blobs, emit, slices }) {
-    const file = uploadOf({ blob });
+  async handle(context) {
+    const { input, actor, now, newId, emit } = context;
+    const { row } = context.found;
     requireThere(row);
     if (!isRecording(row.media_type))
       throw new Refusal("not_a_recording", "You can only add captions to audio and video files.");
-    const known = await tx
-      .selectFrom("material_captions")
-      .select("id")
-      .where("material_id", "=", row.id)
-      .execute();
-    if (known.length >= captionsMax)
-      throw new Refusal("too_many_captions", `A file can have captions in at most ${captionsMax} languages.`);
-    await requireStorage({ tx, slices }, row.course_id, file.bytes);
-    const caption = {
+    await requireStorage(context, row.course_id, uploadOf(context).bytes);
+    const columns = {
       id: newId(),
       material_id: row.id,
       language: input.language,
       label: input.label.trim(),
-      file_name: file.fileName,
-      bytes: file.bytes,
-      sha256: file.sha256,
       created_by: changedBy(actor),
       created_at: now,
     };
-    await blobs.hold(file, holderOf(row.id));
-    await tx.insertInto("material_captions").values(caption).execute();
+    const caption = await captionFiles.add(context, columns, {
+      per: ["material_id"],
+      max: captionsMax,
+      code: "too_many_captions",
+      message: `A file can have captions in at most ${captionsMax} languages.`,
+    });
     emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
     return captionOf(caption);
   },
@@ -92,17 +87,8 @@ export const removeCaptions = operation({
   policy: changesMaterial,
   async handle({ input, found: { row }, tx, blobs, emit }) {
     const { materialId, captionId } = input;
-    const found = await tx
-      .selectFrom("material_captions")
-      .select("sha256")
-      .where("id", "=", captionId)
-      .where("material_id", "=", materialId)
-      .executeTakeFirst();
-    if (found === undefined) return { captionId };
-    await tx.deleteFrom("material_captions").where("id", "=", captionId).execute();
-    const inUse = (await blobsOf(tx, materialId)).some(({ sha256 }) => sha256 === found.sha256);
-    if (!inUse && row.removed_at === null) await blobs.release(found.sha256, holderOf(materialId));
-    emit(materialUpdated, { materialId, courseId: row.course_id });
+    const removed = await captionFiles.drop({ tx, blobs }, { id: captionId, material_id: materialId });
+    if (removed > 0) emit(materialUpdated, { materialId, courseId: row.course_id });
     return { captionId };
   },
 });
@@ -117,12 +103,7 @@ export const getCaptions = operation({
   output: FileReference,
   policy: opensMaterial,
   async handle({ input, db }) {
-    const row = await db
-      .selectFrom("material_captions")
-      .selectAll()
-      .where("id", "=", input.captionId)
-      .where("material_id", "=", input.materialId)
-      .executeTakeFirst();
+    const [row] = await captionFiles.list(db, { id: input.captionId, material_id: input.materialId });
     if (row === undefined) throw new Refusal("not_found", "These captions no longer exist.");
     return { fileName: row.file_name, mediaType: "text/vtt", bytes: row.bytes, sha256: row.sha256 };
   },

@@ -1,9 +1,8 @@
 import { z } from "zod";
 import { materialRemoved } from "../events.ts";
-import { holderOf } from "../material/materials.ts";
+import { releaseFiles } from "../material/material-files.ts";
 import { changesMaterial, materialRows } from "../policy.ts";
 import { shownToStaff } from "../reading/viewing.ts";
-import { blobsOf } from "../revisions/revise-material.ts";
 import { Material, materialIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -18,7 +17,7 @@ export const removeMaterial = operation({
   async handle({ found: { row }, actor, tx, now, emit, blobs }) {
     if (row.removed_at !== null) return shownToStaff(tx, row, now);
     const updated = await materialRows.update({ tx, actor, now }, row, { removed_at: now });
-    for (const { sha256 } of await blobsOf(tx, row.id)) await blobs.release(sha256, holderOf(row.id));
+    await releaseFiles({ tx, blobs }, row.id);
     emit(materialRemoved, { materialId: row.id, courseId: row.course_id });
     return shownToStaff(tx, updated, now);
   },

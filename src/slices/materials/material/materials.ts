@@ -53,11 +53,6 @@ export function fileOfRevision(row: FileColumns): FileReference | null {
   return row.sha256 === "" ? null : fileOf(row);
 }
 
-/** The name under which a material holds the blobs of all its revisions, images and captions. */
-export function holderOf(materialId: string): string {
-  return `materials:${materialId}`;
-}
-
 /**
  * The row with the content of an earlier revision. For students, revisions that were never shown or were withdrawn
  * don't exist.

@@ -7,6 +7,7 @@ import { requireModule, requireRoom } from "../contents/contents.ts";
 import { materialAdded, materialPublished, materialReleased } from "../events.ts";
 import { materialsMax } from "../schema.ts";
 import type { MaterialKindName, MaterialsTable, MaterialsTables, RevisionColumns } from "../tables.ts";
+import { currentFiles } from "./material-files.ts";
 
 /** Reasons to refuse a new material, apart from those of its kind. */
 export const addingRefusals = {
@@ -36,7 +37,7 @@ export interface NewMaterial {
 
 type Context = Pick<
   CommandContext<MaterialsTables, unknown, unknown>,
-  "tx" | "actor" | "now" | "newId" | "emit"
+  "tx" | "actor" | "now" | "newId" | "emit" | "blobs"
 >;
 
 /**
@@ -82,7 +83,7 @@ export async function addMaterial(context: Context, options: NewMaterial): Promi
     updated_at: now,
     removed_at: null,
   };
-  await tx.insertInto("materials").values(row).execute();
+  await currentFiles.insert(context, row);
   const facts = { materialId: row.id, courseId };
   emit(materialAdded, facts);
   if (options.published) {

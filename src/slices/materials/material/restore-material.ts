@@ -3,10 +3,9 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { materialRestored } from "../events.ts";
 import { changesMaterial, materialRows } from "../policy.ts";
 import { shownToStaff } from "../reading/viewing.ts";
-import { blobsOf } from "../revisions/revise-material.ts";
 import { Material, materialIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { holderOf } from "./materials.ts";
+import { blobsOf, holdFilesAgain } from "./material-files.ts";
 
 /** Restores a removed material while its file still exists. It's safe to repeat. */
 export const restoreMaterial = operation({
@@ -29,7 +28,7 @@ export const restoreMaterial = operation({
   async handle({ found: { row }, actor, tx, now, emit, blobs }) {
     if (row.removed_at === null) return shownToStaff(tx, row, now);
     // Refuses if deletion of the file has started since `prepare` checked.
-    for (const blob of await blobsOf(tx, row.id)) await blobs.hold(blob, holderOf(row.id));
+    await holdFilesAgain({ tx, blobs }, row.id);
     const updated = await materialRows.update({ tx, actor, now }, row, { removed_at: null });
     emit(materialRestored, { materialId: row.id, courseId: row.course_id });
     return shownToStaff(tx, updated, now);

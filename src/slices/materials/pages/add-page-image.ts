@@ -3,13 +3,13 @@ import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { changedBy, requireStorage } from "#slices/courses/api.ts";
+import { pageImages } from "../material/material-files.ts";
 import { requireThere } from "../material/materials.ts";
 import { storageRefusals } from "../material/storage.ts";
 import { changesMaterial } from "../policy.ts";
 import { materialIdField, PageImage, pageImageBytesMax, pageImagesMax } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { pageImageOf, pageImages } from "./page-images.ts";
-import { requirePage } from "./pages.ts";
+import { pageImageOf, requirePage } from "./pages.ts";
 
 /** Adds an image to a page, which its Markdown can show with `![description](image:ID)`. */
 export const addPageImage = operation({

@@ -1,11 +1,11 @@
 import { z } from "zod";
+import { pageImages } from "../material/material-files.ts";
 import { rowAtRevision } from "../material/materials.ts";
 import { opensMaterial } from "../policy.ts";
 import { viewerOf } from "../reading/viewing.ts";
 import { materialIdField, PageText, revisionField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { pageImageOf, pageImages } from "./page-images.ts";
-import { pageText, requirePage } from "./pages.ts";
+import { pageImageOf, pageText, requirePage } from "./pages.ts";
 
 /** Returns the Markdown of a page at a revision, with the images that it shows. */
 export const getPage = operation({

@@ -1,7 +1,8 @@
-/** The text of pages at a revision, and the refusal for materials that aren't pages. */
+/** The text and images of pages, and the refusal for materials that aren't pages. */
 import type { Kysely } from "kysely";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import type { MaterialsTable, MaterialsTables } from "../tables.ts";
+import type { MaterialsTable, MaterialsTables, PageImagesTable } from "../tables.ts";
 
 export function requirePage(row: MaterialsTable): void {
   if (row.kind !== "page") throw new Refusal("not_a_page", `This material is a ${row.kind}, not a page.`);
@@ -22,4 +23,9 @@ export async function pageText(
   if (row === undefined)
     throw new Refusal("not_found", `Revision ${revision} of this page is no longer kept.`);
   return row.text;
+}
+
+/** The image for the API. */
+export function pageImageOf(row: PageImagesTable) {
+  return { imageId: row.id, file: fileOf(row) };
 }

@@ -1,9 +1,9 @@
-import type { Kysely } from "kysely";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { wantDocument } from "../documents/documents.ts";
 import { materialUpdated } from "../events.ts";
-import { asPastRevision, holderOf } from "../material/materials.ts";
+import { currentFiles, pastRevisions } from "../material/material-files.ts";
+import { asPastRevision } from "../material/materials.ts";
 import { materialRows } from "../policy.ts";
 import { revisionsMax } from "../schema.ts";
 import type { MaterialsTable, MaterialsTables, RevisionColumns } from "../tables.ts";
@@ -19,7 +19,7 @@ type Context = Pick<
  * deleted.
  */
 export async function reviseMaterial(
-  { tx, actor, now, emit, blobs, enqueue }: Context,
+  context: Context,
   row: MaterialsTable,
   {
     content,
@@ -27,13 +27,11 @@ export async function reviseMaterial(
     text,
   }: { readonly content: RevisionColumns; readonly note: string; readonly text?: string },
 ): Promise<MaterialsTable> {
+  const { tx, actor, now, emit } = context;
   const shown = await shownSoFar(tx, row, now);
-  await tx
-    .insertInto("material_revisions")
-    .values({ ...asPastRevision(row), shown })
-    .execute();
-  const updated = await materialRows.update({ tx, actor, now }, row, {
-    ...content,
+  await pastRevisions.insert(context, { ...asPastRevision(row), shown });
+  const withContent = await currentFiles.update(context, row, content);
+  const updated = await materialRows.update(context, withContent, {
     revision: row.revision + 1,
     revision_note: note,
     revised_by: changedBy(actor),
@@ -43,55 +41,20 @@ export async function reviseMaterial(
   const { revision } = updated;
   if (text !== undefined)
     await tx.insertInto("material_page_texts").values({ material_id: row.id, revision, text }).execute();
-  if (content.sha256 !== "") {
-    await blobs.hold(content, holderOf(row.id));
-    await wantDocument({ tx, now, enqueue }, content, { courseId: row.course_id });
-  }
-  await forgetOldest(tx, blobs, updated);
+  if (content.sha256 !== "") await wantDocument(context, content, { courseId: row.course_id });
+  await forgetOldest(context, updated);
   emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
   return updated;
 }
 
-/** All blobs of a material, for its revisions, images and captions. */
-export async function blobsOf(
-  db: Kysely<MaterialsTables>,
-  materialId: string,
-): Promise<{ readonly sha256: string; readonly bytes: number }[]> {
-  const found = new Map<string, number>();
-  for (const table of ["material_revisions", "material_page_images", "material_captions"] as const)
-    for (const { sha256, bytes } of await db
-      .selectFrom(table)
-      .select(["sha256", "bytes"])
-      .where("material_id", "=", materialId)
-      .execute())
-      found.set(sha256, bytes);
-  const current = await db
-    .selectFrom("materials")
-    .select(["sha256", "bytes"])
-    .where("id", "=", materialId)
-    .executeTakeFirst();
-  if (current !== undefined) found.set(current.sha256, current.bytes);
-  found.delete("");
-  return [...found].map(([sha256, bytes]) => ({ sha256, bytes }));
-}
-
-async function forgetOldest(
-  tx: Kysely<MaterialsTables>,
-  blobs: Context["blobs"],
-  row: Pick<MaterialsTable, "id" | "revision">,
-): Promise<void> {
-  const past = await tx
-    .selectFrom("material_revisions")
-    .select(["revision", "sha256"])
-    .where("material_id", "=", row.id)
-    .orderBy("revision", "desc")
-    .offset(revisionsMax - 1)
-    .limit(2)
-    .execute();
-  for (const { revision, sha256 } of past) {
-    for (const table of ["material_revisions", "material_page_texts"] as const)
-      await tx.deleteFrom(table).where("material_id", "=", row.id).where("revision", "=", revision).execute();
-    const inUse = (await blobsOf(tx, row.id)).some((blob) => blob.sha256 === sha256);
-    if (sha256 !== "" && !inUse) await blobs.release(sha256, holderOf(row.id));
-  }
+async function forgetOldest(context: Context, { id }: MaterialsTable): Promise<void> {
+  const past = await pastRevisions.list(context.tx, { material_id: id });
+  const oldest = past.toReversed().slice(revisionsMax - 1);
+  await pastRevisions.remove(context, oldest);
+  for (const { revision } of oldest)
+    await context.tx
+      .deleteFrom("material_page_texts")
+      .where("material_id", "=", id)
+      .where("revision", "=", revision)
+      .execute();
 }

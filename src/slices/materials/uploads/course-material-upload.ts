@@ -1,11 +1,11 @@
 import { z } from "zod";
+import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { fileRefusals, pagesOf, requireFile } from "#kernel/files/file-kinds.ts";
 import { type UploadedBlob, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { courseIdField, requireStorage, teachesCourse } from "#slices/courses/api.ts";
 import { wantDocument } from "../documents/documents.ts";
-import { holderOf } from "../material/materials.ts";
 import { addingRefusals, addMaterial, emptyRevision } from "../material/new-material.ts";
 import { storageRefusals } from "../material/storage.ts";
 import { shownToStaff } from "../reading/viewing.ts";
@@ -40,16 +40,11 @@ export const courseMaterialUpload = operation({
     return checkedFile(uploadOf({ blob }), services);
   },
   async handle(context) {
-    const { input, tx, now, facts, blob, blobs } = context;
+    const { input, tx, now, facts, blob } = context;
     const file = uploadOf({ blob });
-    const { fileName, mediaType, bytes, sha256 } = file;
-    const content = {
-      ...emptyRevision,
-      ...{ file_name: fileName, media_type: mediaType, bytes, sha256, pages: facts.pages },
-    };
+    const content = { ...emptyRevision, ...columnsOfFile(file), pages: facts.pages };
     await requireStorage(context, input.courseId, file.bytes);
     const row = await addMaterial(context, { ...input, kind: "file", content });
-    await blobs.hold(file, holderOf(row.id));
     await wantDocument(context, row, { courseId: row.course_id });
     return shownToStaff(tx, row, now);
   },
