@@ -280,6 +280,7 @@ eachCourse("grades", slices, (built) => {
       set(built(), columnId, "student", { version: 2, points: null }),
     );
     assert.equal(await attempt(built(), "instructor", "removeGradeColumn", { columnId }), "done");
+    assert.match(await attempt(built(), "instructor", "removeGradeColumn", { columnId }), /^not_found/);
   });
 
   test("the lines are found by a part of the name, and by group, in pages", async () => {
