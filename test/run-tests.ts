@@ -56,7 +56,7 @@ export async function runTests(files: readonly string[]): Promise<number> {
 
 /** Files whose tests can't run here because they need a browser and there is none. */
 async function withoutTheirBrowser(files: readonly string[]): Promise<readonly string[]> {
-  const inBrowser = files.filter((file) => /\blaunchBrowser\b/.test(readFileSync(file, "utf8")));
+  const inBrowser = files.filter((file) => /\b(launchBrowser|openDemo)\b/.test(readFileSync(file, "utf8")));
   if (inBrowser.length === 0) return [];
   const browser = await findBrowser();
   await browser?.close();

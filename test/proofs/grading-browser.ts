@@ -12,7 +12,6 @@ import { replyByKeyWords, seasonsRubric } from "#slices/proposals/fixtures.ts";
 import type { getTask } from "#slices/proposals/task/get-task.ts";
 import { say } from "../../web/test/app-text.ts";
 import { findings } from "../../web/test/axe.ts";
-import { launchBrowser } from "../../web/test/browser.ts";
 import { type Demo, openDemo } from "../../web/test/demo.ts";
 import { buildClass } from "./grading/class.ts";
 import type { ProofOptions } from "./run.ts";
@@ -25,8 +24,7 @@ type Class = Awaited<ReturnType<typeof buildClass>>;
 export async function prove({ print }: ProofOptions): Promise<void> {
   await using cleanUp = new AsyncDisposableStack();
   const server = cleanUp.adopt(await startModelServer(replyByKeyWords), (each) => each.close());
-  const browser = cleanUp.adopt(await launchBrowser(), (each) => each.close());
-  const demo = cleanUp.adopt(await openDemo(browser, { environment: {} }), (each) => each.close());
+  const demo = cleanUp.adopt(await openDemo({}), (each) => each.close());
   const students = await buildClass(demo);
   const problems = await gradeClass(demo, students, "embeddings", print);
   await demo.call("rowan", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
@@ -43,7 +41,7 @@ async function gradeClass(
   print: ProofOptions["print"],
 ): Promise<string[]> {
   const path = `/courses/${courseId}/assignments/${await assign()}`;
-  const { page, context } = await demo.openAs("ines", `${path}/submissions`);
+  const page = await demo.openAs("ines", `${path}/submissions`);
   const problems: string[] = [];
   page.on("pageerror", ({ message }) => problems.push(message));
   const control = (key: string, count = 1) =>
@@ -150,11 +148,11 @@ async function gradeClass(
     .waitFor();
   if (model === "chat") {
     await look("released");
-    const { page: hers } = await demo.openAs("mira", path);
+    const hers = await demo.openAs("mira", path);
     await hers.getByText(say("gradeOrigin.chat_model", { model: "test-model" })).waitFor();
     await look("student", hers);
   }
-  await context.close();
+  await demo.closeTabs();
   return problems;
 }
 

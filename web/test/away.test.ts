@@ -6,11 +6,12 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import type { Browser, Page, Route } from "playwright-core";
+import type { Page, Route } from "playwright-core";
+import type { PersonKey } from "../../src/app/demo/school.ts";
+import { pagesOf } from "./all-pages.ts";
 import { beginningOf, say } from "./app-text.ts";
 import { bigPdf } from "./big-pdf.ts";
-import { launchBrowser } from "./browser.ts";
-import { type Demo, openDemo, pagesOf } from "./demo.ts";
+import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
 
 /** Pages looked at side by side: while one waits, another is drawn. */
@@ -27,27 +28,12 @@ const looked = [
   "grade",
 ];
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  // Either may be missing when starting failed; the other must not keep the process alive.
-  await demo?.close();
-  await browser?.close();
-});
-
-async function courseAt(): Promise<string> {
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  return `/courses/${items.find(({ code }) => code === "SKY-101")?.courseId}`;
-}
+after(() => demo?.close());
 
 /** As balancers answer for a server that has died with the request, or for none at all. */
 const badGateway = (route: Route) =>
@@ -71,10 +57,9 @@ test("every page comes by itself when the first answer to each of its requests i
   const pages = Map.groupBy(chosen, ({ who }) => who);
   await Promise.all(
     [...pages].map(async ([who, theirs]) => {
-      const context = await demo.profileOf(who);
-      const page = await context.newPage();
+      const page = await demo.tabOf(who);
       const lost = new Set<string>();
-      await context.route(/\/(api|files)\//, async (route) => {
+      await page.route(/\/(api|files)\//, async (route) => {
         const { range = "" } = await route.request().allHeaders();
         const request = `${route.request().method()} ${route.request().url()} ${range}`;
         if (lost.has(request)) return route.continue();
@@ -95,23 +80,28 @@ test("every page comes by itself when the first answer to each of its requests i
           );
           assert.equal(broken.length, 0, "every image is there");
         });
-      await context.close();
     }),
   );
+  await demo.closeTabs();
 });
 
 for (const [who, path] of [
   [null, "/sign-in"],
   ["mira", "/courses"],
 ] as const)
-  test(`${path} doesn't stay blank if one of its first scripts is lost`, async (t) => {
-    const context = await demo.profileOf(who);
-    t.after(() => context.close());
-    await context.route(/\/assets\/.*\.js$/, badGateway, { times: 1 });
-    const page = await context.newPage();
+  test(`${path} doesn't stay blank if one of its first scripts is lost`, async () => {
+    const page = await (await demo.profileOf(who)).newPage();
+    await page.route(/\/assets\/.*\.js$/, badGateway, { times: 1 });
     await page.goto(path);
     await page.getByRole("heading", { level: 1 }).waitFor();
   });
+
+/** In a profile of its own, because a fake clock stays. */
+async function openToWait(who: PersonKey, path: string): Promise<Page> {
+  const page = await (await demo.profileOf(who)).newPage();
+  await page.goto(path);
+  return page;
+}
 
 /** Advances the page's clock second by second until `isSo`, for ten minutes at most. */
 async function waitAway(page: Page, isSo: () => boolean | Promise<boolean>): Promise<void> {
@@ -123,8 +113,7 @@ async function waitAway(page: Page, isSo: () => boolean | Promise<boolean>): Pro
 }
 
 test("a file goes on from where it stopped after minutes without a server, and says so meanwhile", async () => {
-  const at = await courseAt();
-  const { page, context } = await demo.openAs("ines", at);
+  const page = await openToWait("ines", `/courses/${demo.courseId}`);
   await page.locator('input[type="file"]').first().waitFor({ state: "attached" });
   const book = bigPdf(3, 300_000);
   const half = 150_000;
@@ -148,7 +137,7 @@ test("a file goes on from where it stopped after minutes without a server, and s
     if (offsets.length > 1) return route.continue();
     // The first half arrives; then the server dies, and stays away.
     const { "content-length": _length, ...others } = headers;
-    await context.request.fetch(request.url(), {
+    await page.context().request.fetch(request.url(), {
       method: "PATCH",
       headers: others,
       data: book.subarray(0, half),
@@ -172,11 +161,10 @@ test("a file goes on from where it stopped after minutes without a server, and s
   await page.getByRole("link", { name: "patience" }).first().waitFor();
   assert.deepEqual(offsets, ["0", String(half)]);
   assert.equal(begun, 1);
-  await context.close();
 });
 
 test("a leader that is not elected for half a minute costs nobody a question: reads and commands wait for it", async () => {
-  const { page, context } = await demo.openAs("mira", "/account");
+  const page = await openToWait("mira", "/account");
   await page.getByRole("heading", { level: 1 }).waitFor();
   const asked = new Map<string, number>();
   // Each server says how soon to ask again, and means its own moment.
@@ -195,11 +183,10 @@ test("a leader that is not elected for half a minute costs nobody a question: re
   await waitAway(page, () => (asked.get("/api/v1/notices/list-notices") ?? 0) > 9);
   await page.getByRole("heading", { level: 1, name: say("nav.notices") }).waitFor();
   assert.equal(await page.getByText(say("error.busy")).count(), 0);
-  await context.close();
 });
 
 test("what was given up for want of a server is there by itself once one is back", async () => {
-  const { page, context } = await demo.openAs("mira", "/account");
+  const page = await openToWait("mira", "/account");
   await page.getByRole("heading", { level: 1 }).waitFor();
   let isAway = true;
   await page.route("**/api/**", (route) => (isAway ? badGateway(route) : route.continue()));
@@ -212,5 +199,4 @@ test("what was given up for want of a server is there by itself once one is back
   await waitAway(page, async () => (await given.count()) > 0);
   isAway = false;
   await waitAway(page, async () => (await given.count()) === 0);
-  await context.close();
 });

@@ -25,7 +25,7 @@ before(async () => {
   cluster = await startLocalCluster({
     parent: folder,
     count: 3,
-    shared: {},
+    shared: { "embedding-model": "off" },
     demoPassword: null,
     signal: new AbortController().signal,
     say: () => {},

@@ -1,31 +1,19 @@
 /** The life of a course in a real browser: archive, reopen, copy to the next term, delete, restore. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { Browser } from "playwright-core";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo?.close();
-  await browser?.close();
-});
+after(() => demo?.close());
 
 test("an instructor archives a course, reopens it, copies it, throws the copy away and takes it back", async () => {
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  const courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
-  const { page, context } = await demo.openAs("ines", `/courses/${courseId}`);
+  const { courseId } = demo;
+  const page = await demo.openAs("ines", `/courses/${courseId}`);
   page.setDefaultTimeout(15_000);
   const confirm = (name: string) => page.getByRole("alertdialog").getByRole("button", { name }).click();
 
@@ -55,12 +43,11 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
   await page.goto(`/courses/${courseId}/settings`);
 
   const student = await demo.openAs("mira", `/courses/${courseId}`);
-  await student.page.getByText(say("ask.archived")).waitFor();
-  await student.page.getByRole("link", { name: say("copy.assignments") }).click();
-  await student.page.getByText("How far is the thumb?").waitFor();
-  const states = student.page.getByRole("listitem").getByText(say("assignments.mine.to_do"), { exact: true });
+  await student.getByText(say("ask.archived")).waitFor();
+  await student.getByRole("link", { name: say("copy.assignments") }).click();
+  await student.getByText("How far is the thumb?").waitFor();
+  const states = student.getByRole("listitem").getByText(say("assignments.mine.to_do"), { exact: true });
   assert.equal(await states.count(), 0, "nothing is left to do");
-  await student.context.close();
   await page.getByRole("button", { name: say("life.reopen") }).click();
   await page.getByText(say("settings.statePublished")).waitFor();
 
@@ -88,5 +75,4 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
   await page.getByRole("heading", { name: say("courses.trash") }).waitFor();
   await page.getByRole("button", { name: "Restore: Measuring the Sky" }).click();
   await page.getByText(say("life.draftTitle")).waitFor();
-  await context.close();
 });

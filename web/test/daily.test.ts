@@ -3,35 +3,24 @@
  * already, merged and answered once for all; the search finds it, the calendar shows it, and when all is over it is closed.
  */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import type { Browser } from "playwright-core";
+import { after, afterEach, before, test } from "node:test";
 import { beginningOf, say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo?.close();
-  await browser?.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 test("a day in a course: announced, read, asked, merged, answered, found, dated, and closed at its end", async () => {
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  const courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
+  const { courseId } = demo;
   const at = `/courses/${courseId}`;
-  const { page: teacher } = await demo.openAs("ines", `${at}/announcements`);
-  const { page: student } = await demo.openAs("mira", `${at}/announcements`);
+  const teacher = await demo.openAs("ines", `${at}/announcements`);
+  const student = await demo.openAs("mira", `${at}/announcements`);
 
   // Announced, to stay on top; the student sees that it is new, and by reading it is counted.
   await teacher.getByRole("button", { name: say("announcements.post") }).click();
@@ -146,13 +135,8 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
 });
 
 test("the keyboard begins at the top of a course's page, and on a phone the open part of it is in sight", async () => {
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  const courseId = items.find(({ code }) => code === "SKY-101")?.courseId;
-  const { page, context } = await demo.openAs("ines", `/courses/${courseId}/grades`, { width: 390 });
+  const { courseId } = demo;
+  const page = await demo.openAs("ines", `/courses/${courseId}/grades`, { width: 390 });
   const tab = page.getByRole("link", { name: say("course.grades"), exact: true });
   await tab.waitFor();
   await page.getByRole("heading", { name: say("gradebook.title") }).waitFor();
@@ -161,7 +145,6 @@ test("the keyboard begins at the top of a course's page, and on a phone the open
   await page.keyboard.press("Tab");
   const focused = page.locator(":focus");
   assert.equal(await focused.textContent(), say("skip"));
-  await context.close();
 });
 
 test("a quiz from the bank keeps the order of its questions, and isn't published without its new settings", async () => {
@@ -172,7 +155,7 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
   });
   for (const text of ["One", "Two", "Three"])
     await demo.call("ines", "items.createItem", { courseId, content: { type: "essay", text } });
-  const { page, context } = await demo.openAs("ines", `/courses/${courseId}/items`);
+  const page = await demo.openAs("ines", `/courses/${courseId}/items`);
   const press = (name: string) => page.getByRole("button", { name, exact: true }).last().click();
   const questions = () => page.locator("ol .item-title").allTextContents();
 
@@ -200,5 +183,4 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
   await page.getByRole("alertdialog").getByText("2099").waitFor();
   await press(say("quiz.publish"));
   await page.getByText(say("quiz.publish.done")).waitFor();
-  await context.close();
 });

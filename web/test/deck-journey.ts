@@ -5,7 +5,6 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { sampleImage } from "#slices/decks/fixtures.ts";
 import { findings } from "./axe.ts";
-import { launchBrowser } from "./browser.ts";
 import { openDemo } from "./demo.ts";
 
 const pictures = join(import.meta.dirname, "../../tmp/journey-deck");
@@ -114,18 +113,9 @@ async function share(page: Page): Promise<void> {
 }
 
 test("a deck from a chapter reaches the students", async () => {
-  const browser = await launchBrowser();
-  const demo = await openDemo(browser);
+  const demo = await openDemo();
   try {
-    const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-      "ines",
-      "courses.listCourses",
-      {},
-    );
-    const { page } = await demo.openAs(
-      "ines",
-      `/courses/${items.find(({ code }) => code === "SKY-101")?.courseId}/slides`,
-    );
+    const page = await demo.openAs("ines", `/courses/${demo.courseId}/slides`);
     page.on("pageerror", ({ message }) => problems.push(message));
     page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
     try {
@@ -134,11 +124,10 @@ test("a deck from a chapter reaches the students", async () => {
       await page.screenshot({ path: join(pictures, "last.png") });
     }
     const student = await demo.openAs("mira", new URL(page.url()).pathname);
-    await student.page.getByRole("heading", { name: "The night sky (slides)" }).waitFor();
+    await student.getByRole("heading", { name: "The night sky (slides)" }).waitFor();
     assert.match(JSON.stringify(await demo.call("ines", "notices.listNotices", {})), /deck_written/);
     assert.deepEqual(problems, []);
   } finally {
     await demo.close();
-    await browser.close();
   }
 });

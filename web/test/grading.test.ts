@@ -3,34 +3,24 @@
  * two markers who agree, a chosen grade released, an appeal, the changed grade and its history.
  */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import type { Browser, Page } from "playwright-core";
+import { after, afterEach, before, test } from "node:test";
+import type { Page } from "playwright-core";
 import { beginningOf, say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo?.close();
-  await browser?.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 test("an assignment with files and a rubric, marked by two, released, appealed and changed", async () => {
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  const courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
+  const { courseId } = demo;
   const at = `/courses/${courseId}/assignments`;
   const open = async (who: Parameters<Demo["openAs"]>[0], path: string): Promise<Page> => {
-    const { page } = await demo.openAs(who, path);
+    const page = await demo.openAs(who, path);
     page.setDefaultTimeout(60_000);
     return page;
   };
@@ -157,12 +147,7 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
 });
 
 test("two graders with stale tabs: each sees what the other did, and nothing typed is lost", async () => {
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  const courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
+  const { courseId } = demo;
   const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
     ...{ courseId, title: "Stale tabs", pointsMax: 10, acceptsText: true, published: true },
   });
@@ -180,7 +165,7 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
   });
   const path = `/courses/${courseId}/assignments/${assignmentId}/grade?submission=${submissionId}`;
   const desk = async (who: "ines" | "tomas") => {
-    const { page } = await demo.openAs(who, path);
+    const page = await demo.openAs(who, path);
     page.setDefaultTimeout(60_000);
     await page.getByRole("radio").nth(3).waitFor();
     return {
@@ -252,24 +237,17 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
     { submissionId },
   );
   assert.deepEqual([work.grade.points, work.grade.feedback], [0, "Say why it is noon."]);
-  await ines.page.context().close();
-  await tomas.page.context().close();
 });
 
 test("an instructor sees the assignment as a student would, hand-in form included, and comes back to it", async () => {
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  const courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
+  const { courseId } = demo;
   const { items: assignments } = await demo.call<{ items: { assignmentId: string; title: string }[] }>(
     "ines",
     "assignments.listAssignments",
     { courseId },
   );
   const todo = assignments.find(({ title }) => title === "How far is the thumb?")?.assignmentId;
-  const { page, context } = await demo.openAs("ines", `/courses/${courseId}/assignments/${todo}`);
+  const page = await demo.openAs("ines", `/courses/${courseId}/assignments/${todo}`);
   page.setDefaultTimeout(60_000);
   await page.getByRole("button", { name: say("preview.begin") }).click();
   const banner = page.getByRole("region", { name: say("view.previewTitle") });
@@ -281,7 +259,6 @@ test("an instructor sees the assignment as a student would, hand-in form include
   await banner.getByRole("button", { name: say("view.endPreview") }).click();
   await page.getByRole("button", { name: say("extensions.title") }).waitFor();
   assert.equal(await banner.count(), 0);
-  await context.close();
 });
 
 /** A part of the journey; what it is called is told when it fails, and nothing after it is tried. */

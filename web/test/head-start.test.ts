@@ -1,18 +1,16 @@
 /** Finds requests that wait for each other. It holds answers back and counts rounds, so speed doesn't matter. */
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
-import { launchBrowser } from "./browser.ts";
-import { openDemo, pagesOf } from "./demo.ts";
+import { pagesOf } from "./all-pages.ts";
+import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
 
-const browser = await launchBrowser();
-const demo = await openDemo(browser);
-const pages = await pagesOf(demo);
-after(async () => {
-  await browser.close();
-  await demo.close();
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
 });
+after(() => demo?.close());
 
 /** For each page, the reads that must wait for the person's role in the course. All others start immediately. */
 const secondRounds = {
@@ -36,7 +34,7 @@ const noteReads = `{
 
 for (const [name, secondRound] of Object.entries(secondRounds))
   test(`${name} asks for its data and code before the app runs`, async () => {
-    const { who, path } = pages.find((each) => each.name === name) ?? assert.fail(name);
+    const { who, path } = (await pagesOf(demo)).find((each) => each.name === name) ?? assert.fail(name);
     await using context = await demo.profileOf(who);
     const page = await context.newPage();
     await page.addInitScript(noteReads);

@@ -1,30 +1,20 @@
 /** Open pages follow other people's changes, in a real browser. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import type { Browser, Page } from "playwright-core";
+import { after, afterEach, before, test } from "node:test";
+import type { Page } from "playwright-core";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
 
-let browser: Browser;
 let demo: Demo;
 let courseId: string;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
+  demo = await openDemo();
+  courseId = demo.courseId;
 });
-after(async () => {
-  await demo?.close();
-  await browser?.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 const announce = (title: string) => demo.call("ines", "courses.postAnnouncement", { courseId, title });
 const linkTo = (page: Page, name: string) => page.getByRole("link", { name });
@@ -48,7 +38,7 @@ async function post(page: Page, title: string): Promise<void> {
 }
 
 test("a change appears by itself, waits for an open dialog, and a command loads only what it changed", async () => {
-  const page = await (await demo.profileOf("ines")).newPage();
+  const page = await demo.tabOf("ines");
   const connecting = page.waitForEvent("websocket");
   await openSettled(page, `/courses/${courseId}/announcements`);
   const socket = await connecting;
@@ -65,7 +55,6 @@ test("a change appears by itself, waits for an open dialog, and a command loads 
   await linkTo(page, "While typing").waitFor();
 
   await post(page, "From here");
-  await page.close();
 });
 
 test("where sockets are blocked, server-sent events take over", async () => {
@@ -100,7 +89,6 @@ test("coming back from another tab doesn't let an open form overwrite a change",
   await dialog.getByText(say("error.refused")).waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("heading", { name: "Theirs" }).waitFor();
-  await page.close();
 });
 
 test("an open material disappears when it is hidden, and comes back when it is published", async () => {
@@ -110,7 +98,7 @@ test("an open material disappears when it is hidden, and comes back when it is p
     { courseId },
   );
   const { materialId, version } = items.find(({ title }) => title === "Orion") ?? assert.fail();
-  const page = await (await demo.profileOf("mira")).newPage();
+  const page = await demo.tabOf("mira");
   await openSettled(page, `/courses/${courseId}/materials/${materialId}`);
   await demo.call("ines", "materials.updateMaterial", { materialId, version, published: false });
   await page.getByRole("heading", { name: "Orion" }).waitFor({ state: "detached" });
@@ -123,7 +111,6 @@ test("an open material disappears when it is hidden, and comes back when it is p
     title: "Orion again",
   });
   await page.getByRole("heading", { name: "Orion again" }).waitFor();
-  await page.close();
 });
 
 test("an answer that arrives doesn't move the field that someone types in", async () => {
@@ -131,7 +118,7 @@ test("an answer that arrives doesn't move the field that someone types in", asyn
     courseId,
   });
   const queryId = items[0]?.queryId;
-  const page = await (await demo.profileOf("ines", { height: 700 })).newPage();
+  const page = await demo.tabOf("ines", { height: 700 });
   await openSettled(page, `/courses/${courseId}/queries/${queryId}`);
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   const field = page.getByLabel(say("query.answerLabel"));
@@ -142,5 +129,4 @@ test("an answer that arrives doesn't move the field that someone types in", asyn
   await page.getByText("A faster answer").waitFor();
   assert.ok(Math.abs((await top()) - begun) < 2);
   assert.equal(await page.locator(":focus").inputValue(), "Half a thought");
-  await page.close();
 });

@@ -3,23 +3,18 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
-import type { Browser, Page } from "playwright-core";
+import { after, afterEach, before, test } from "node:test";
+import type { Page } from "playwright-core";
 import { placeAddress } from "../../src/base/place-address.ts";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo?.close();
-  await browser?.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 const content = join(import.meta.dirname, "../../src/app/demo/content/sky");
 const fileOf = async (name: string, mimeType: string, as = name) => ({
@@ -29,12 +24,7 @@ const fileOf = async (name: string, mimeType: string, as = name) => ({
 });
 
 async function courseAt(): Promise<string> {
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  return `/courses/${items.find(({ code }) => code === "SKY-101")?.courseId}`;
+  return `/courses/${demo.courseId}`;
 }
 
 const rowOf = (page: Page, title: string) => page.getByRole("listitem").filter({ hasText: title });
@@ -46,7 +36,7 @@ async function choose(page: Page, title: string, action: string): Promise<void> 
 
 test("a teacher sends each kind, sets rules, places an assignment, moves and takes back; a student reads", async () => {
   const at = await courseAt();
-  const { page: teacher, context } = await demo.openAs("ines", at);
+  const teacher = await demo.openAs("ines", at);
   teacher.setDefaultTimeout(30_000);
   const files = await Promise.all([
     fileOf("05-writing-your-report.docx", "", "Report guide.docx"),
@@ -129,7 +119,7 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
     return list?.lastElementChild?.textContent?.includes("Measure the Earth");
   });
 
-  const { page: student, context: hers } = await demo.openAs("mira", at);
+  const student = await demo.openAs("mira", at);
   student.setDefaultTimeout(30_000);
   await rowOf(student, "Old lengths").getByText(say("lock.afterMaterial")).waitFor();
   assert.equal(await student.getByText("How fast is a star?").count(), 0, "a draft module is hidden");
@@ -168,8 +158,6 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
     .filter({ hasText: "Report guide" })
     .getByText(/\b1 of/)
     .waitFor();
-  await context.close();
-  await hers.close();
 });
 
 /** Waits until a highlight with these words can be seen, and returns its text. */
@@ -192,10 +180,7 @@ test("a citation opens a PDF, a page and a recording at its quote, also if the m
     return items.find(({ places }) => places.some((each) => each.place === place))?.path ?? assert.fail(text);
   };
   const pdf = await pathOf("stadia proportion", "page=2");
-  const { page, context } = await demo.openAs(
-    "mira",
-    placeAddress(pdf, "page=2", "From here it is a proportion."),
-  );
+  const page = await demo.openAs("mira", placeAddress(pdf, "page=2", "From here it is a proportion."));
   const follow = (address: string) => page.evaluate((to) => history.pushState(null, "", to), address);
   assert.equal(await highlighted(page, "proportion"), "From here it is a proportion.");
   for (let time = 1; time <= 2; time++) {
@@ -219,11 +204,10 @@ test("a citation opens a PDF, a page and a recording at its quote, also if the m
   );
   await highlighted(page, "noon");
   await page.waitForFunction(() => document.querySelector("video")?.currentTime === 3);
-  await context.close();
 });
 
 test("the text of an office document is found, and opens at its heading", async () => {
-  const { page, context } = await demo.openAs("mira", "/search?q=parallax");
+  const page = await demo.openAs("mira", "/search?q=parallax");
   page.setDefaultTimeout(30_000);
   const found = page.getByRole("link", { name: "Slide 2 · How far: parallax" });
   // Files are read into the index one after the other.
@@ -235,12 +219,11 @@ test("the text of an office document is found, and opens at its heading", async 
   await found.click();
   await page.waitForFunction(() => document.activeElement?.id === "slide=2");
   assert.match(await highlighted(page, "parallax"), /Half the shift/);
-  await context.close();
 });
 
 test("a teacher previews the course as a student, reading only, and comes back to the same page", async () => {
   const at = await courseAt();
-  const { page, context } = await demo.openAs("ines", at);
+  const page = await demo.openAs("ines", at);
   page.setDefaultTimeout(30_000);
   await page.getByRole("heading", { name: "How fast is a star?" }).waitFor();
   await page.getByRole("button", { name: say("preview.begin") }).click();
@@ -259,7 +242,6 @@ test("a teacher previews the course as a student, reading only, and comes back t
   await banner.getByRole("button", { name: say("view.endPreview") }).click();
   await banner.waitFor({ state: "detached" });
   await page.getByRole("heading", { name: "2. How far: parallax" }).waitFor();
-  await context.close();
 });
 
 test("two write one page: the second sees what changed, and keeps both", async () => {
@@ -273,33 +255,31 @@ test("two write one page: the second sees what changed, and keeps both", async (
   const path = `${at}/materials/${materialId}/edit`;
   const [ines, tomas] = await Promise.all([demo.openAs("ines", path), demo.openAs("tomas", path)]);
   const text = (page: Page) => page.getByRole("textbox", { name: say("kind.text") });
-  for (const { page } of [ines, tomas]) {
+  for (const page of [ines, tomas]) {
     page.setDefaultTimeout(30_000);
     await text(page).waitFor();
   }
-  await text(ines.page).fill("A stick of one metre.\n\nA ruler.\n\nA friend.\n");
-  await ines.page.getByRole("button", { name: say("page.save") }).click();
-  await ines.page.waitForURL(new RegExp(`${materialId}$`));
-  await text(tomas.page).fill("A stick.\n\nA ruler.\n\nA friend, and a hat.\n");
-  await tomas.page.getByRole("button", { name: say("page.save") }).click();
-  await tomas.page.getByText(say("page.conflict")).waitFor();
-  await tomas.page.getByRole("button", { name: say("page.takeBoth") }).click();
-  await tomas.page.getByRole("button", { name: say("page.save") }).click();
-  await tomas.page.waitForURL(new RegExp(`${materialId}$`));
-  await tomas.page.locator("article p").getByText("A stick of one metre.").waitFor();
-  await tomas.page.locator("article p").getByText("A friend, and a hat.").waitFor();
+  await text(ines).fill("A stick of one metre.\n\nA ruler.\n\nA friend.\n");
+  await ines.getByRole("button", { name: say("page.save") }).click();
+  await ines.waitForURL(new RegExp(`${materialId}$`));
+  await text(tomas).fill("A stick.\n\nA ruler.\n\nA friend, and a hat.\n");
+  await tomas.getByRole("button", { name: say("page.save") }).click();
+  await tomas.getByText(say("page.conflict")).waitFor();
+  await tomas.getByRole("button", { name: say("page.takeBoth") }).click();
+  await tomas.getByRole("button", { name: say("page.save") }).click();
+  await tomas.waitForURL(new RegExp(`${materialId}$`));
+  await tomas.locator("article p").getByText("A stick of one metre.").waitFor();
+  await tomas.locator("article p").getByText("A friend, and a hat.").waitFor();
 
   // An image needs a description before it can be inserted.
-  await ines.page.goto(path);
-  await ines.page.locator('input[type="file"]').setInputFiles(await fileOf("04-orion.png", "image/png"));
-  await ines.page.getByRole("dialog").getByLabel(say("description"), { exact: true }).fill("Orion in winter");
-  await ines.page.getByRole("button", { name: say("image.insert") }).click();
-  await ines.page
+  await ines.goto(path);
+  await ines.locator('input[type="file"]').setInputFiles(await fileOf("04-orion.png", "image/png"));
+  await ines.getByRole("dialog").getByLabel(say("description"), { exact: true }).fill("Orion in winter");
+  await ines.getByRole("button", { name: say("image.insert") }).click();
+  await ines
     .getByRole("region", { name: say("page.preview") })
     .getByRole("img", { name: "Orion in winter" })
     .waitFor();
-  await ines.context.close();
-  await tomas.context.close();
 });
 
 test("a replaced revision is withdrawn: who cited it reads the current one", async () => {
@@ -310,10 +290,10 @@ test("a replaced revision is withdrawn: who cited it reads the current one", asy
   const { materialId } = page;
   await demo.call("ines", "materials.savePage", { materialId, baseRevision: 1, text: "How many planets?" });
   const cited = `${at}/materials/${materialId}?revision=1`;
-  const { page: student, context: ofStudent } = await demo.openAs("mira", cited);
+  const student = await demo.openAs("mira", cited);
   await student.getByText("The answer is nine.").waitFor();
 
-  const { page: teacher, context } = await demo.openAs("ines", at);
+  const teacher = await demo.openAs("ines", at);
   await choose(teacher, "Riddle", say("history.action"));
   const dialog = teacher.getByRole("dialog");
   await dialog.getByRole("button", { name: say("history.withdraw"), exact: true }).click();
@@ -324,5 +304,4 @@ test("a replaced revision is withdrawn: who cited it reads the current one", asy
   await student.getByText("How many planets?").waitFor();
   assert.equal(await student.getByText("The answer is nine.").count(), 0);
   await student.getByText(say("revision.gone")).waitFor();
-  await Promise.all([context.close(), ofStudent.close()]);
 });

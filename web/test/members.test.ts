@@ -1,33 +1,22 @@
 /** How people come into a course and out of it, in a real browser: a link, a code, a file, groups. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import type { Browser } from "playwright-core";
+import { after, afterEach, before, test } from "node:test";
 import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 let at: string;
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  at = `/courses/${items.find(({ code }) => code === "SKY-101")?.courseId}`;
+  demo = await openDemo();
+  at = `/courses/${demo.courseId}`;
 });
-after(async () => {
-  await demo.close();
-  await browser.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 test("a link: made, opened while signed out, and after signing in one is in the course", async () => {
-  const { page, context } = await demo.openAs("ines", `${at}/people`);
+  const page = await demo.openAs("ines", `${at}/people`);
   await page.getByRole("button", { name: say("links.make") }).click();
   await page.getByLabel(say("name"), { exact: true }).fill("Guests 🎓");
   await page.getByLabel(say("links.usesMax")).fill("1");
@@ -41,9 +30,7 @@ test("a link: made, opened while signed out, and after signing in one is in the 
     .first()
     .click();
 
-  const hers = await browser.newContext({ reducedMotion: "reduce", baseURL: demo.url });
-  const yuki = await hers.newPage();
-  await yuki.goto(new URL(link).pathname + new URL(link).hash);
+  const yuki = await demo.openAs(null, new URL(link).pathname + new URL(link).hash);
   await yuki.getByRole("heading", { name: "Measuring the Sky" }).waitFor();
   await yuki.getByRole("button", { name: say("enrol.signIn") }).click();
   await yuki.getByLabel(say("signIn.email")).fill(people.yuki.email);
@@ -52,7 +39,6 @@ test("a link: made, opened while signed out, and after signing in one is in the 
   await yuki.getByText(say("enrol.as", { name: "Yuki Tanaka" })).waitFor();
   await yuki.getByRole("button", { name: say("enrol.join", { role: "Student" }) }).click();
   await yuki.waitForURL(`**${at}`);
-  await hers.close();
 
   await page.reload();
   await page.getByText("1 of 1").waitFor();
@@ -60,11 +46,10 @@ test("a link: made, opened while signed out, and after signing in one is in the 
   await page.getByRole("menuitem", { name: say("links.who") }).click();
   await page.getByText(say("people.count", { count: 1 }), { exact: true }).waitFor();
   await page.getByText("yuki@lindenfeld.example").waitFor();
-  await context.close();
 });
 
 test("the join code fills itself in when it was scanned, and nobody comes in while it is off", async () => {
-  const { page, context } = await demo.openAs("ines", `${at}/people`);
+  const page = await demo.openAs("ines", `${at}/people`);
   await page.getByRole("link", { name: say("people.showQr") }).click();
   await page.getByRole("img", { name: /QR code/ }).waitFor();
   const code = await page.locator(".poster-code").innerText();
@@ -72,17 +57,15 @@ test("the join code fills itself in when it was scanned, and nobody comes in whi
   await page.getByRole("button", { name: say("people.codeTurnOff") }).click();
   await page.getByText(say("people.codeIsOff")).waitFor();
   const rowan = await demo.openAs("rowan", `/join?code=${code}`);
-  assert.equal(await rowan.page.getByLabel(say("join.code")).inputValue(), code);
-  await rowan.page.getByRole("button", { name: say("join.submit"), exact: true }).click();
-  await rowan.page.getByText(/join code/).waitFor();
-  await rowan.context.close();
+  assert.equal(await rowan.getByLabel(say("join.code")).inputValue(), code);
+  await rowan.getByRole("button", { name: say("join.submit"), exact: true }).click();
+  await rowan.getByText(/join code/).waitFor();
   await page.getByRole("button", { name: say("people.codeTurnOn") }).click();
   await page.getByText(code).first().waitFor();
-  await context.close();
 });
 
 test("somebody is found, taken out by mistake, and brought back", async () => {
-  const { page, context } = await demo.openAs("ines", `${at}/people`);
+  const page = await demo.openAs("ines", `${at}/people`);
   await page.getByLabel(say("people.search")).fill("lena");
   await page.getByText(say("people.count", { count: 1 }), { exact: true }).waitFor();
   await page.getByRole("button", { name: say("actionsFor", { name: "Lena Fischer" }) }).click();
@@ -95,11 +78,10 @@ test("somebody is found, taken out by mistake, and brought back", async () => {
   await page.getByRole("button", { name: say("draft.undo") }).click();
   await page.getByText(say("people.restored", { name: "Lena Fischer" })).waitFor();
   await page.getByText("lena@lindenfeld.example").waitFor();
-  await context.close();
 });
 
 test("a file of members: preview, brake, report; an admin has the unknown invited", async () => {
-  const { page, context } = await demo.openAs("rowan", `${at}/people/imports`);
+  const page = await demo.openAs("rowan", `${at}/people/imports`);
   const upload = async (text: string) => {
     await page.locator("input[type=file]").setInputFiles({
       name: "class.csv",
@@ -125,11 +107,10 @@ test("a file of members: preview, brake, report; an admin has the unknown invite
   await page.getByLabel(say("import.brake", { count: 1 })).fill("1");
   await page.getByRole("button", { name: say("import.apply"), exact: true }).click();
   await page.getByText(/1 removed/).waitFor();
-  await context.close();
 });
 
 test("groups: a set is made, students are moved, one chooses and leaves; what hangs on a set is named", async () => {
-  const { page, context } = await demo.openAs("ines", `${at}/groups`);
+  const page = await demo.openAs("ines", `${at}/groups`);
   await page.getByRole("button", { name: say("groups.createSet") }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel(say("name"), { exact: true }).fill("Projects");
@@ -151,17 +132,16 @@ test("groups: a set is made, students are moved, one chooses and leaves; what ha
   await page.getByRole("region", { name: "Group 2" }).getByText("Jonas Weber").waitFor();
 
   const mira = await demo.openAs("mira", `${at}/groups`);
-  await mira.page
+  await mira
     .getByRole("region", { name: "Projects" })
     .getByRole("button", { name: say("groups.signUpFor", { name: "Group 2" }) })
     .click();
-  await mira.page.getByText("Jonas Weber, Mira Osei").waitFor();
-  await mira.page
+  await mira.getByText("Jonas Weber, Mira Osei").waitFor();
+  await mira
     .getByRole("region", { name: "Projects" })
     .getByRole("button", { name: say("groups.leave", { name: "Group 2" }) })
     .click();
-  await mira.page.getByText(say("groups.inNone")).waitFor();
-  await mira.context.close();
+  await mira.getByText(say("groups.inNone")).waitFor();
 
   await page.getByRole("button", { name: say("groups.removeSet") }).click();
   await page.getByText(say("groups.noUses")).waitFor();
@@ -171,5 +151,4 @@ test("groups: a set is made, students are moved, one chooses and leaves; what ha
     .click();
   await page.getByRole("button", { name: say("draft.undo") }).click();
   await page.getByText(say("groups.setRestored", { name: "Projects" })).waitFor();
-  await context.close();
 });

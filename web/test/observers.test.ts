@@ -1,88 +1,81 @@
 /** A student lets a tutor follow their progress: the code, what it shows, and how it ends. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import type { Browser } from "playwright-core";
+import { after, afterEach, before, test } from "node:test";
+import { pagesOf } from "./all-pages.ts";
 import { beginningOf, say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
-import { type Demo, openDemo, pagesOf } from "./demo.ts";
+import { type Demo, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo.close();
-  await browser.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 test("a student gives a code, a tutor reads how they are doing, and the student ends it", async () => {
   const student = await demo.openAs("jonas", "/account");
-  await student.page.getByRole("button", { name: say("observers.createCode") }).click();
-  const code = await student.page.getByRole("dialog").getByLabel(say("observers.code")).inputValue();
-  await student.page.getByRole("button", { name: say("done") }).click();
+  await student.getByRole("button", { name: say("observers.createCode") }).click();
+  const code = await student.getByRole("dialog").getByLabel(say("observers.code")).inputValue();
+  await student.getByRole("button", { name: say("done") }).click();
 
   const tutor = await demo.openAs("kofi", "/");
-  await tutor.page.getByRole("link", { name: "Mira Osei" }).waitFor();
-  await tutor.page.getByRole("button", { name: say("observed.useCode") }).click();
-  const dialog = tutor.page.getByRole("dialog");
+  await tutor.getByRole("link", { name: "Mira Osei" }).waitFor();
+  await tutor.getByRole("button", { name: say("observed.useCode") }).click();
+  const dialog = tutor.getByRole("dialog");
   await dialog.getByLabel(say("observers.code")).fill("AAAAA-AAAAA");
   await dialog.getByRole("button", { name: say("observers.redeem") }).click();
   await dialog.getByText(say("observers.unknown")).waitFor();
   await dialog.getByLabel(say("observers.code")).fill(code.toLowerCase());
   await dialog.getByRole("button", { name: say("observers.redeem") }).click();
-  await tutor.page.getByRole("heading", { level: 1, name: "Jonas Weber" }).waitFor();
-  await tutor.page.getByRole("link", { name: "Measuring the Sky" }).click();
-  await tutor.page.getByRole("heading", { name: say("myGrades.of", { name: "Jonas Weber" }) }).waitFor();
-  await tutor.page.getByRole("heading", { name: say("progress.of", { name: "Jonas Weber" }) }).waitFor();
-  const main = tutor.page.getByRole("main");
+  await tutor.getByRole("heading", { level: 1, name: "Jonas Weber" }).waitFor();
+  await tutor.getByRole("link", { name: "Measuring the Sky" }).click();
+  await tutor.getByRole("heading", { name: say("myGrades.of", { name: "Jonas Weber" }) }).waitFor();
+  await tutor.getByRole("heading", { name: say("progress.of", { name: "Jonas Weber" }) }).waitFor();
+  const main = tutor.getByRole("main");
   await main.getByText("Measure the Earth").first().waitFor();
   assert.equal(await main.getByRole("link", { name: "Measure the Earth" }).count(), 0, "nothing to open");
   const text = (await main.textContent()) ?? "";
   for (const other of ["Mira Osei", "Amina Haddad"]) assert(!text.includes(other), `${other} is not told of`);
 
-  await student.page.reload();
-  await student.page
+  await student.reload();
+  await student
     .getByRole("button", { name: say("observers.endOf", { observer: "Kofi Osei", student: "Jonas Weber" }) })
     .click();
-  await student.page
+  await student
     .getByRole("alertdialog")
     .getByRole("button", { name: say("remove"), exact: true })
     .click();
-  await student.page.getByText(say("observers.none")).waitFor();
-  await tutor.page.reload();
-  await tutor.page.getByText("There is no").waitFor();
-  await tutor.page.goto("/");
-  await tutor.page.getByRole("link", { name: "Mira Osei" }).waitFor();
-  assert.equal(await tutor.page.getByRole("link", { name: "Jonas Weber" }).count(), 0);
-  for (const { context } of [student, tutor]) await context.close();
+  await student.getByText(say("observers.none")).waitFor();
+  await tutor.reload();
+  await tutor.getByText("There is no").waitFor();
+  await tutor.goto("/");
+  await tutor.getByRole("link", { name: "Mira Osei" }).waitFor();
+  assert.equal(await tutor.getByRole("link", { name: "Jonas Weber" }).count(), 0);
 });
 
 test("an observer reads that a file was given back, and cannot open it", async () => {
   const pages = await pagesOf(demo);
   const pathOf = (wanted: string) => pages.find(({ name }) => name === wanted)?.path ?? "";
   const teacher = await demo.openAs("ines", pathOf("submissions"));
-  await teacher.page.getByRole("link", { name: "Mira Osei" }).click();
-  await teacher.page.getByText(beginningOf("grading.files")).click();
-  await teacher.page
+  await teacher.getByRole("link", { name: "Mira Osei" }).click();
+  await teacher.getByText(beginningOf("grading.files")).click();
+  await teacher
     .getByRole("complementary")
     .locator("input[type=file]")
     .setInputFiles({ name: "annotated.md", mimeType: "text/markdown", buffer: Buffer.from("# Look\n") });
-  await teacher.page.getByRole("button", { name: say("attach.remove", { file: "annotated.md" }) }).waitFor();
+  await teacher.getByRole("button", { name: say("attach.remove", { file: "annotated.md" }) }).waitFor();
   const tutor = await demo.openAs("kofi", pathOf("observed-course"));
-  const main = tutor.page.getByRole("main");
+  const main = tutor.getByRole("main");
   await main.getByText(say("observed.feedbackFiles", { count: 1, name: "Mira Osei" })).waitFor();
   assert(!((await main.textContent()) ?? "").includes("annotated.md"));
-  for (const { context } of [teacher, tutor]) await context.close();
 });
 
 test("an admin links two people, and ends it again", async () => {
   const { items } = await demo.call<{ items: { id: string }[] }>("rowan", "identity.listPeople", {
     search: "amina",
   });
-  const { page, context } = await demo.openAs("rowan", `/people/${items[0]?.id}`);
+  const page = await demo.openAs("rowan", `/people/${items[0]?.id}`);
   await page.getByText(say("observers.observedByNone", { name: "Amina Haddad" })).waitFor();
   await page.getByRole("button", { name: say("observers.addObserver") }).click();
   await page.getByRole("dialog").getByLabel(say("observers.search")).fill("kofi");
@@ -97,5 +90,4 @@ test("an admin links two people, and ends it again", async () => {
     .getByRole("button", { name: say("remove"), exact: true })
     .click();
   await page.getByText(say("observers.observedByNone", { name: "Amina Haddad" })).waitFor();
-  await context.close();
 });

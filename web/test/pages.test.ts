@@ -4,11 +4,12 @@
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
+import { pagesOf } from "./all-pages.ts";
 import { findings } from "./axe.ts";
-import { launchBrowser } from "./browser.ts";
-import { type Demo, openDemo, pagesOf } from "./demo.ts";
+import { type Demo, openDemo } from "./demo.ts";
 import { visitSettled } from "./settled.ts";
+import { setLook } from "./tabs.ts";
 
 const looks = [
   { width: 1280, height: 860, scheme: "light" },
@@ -17,31 +18,25 @@ const looks = [
 /** Pages looked at side by side: while one waits for the school, another is drawn. */
 const concurrency = 3;
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  // Either may be missing when starting failed; the other must not keep the process alive.
-  await demo?.close();
-  await browser?.close();
-});
+after(() => demo?.close());
 
 test("every page can be read by everyone: wide and light, narrow and dark", { concurrency }, async (t) => {
   const pages = Map.groupBy(await pagesOf(demo), ({ who }) => who);
   await Promise.all(
-    [...pages].flatMap(([who, theirs]) =>
-      looks.map(async (look, turn) => {
+    [...pages].map(async ([who, theirs]) => {
+      const page = await demo.tabOf(who);
+      for (const [turn, look] of looks.entries()) {
         const chosen = theirs.filter((_, at) => process.env.ALL_PAGES === "1" || at % looks.length === turn);
-        // One tab for each person and look: they sign in once, and the app's files are there after their first page.
-        const page = await (await demo.profileOf(who, look)).newPage();
+        await setLook(page, look);
         for (const { name, path } of chosen)
           await t.test(`${name}, ${look.width} wide, ${look.scheme}`, () => lookAt(page, path));
-      }),
-    ),
+      }
+    }),
   );
 });
 

@@ -1,25 +1,20 @@
 /** Passkeys and views as people meet them, in a real browser with an authenticator that it pretends to have. */
 import { join } from "node:path";
-import { after, before, test } from "node:test";
-import type { Browser, Page } from "playwright-core";
+import { after, afterEach, before, test } from "node:test";
+import type { Page } from "playwright-core";
 import { people } from "../../src/app/demo/school.ts";
 import { beginningOf, say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 /** On your own machine, passkeys work at this name, not at an IP address. */
 let home: string;
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
   home = demo.url.replace("127.0.0.1", "localhost");
 });
-after(async () => {
-  await demo?.close();
-  await browser?.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 /** The folder for screenshots, if you want any. */
 const pictures = process.env.PICTURES ?? "";
@@ -53,8 +48,7 @@ async function signIn(page: Page) {
 }
 
 test("a passkey is added, signs in alone and beside the password, and is removed", async () => {
-  const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
-  const page = await context.newPage();
+  const page = await (await demo.profileOf(null, { width: 390, height: 844 })).newPage();
   const { turnDown } = await withAuthenticator(page);
   await signIn(page);
   await page.getByRole("heading", { level: 1, name: /Mira/ }).waitFor();
@@ -84,7 +78,7 @@ test("a passkey is added, signs in alone and beside the password, and is removed
   await dialog.getByText(say("passkey.known")).waitFor();
   await dialog.getByRole("button", { name: say("cancel") }).click();
 
-  await context.clearCookies();
+  await page.context().clearCookies();
   await page.evaluate(() => localStorage.removeItem("lyceum-passkey"));
   await turnDown(true);
   await page.goto(`${home}/sign-in`);
@@ -96,7 +90,7 @@ test("a passkey is added, signs in alone and beside the password, and is removed
   await page.getByRole("heading", { level: 1, name: /Mira/ }).waitFor();
 
   // With a password, the passkey is the second step.
-  await context.clearCookies();
+  await page.context().clearCookies();
   await page.evaluate(() => localStorage.removeItem("lyceum-passkey"));
   await signIn(page);
   await page.getByRole("button", { name: say("secondStep.passkey") }).click();
@@ -107,18 +101,16 @@ test("a passkey is added, signs in alone and beside the password, and is removed
   await dialog.getByLabel(say("signIn.password")).fill(demoPassword);
   await dialog.getByRole("button", { name: say("remove") }).click();
   await page.getByText(say("passkey.none")).waitFor();
-  await context.close();
 });
 
 test("at an address in figures the page says where passkeys are", async () => {
-  const { page, context } = await demo.openAs("jonas", "/account");
+  const page = await demo.openAs("jonas", "/account");
   await withAuthenticator(page);
   await page.getByRole("button", { name: say("passkey.add") }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel(say("signIn.password")).fill(demoPassword);
   await dialog.getByRole("button", { name: say("passkey.create") }).click();
   await dialog.getByText(beginningOf("passkey.wrongAddress")).waitFor();
-  await context.close();
 });
 
 test("an admin looks as a student from the person's page, a teacher from the course's people", async () => {
@@ -126,41 +118,34 @@ test("an admin looks as a student from the person's page, a teacher from the cou
     search: people.jonas.email,
   });
   const admin = await demo.openAs("rowan", `/people/${items[0]?.id}`);
-  await admin.page.getByRole("button", { name: say("viewAs.begin") }).click();
-  await picture(admin.page, "view-as");
-  await admin.page
+  await admin.getByRole("button", { name: say("viewAs.begin") }).click();
+  await picture(admin, "view-as");
+  await admin
     .getByRole("alertdialog")
     .getByRole("button", { name: say("viewAs.begin") })
     .click();
-  await admin.page.getByRole("region", { name: say("view.title") }).waitFor();
-  await admin.page.getByRole("button", { name: say("view.end") }).click();
-  await admin.page.getByRole("heading", { level: 1, name: /Rowan/ }).waitFor();
-  await admin.context.close();
+  await admin.getByRole("region", { name: say("view.title") }).waitFor();
+  await admin.getByRole("button", { name: say("view.end") }).click();
+  await admin.getByRole("heading", { level: 1, name: /Rowan/ }).waitFor();
 
-  const { items: courses } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  const courseId = courses.find(({ code }) => code === "SKY-101")?.courseId;
+  const { courseId } = demo;
   const teacher = await demo.openAs("ines", `/courses/${courseId}/people`, { width: 390, height: 844 });
-  await teacher.page.getByRole("button", { name: say("actionsFor", { name: "Mira" }) }).click();
-  await teacher.page.getByRole("menuitem", { name: beginningOf("viewAs.menu") }).click();
-  await teacher.page
+  await teacher.getByRole("button", { name: say("actionsFor", { name: "Mira" }) }).click();
+  await teacher.getByRole("menuitem", { name: beginningOf("viewAs.menu") }).click();
+  await teacher
     .getByRole("alertdialog")
     .getByRole("button", { name: say("viewAs.begin") })
     .click();
   // The page goes to the course's first; whatever is opened before that would be left again.
-  await teacher.page.waitForURL(`**/courses/${courseId}`);
-  await teacher.page.getByRole("region", { name: say("view.title") }).waitFor();
-  await picture(teacher.page, "view-as-student");
-  await teacher.page.goto("/account");
-  await teacher.page.getByRole("region", { name: say("view.title") }).waitFor();
-  await teacher.page
+  await teacher.waitForURL(`**/courses/${courseId}`);
+  await teacher.getByRole("region", { name: say("view.title") }).waitFor();
+  await picture(teacher, "view-as-student");
+  await teacher.goto("/account");
+  await teacher.getByRole("region", { name: say("view.title") }).waitFor();
+  await teacher
     .getByText(/while viewing the school as someone else/)
     .first()
     .waitFor();
-  await teacher.page.getByRole("button", { name: say("view.end") }).click();
-  await teacher.page.getByRole("heading", { level: 1, name: /Inês/ }).waitFor();
-  await teacher.context.close();
+  await teacher.getByRole("button", { name: say("view.end") }).click();
+  await teacher.getByRole("heading", { level: 1, name: /Inês/ }).waitFor();
 });

@@ -2,25 +2,20 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 
 /** Longer than the pause after which what was typed narrows the list. */
 const slowChunkMs = 600;
-let browser: Browser;
 let demo: Demo;
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo.close();
-  await browser.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 /** The folder for screenshots, if you want any. */
 const pictures = process.env.PICTURES ?? "";
@@ -28,7 +23,7 @@ const pictures = process.env.PICTURES ?? "";
 const rows = ["Name;E-Mail;Role", "ليلى 🌙;layla@lyceum.example;student", "Nobody;nobody;student"];
 
 test("an admin imports people: preview, apply, report, links", async () => {
-  const { page, context } = await demo.openAs("rowan", "/people");
+  const page = await demo.openAs("rowan", "/people");
   await page.getByRole("link", { name: say("import.title") }).click();
   await page.locator("input[type=file]").setInputFiles({
     name: "september.csv",
@@ -52,11 +47,10 @@ test("an admin imports people: preview, apply, report, links", async () => {
   const [link = ""] = /http\S+\/invitation#[^,\s]+/.exec(links) ?? [];
   await page.goto(link);
   await page.getByRole("heading", { name: /ليلى/ }).waitFor();
-  await context.close();
 });
 
 test("an admin corrects a name and makes a link, by which the person chooses a new password, once", async () => {
-  const { page, context } = await demo.openAs("rowan", "/people");
+  const page = await demo.openAs("rowan", "/people");
   // The page of a person comes later than the list would be narrowed, and it is there that one wants to go.
   await page.route(/\/get-person-[^/]*\.js/, async (route) => {
     await setTimeout(slowChunkMs);
@@ -73,17 +67,13 @@ test("an admin corrects a name and makes a link, by which the person chooses a n
   await page.getByRole("button", { name: say("person.newPasswordLink") }).click();
   await page.getByRole("button", { name: say("person.makeLink") }).click();
   const link = await page.getByRole("textbox", { name: say("person.resetLink") }).inputValue();
-  const mira = await browser.newContext({ reducedMotion: "reduce", baseURL: demo.url });
-  const hers = await mira.newPage();
-  await hers.goto(link);
+  const hers = await demo.openAs(null, link);
   await hers.getByLabel(say("password.new")).fill("nine loud herons");
   await hers.getByRole("button", { name: say("reset.submit") }).click();
   await hers.getByText(say("reset.doneTitle")).waitFor();
   await hers.goto("/sign-in");
   await hers.goto(link);
   await hers.getByText(/already/).waitFor();
-  await mira.close();
-  await context.close();
 });
 
 test("an admin makes one account of two, after seeing what comes of it and typing the name", async () => {
@@ -92,7 +82,7 @@ test("an admin makes one account of two, after seeing what comes of it and typin
     email: "jonas.private@lyceum.example",
     roles: ["instructor"],
   });
-  const { page, context } = await demo.openAs("rowan", `/people/${person.id}`);
+  const page = await demo.openAs("rowan", `/people/${person.id}`);
   await page.getByRole("link", { name: say("merge.link") }).click();
   await page.getByRole("button", { name: /^Select Jonas/ }).click();
   // Jonas's own account is the one to keep.
@@ -109,30 +99,27 @@ test("an admin makes one account of two, after seeing what comes of it and typin
   await page.getByText(say("person.mergedTitle")).waitFor();
   await page.getByRole("link", { name: say("person.toKept") }).click();
   await page.getByRole("heading", { level: 1, name: /Jonas/ }).waitFor();
-  await context.close();
 });
 
 test("people are narrowed in the address, and all other sessions end on the account page", async () => {
-  const { page, context } = await demo.openAs("rowan", "/people?role=admin&signIn=password_only");
+  const page = await demo.openAs("rowan", "/people?role=admin&signIn=password_only");
   await page.getByRole("link", { name: "Rowan" }).first().waitFor();
   assert.equal(await page.getByRole("link", { name: /Mira/ }).count(), 0);
   if (pictures !== "") await page.screenshot({ path: join(pictures, "people.png") });
   await page.getByLabel(say("people.search")).fill("nobody at all");
   await page.getByText(say("noOneFound")).waitFor();
   assert.match(page.url(), /q=nobody/);
-  await context.close();
 
   await demo.call("jonas", "identity.whoAmI", {});
   const jonas = await demo.openAs("jonas", "/account");
-  if (pictures !== "") await jonas.page.screenshot({ path: join(pictures, "sessions.png") });
-  await jonas.page.getByRole("button", { name: say("sessions.endOthers") }).click();
-  await jonas.page
+  if (pictures !== "") await jonas.screenshot({ path: join(pictures, "sessions.png") });
+  await jonas.getByRole("button", { name: say("sessions.endOthers") }).click();
+  await jonas
     .getByRole("alertdialog")
     .getByRole("button", { name: say("sessions.endOthers") })
     .click();
-  await jonas.page.getByText(/other sessions? ended/).waitFor();
-  await jonas.page.getByText(say("sessions.inUse")).waitFor();
-  await jonas.context.close();
+  await jonas.getByText(/other sessions? ended/).waitFor();
+  await jonas.getByText(say("sessions.inUse")).waitFor();
 });
 
 test("a time zone of one's own on the account page, and the school's for everybody else", async () => {
@@ -141,39 +128,29 @@ test("a time zone of one's own on the account page, and the school's for everybo
     await page.getByRole("option", { name: zone }).click();
   };
   const amina = await demo.openAs("amina", "/account");
-  await choose(amina.page, /^Time zone|time zone$/i, "America/New York");
-  await amina.page.getByText(say("account.timeZoneSaved")).waitFor();
-  if (pictures !== "") await amina.page.screenshot({ path: join(pictures, "account-time-zone.png") });
+  await choose(amina, /^Time zone|time zone$/i, "America/New York");
+  await amina.getByText(say("account.timeZoneSaved")).waitFor();
+  if (pictures !== "") await amina.screenshot({ path: join(pictures, "account-time-zone.png") });
 
   const rowan = await demo.openAs("rowan", "/school");
-  await choose(rowan.page, say("school.timeZone"), "Europe/Vienna");
-  await rowan.page.getByRole("button", { name: say("save") }).click();
-  await rowan.page.getByText(say("school.saved")).waitFor();
-  if (pictures !== "") await rowan.page.screenshot({ path: join(pictures, "school-time-zone.png") });
-  await rowan.context.close();
+  await choose(rowan, say("school.timeZone"), "Europe/Vienna");
+  await rowan.getByRole("button", { name: say("save") }).click();
+  await rowan.getByText(say("school.saved")).waitFor();
+  if (pictures !== "") await rowan.screenshot({ path: join(pictures, "school-time-zone.png") });
 
-  await amina.page.goto("/notices/preferences");
-  await amina.page.getByText(say("noticePreferences.zone", { timeZone: "America/New York" })).waitFor();
-  if (pictures !== "")
-    await amina.page.screenshot({ path: join(pictures, "notice-kinds.png"), fullPage: true });
-  await amina.page.goto("/account");
-  await choose(
-    amina.page,
-    /^Time zone|time zone$/i,
-    say("account.schoolTimeZone", { zone: "Europe/Vienna" }),
-  );
-  await amina.page.getByText(say("account.timeZoneSaved")).waitFor();
-  await amina.page.goto("/notices/preferences");
-  await amina.page.getByText(say("noticePreferences.zone", { timeZone: "Europe/Vienna" })).waitFor();
-  await amina.context.close();
+  await amina.goto("/notices/preferences");
+  await amina.getByText(say("noticePreferences.zone", { timeZone: "America/New York" })).waitFor();
+  if (pictures !== "") await amina.screenshot({ path: join(pictures, "notice-kinds.png"), fullPage: true });
+  await amina.goto("/account");
+  await choose(amina, /^Time zone|time zone$/i, say("account.schoolTimeZone", { zone: "Europe/Vienna" }));
+  await amina.getByText(say("account.timeZoneSaved")).waitFor();
+  await amina.goto("/notices/preferences");
+  await amina.getByText(say("noticePreferences.zone", { timeZone: "Europe/Vienna" })).waitFor();
 });
 
 test("whoever forgot the password finds the way from the sign-in page", async () => {
-  const context = await browser.newContext({ baseURL: demo.url });
-  const page = await context.newPage();
-  await page.goto("/sign-in");
+  const page = await demo.openAs(null, "/sign-in");
   await page.getByRole("link", { name: say("forgot.title") }).click();
   // The demo sends no mail, and says whom to ask.
   await page.getByText(say("forgot.noMail")).waitFor();
-  await context.close();
 });

@@ -1,22 +1,15 @@
 /** An admin permanently erases a person: preview, confirmation, report. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { Browser } from "playwright-core";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo.close();
-  await browser.close();
-});
+after(() => demo?.close());
 
 test("an admin erases somebody, and sees what that removes before and after", async () => {
   const { items } = await demo.call<{ items: { id: string; name: string; email: string }[] }>(
@@ -26,7 +19,7 @@ test("an admin erases somebody, and sees what that removes before and after", as
   );
   const [jonas] = items;
   assert(jonas !== undefined, "Jonas is in the demo school");
-  const { page, context } = await demo.openAs("rowan", `/people/${jonas.id}`);
+  const page = await demo.openAs("rowan", `/people/${jonas.id}`);
   await page.getByText(say("data.eraseShutFirst", { name: "Jonas Weber" })).waitFor();
   await demo.call("rowan", "identity.setPersonActive", { personId: jonas.id, active: false });
   await page.reload();
@@ -47,5 +40,4 @@ test("an admin erases somebody, and sees what that removes before and after", as
   await page.getByRole("heading", { level: 1, name: say("nav.people") }).waitFor();
   const left = await demo.call<{ items: unknown[] }>("rowan", "identity.listPeople", { search: "jonas" });
   assert.deepEqual(left.items, []);
-  await context.close();
 });

@@ -1,39 +1,28 @@
 /** The home page, progress and the gradebook, as students and instructors use them every day. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 import { parse } from "csv-parse/sync";
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { beginningOf, say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 let at = "";
 let courseId = "";
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "ines",
-    "courses.listCourses",
-    {},
-  );
-  courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
+  demo = await openDemo();
+  courseId = demo.courseId;
   at = `/courses/${courseId}`;
 });
-after(async () => {
-  // Either may be missing when starting failed; the other must not keep the process alive.
-  await demo?.close();
-  await browser?.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 const cell = (page: Page, name: RegExp) => page.getByRole("gridcell", { name });
 
 test("a student sees today what is due, new and begun, goes on reading, and finds their progress", async () => {
-  const { page, context } = await demo.openAs("mira", "/");
+  const page = await demo.openAs("mira", "/");
   const due = page.getByRole("region", { name: say("today.due") });
   await due.getByRole("link", { name: "How far is the thumb?" }).waitFor();
   const news = page.getByRole("region", { name: beginningOf("today.news") });
@@ -49,11 +38,10 @@ test("a student sees today what is due, new and begun, goes on reading, and find
     .waitFor();
   await page.getByText(say("progress.percent", { percent: 18 })).waitFor();
   await page.getByText(say("progress.why.go_on")).waitFor();
-  await context.close();
 });
 
 test("those who teach see who has fallen behind, with the reasons, and open one student", async () => {
-  const { page, context } = await demo.openAs("ines", "/");
+  const page = await demo.openAs("ines", "/");
   await page
     .getByRole("region", { name: say("today.waiting") })
     .getByRole("link", { name: "Measure the Earth" })
@@ -73,12 +61,11 @@ test("those who teach see who has fallen behind, with the reasons, and open one 
   await page.getByLabel(say("progress.search")).fill("jonas");
   await page.getByRole("link", { name: "Jonas Weber" }).waitFor();
   await page.getByRole("link", { name: "Lena Fischer" }).waitFor({ state: "detached" });
-  await context.close();
 });
 
 test("marks are set by keyboard, pasted, undone, and met where somebody was first", async () => {
   await demo.call("ines", "grades.addGradeColumn", { courseId, title: "Taking part", pointsMax: 10 });
-  const { page, context } = await demo.openAs("ines", `${at}/grades`);
+  const page = await demo.openAs("ines", `${at}/grades`);
   await cell(page, /^Amina Haddad, Taking part: no grade/).click();
   await page.keyboard.type("8,5");
   await page.keyboard.press("Enter");
@@ -127,11 +114,10 @@ test("marks are set by keyboard, pasted, undone, and met where somebody was firs
   await cell(page, /^Lena Fischer, Taking part: 4/).waitFor();
   await page.getByRole("button", { name: say("grid.setMine") }).click();
   await cell(page, /^Lena Fischer, Taking part: 9/).waitFor();
-  await context.close();
 });
 
 test("marks leave as CSV, come back changed, and a conflict is decided", async () => {
-  const { page, context } = await demo.openAs("ines", `${at}/grades`);
+  const page = await demo.openAs("ines", `${at}/grades`);
   await page.getByRole("button", { name: say("csv.button") }).click();
   const download = page.waitForEvent("download");
   await page
@@ -164,7 +150,6 @@ test("marks leave as CSV, come back changed, and a conflict is decided", async (
   await page.getByRole("link", { name: say("gradebook.title") }).click();
   await cell(page, /^Mira Osei, Taking part: 10/).waitFor();
   await cell(page, /^Amina Haddad, Taking part: 3/).waitFor();
-  await context.close();
 });
 
 test("a grade changed in the gradebook is the same on the assignment's page", async () => {
@@ -183,14 +168,13 @@ test("a grade changed in the gradebook is the same on the assignment's page", as
     courseId,
     cells: [{ columnId, studentId: mira.student.personId, version, points: 3.25, excused: false }],
   });
-  const { page, context } = await demo.openAs("mira", `${at}/assignments/${columnId}`);
+  const page = await demo.openAs("mira", `${at}/assignments/${columnId}`);
   await page.locator(".grade-points").getByText("3.25", { exact: true }).waitFor();
   await page.getByText(say("grade.changedInGradebook")).waitFor();
-  await context.close();
 });
 
 test("on a phone the gradebook shows one student at a time", async () => {
-  const { page, context } = await demo.openAs("ines", `${at}/grades`, { width: 390, height: 844 });
+  const page = await demo.openAs("ines", `${at}/grades`, { width: 390, height: 844 });
   await page.getByRole("heading", { name: "Amina Haddad" }).waitFor();
   await page.getByRole("button", { name: say("grid.next") }).click();
   await page.getByRole("heading", { name: "Jonas Weber" }).waitFor();
@@ -203,5 +187,4 @@ test("on a phone the gradebook shows one student at a time", async () => {
   await points.fill("6");
   await save.click();
   await page.getByRole("button", { name: /^Jonas Weber, Taking part: 6/ }).waitFor();
-  await context.close();
 });

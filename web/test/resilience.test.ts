@@ -1,26 +1,21 @@
 /** What people notice when things go wrong or differ: a lost connection, an ended session, longer words, another direction. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import type { Browser } from "playwright-core";
+import { after, afterEach, before, test } from "node:test";
+import { pagesOf } from "./all-pages.ts";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
-import { type Demo, demoPassword, openDemo, pagesOf } from "./demo.ts";
+import { type Demo, demoPassword, openDemo } from "./demo.ts";
+import { openSettled } from "./settled.ts";
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  // Either may be missing when starting failed; the other must not keep the process alive.
-  await demo?.close();
-  await browser?.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 test("a command whose answer was lost is sent again under its key, and happens once", async () => {
-  const { page, context } = await demo.openAs("ines", "/courses");
+  const page = await demo.openAs("ines", "/courses");
   const keys: (string | undefined)[] = [];
   await page.route("**/api/v1/courses/create-course", async (route) => {
     keys.push(route.request().headers()["idempotency-key"]);
@@ -42,7 +37,6 @@ test("a command whose answer was lost is sent again under its key, and happens o
   assert.equal(new Set(keys).size, 1);
   const { items } = await demo.call<{ items: { code: string }[] }>("ines", "courses.listCourses", {});
   assert.equal(items.filter(({ code }) => code === "WEA-1").length, 1);
-  await context.close();
 });
 
 test("after a reload, a file only counts as incomplete if it didn't reach the draft", async () => {
@@ -54,7 +48,7 @@ test("after a reload, a file only counts as incomplete if it didn't reach the dr
     filesMax: 2,
     published: true,
   });
-  const { page, context } = await demo.openAs("mira", `${path}/assignments/${assignmentId}`);
+  const page = await demo.openAs("mira", `${path}/assignments/${assignmentId}`);
   const file = { name: "thumb.md", mimeType: "text/markdown", buffer: Buffer.from("# Far\n") };
   // The second file has the name of one that is already there.
   for (const arrives of [true, false]) {
@@ -67,26 +61,24 @@ test("after a reload, a file only counts as incomplete if it didn't reach the dr
     const submit = page.getByRole("button", { name: say("submit.handIn"), exact: true });
     assert.equal(await submit.isEnabled(), arrives);
   }
-  await context.close();
 });
 
 test("somebody whose session ended signs in and is back where they were", async () => {
-  const { page, context } = await demo.openAs("mira", "/account");
+  const page = await demo.openAs("mira", "/account");
   await page.getByRole("heading", { level: 1, name: say("account.title") }).waitFor();
-  await context.clearCookies();
+  await page.context().clearCookies();
   await page.reload();
   await page.waitForURL(/\/sign-in\?next=%2Faccount$/);
-  await context.close();
 });
 
 test("an expired session is renewed on top of the page, and the form there is as it was", async () => {
-  const { page, context } = await demo.openAs("ines", "/courses");
+  const page = await demo.openAs("ines", "/courses");
   await page.getByRole("button", { name: say("courses.create") }).click();
   const dialog = page.getByRole("dialog", { name: say("courses.create") });
   await dialog.getByLabel(say("title"), { exact: true }).fill("Tides");
   await dialog.getByLabel(say("courses.code")).fill("TID-1");
   await dialog.getByLabel(say("courses.term")).fill("Winter 2026");
-  await context.clearCookies();
+  await page.context().clearCookies();
   await dialog.getByRole("button", { name: say("courses.create") }).click();
   await page.getByText(say("signIn.again")).waitFor();
   await page.keyboard.press("Escape");
@@ -97,11 +89,10 @@ test("an expired session is renewed on top of the page, and the form there is as
   assert.equal(await dialog.getByLabel(say("title"), { exact: true }).inputValue(), "Tides");
   await dialog.getByRole("button", { name: say("courses.create") }).click();
   await page.getByRole("heading", { level: 1, name: "Tides" }).waitFor();
-  await context.close();
 });
 
 test("a draft can be discarded and brought back, and is gone once its writer signs out", async () => {
-  const { page, context } = await demo.openAs("ines", "/courses");
+  const page = await demo.openAs("ines", "/courses");
   const open = () => page.getByRole("button", { name: say("courses.create") }).click();
   const title = page.getByRole("dialog").getByLabel(say("title"), { exact: true });
   await open();
@@ -119,7 +110,7 @@ test("a draft can be discarded and brought back, and is gone once its writer sig
   assert.equal(await title.inputValue(), "Clouds");
 
   // A second tab of the same person leaves with the first.
-  const other = await context.newPage();
+  const other = await page.context().newPage();
   await other.goto("/account");
   await other.getByRole("button", { name: say("account.signOut") }).click();
   await other
@@ -133,7 +124,6 @@ test("a draft can be discarded and brought back, and is gone once its writer sig
   await other.waitForURL(/\/sign-in$/);
   await page.waitForURL(/\/sign-in$/);
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify({ ...localStorage })), /Clouds/);
-  await context.close();
 });
 
 for (const [locale, direction] of [
@@ -141,10 +131,9 @@ for (const [locale, direction] of [
   ["ar-XB", "rtl"],
 ] as const)
   test(`texts a third longer fit, ${direction}, and none stands outside of the catalogues`, async () => {
+    const page = await demo.tabOf("mira", { width: 390 });
     for (const path of ["/", "/courses", "/account", "/queries"]) {
-      const { page, context } = await demo.openAs("mira", `${path}?locale=${locale}`, { width: 390 });
-      await page.getByRole("heading", { level: 1 }).waitFor();
-      await page.waitForLoadState("networkidle");
+      await openSettled(page, `${path}?locale=${locale}`);
       const seen = await page.evaluate(() => ({
         direction: document.documentElement.dir,
         scrolls: document.documentElement.scrollWidth > document.documentElement.clientWidth,
@@ -155,6 +144,5 @@ for (const [locale, direction] of [
       // The school's own words are not translated: a term is what the instructor called it.
       seen.plain = seen.plain.filter((text) => text !== "Autumn 2026");
       assert.deepEqual(seen, { direction, scrolls: false, plain: [] }, path);
-      await context.close();
     }
   });

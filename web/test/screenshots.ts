@@ -4,8 +4,8 @@
  */
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { launchBrowser } from "./browser.ts";
-import { openDemo, pagesOf } from "./demo.ts";
+import { pagesOf } from "./all-pages.ts";
+import { openDemo } from "./demo.ts";
 
 const [folder = "", ...names] = process.argv.slice(2);
 if (folder === "") throw new Error("say into which folder: node web/test/screenshots.ts FOLDER");
@@ -17,8 +17,7 @@ const looks = [
   { name: "phone-dark", width: 390, height: 844, scheme: "dark" },
 ] as const;
 
-const browser = await launchBrowser();
-const demo = await openDemo(browser);
+const demo = await openDemo();
 try {
   for (const { name, who, path } of await pagesOf(demo)) {
     if (names.length > 0 && !names.some((prefix) => name.startsWith(prefix))) continue;
@@ -39,5 +38,4 @@ try {
   }
 } finally {
   await demo.close();
-  await browser.close();
 }

@@ -2,41 +2,30 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 import { promisify } from "node:util";
 import { credentials, Metadata } from "@grpc/grpc-js";
-import type { Browser } from "playwright-core";
 import { connect } from "#api/grpc/test-client.ts";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { protoFolder } from "#app/write.ts";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, openDemo } from "./demo.ts";
 
 const question = "What is parallax?";
 const offTopic = "Who won the football & rugby championships?";
 
-let browser: Browser;
 let demo: Demo;
 let courseId: string;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
-    "mira",
-    "courses.listCourses",
-    {},
-  );
-  courseId = items.find(({ code }) => code === "SKY-101")?.courseId ?? "";
+  demo = await openDemo();
+  courseId = demo.courseId;
 });
-after(async () => {
-  await demo.close();
-  await browser.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 test("the tutor quotes the course, the citation opens, and an off-topic question goes to the instructor", async () => {
-  const { page, context } = await demo.openAs("mira", `/courses/${courseId}`);
+  const page = await demo.openAs("mira", `/courses/${courseId}`);
   const panel = page.getByRole("complementary", { name: say("chat.title") });
   const button = (key: string) => page.getByRole("button", { name: say(key), exact: true });
   async function ask(text: string) {
@@ -79,7 +68,6 @@ test("the tutor quotes the course, the citation opens, and an off-topic question
   await page.getByRole("menuitem", { name: say("chat.delete") }).click();
   await button("chat.delete").click();
   await page.getByText(say("chat.welcome")).waitFor();
-  await context.close();
 });
 
 test("LlmService.AskLlm streams stages, text, citations and a verdict", async (t) => {

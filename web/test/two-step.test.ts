@@ -1,30 +1,24 @@
 /** Two-step sign-in as people meet it: set up on the account page, asked for at the gate, in a real browser. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 import { Secret, TOTP } from "otpauth";
-import type { Browser } from "playwright-core";
 import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
-import { launchBrowser } from "./browser.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 
-let browser: Browser;
 let demo: Demo;
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo?.close();
-  await browser?.close();
-});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
 
 /** The folder for screenshots, if you want any. */
 const pictures = process.env.PICTURES ?? "";
 
 test("a student sets up an app, and signs in with its code", async () => {
-  const { page, context } = await demo.openAs("mira", "/account", { width: 390, height: 844 });
+  const page = await demo.openAs("mira", "/account", { width: 390, height: 844 });
   await page.getByRole("button", { name: say("twoStep.setUp") }).click();
   await page.getByRole("dialog").getByLabel(say("signIn.password")).fill(demoPassword);
   await page.getByRole("button", { name: say("twoStep.next") }).click();
@@ -39,11 +33,8 @@ test("a student sets up an app, and signs in with its code", async () => {
   assert.equal(await codes.count(), 10);
   const recoveryCode = (await codes.first().innerText()).trim();
   if (pictures !== "") await page.screenshot({ path: join(pictures, "codes.png") });
-  await context.close();
 
-  const fresh = await browser.newContext({ baseURL: demo.url, colorScheme: "dark" });
-  const gate = await fresh.newPage();
-  await gate.goto("/sign-in");
+  const gate = await demo.openAs(null, "/sign-in", { scheme: "dark" });
   await gate.getByLabel(say("signIn.email")).fill(people.mira.email);
   await gate.getByLabel(say("signIn.password"), { exact: true }).fill(demoPassword);
   await gate.getByRole("button", { name: say("signIn.title"), exact: true }).click();
@@ -55,7 +46,6 @@ test("a student sets up an app, and signs in with its code", async () => {
   await gate.getByLabel(say("secondStep.code")).fill(recoveryCode);
   await gate.getByRole("button", { name: say("signIn.title"), exact: true }).click();
   await gate.getByRole("heading", { level: 1, name: /Mira/ }).waitFor();
-  await fresh.close();
 });
 
 test("an admin who looks as a student is told so on every page, and ends it", async () => {
@@ -66,15 +56,14 @@ test("an admin who looks as a student is told so on every page, and ends it", as
       search: people.jonas.email,
     },
   );
-  const { page, context } = await demo.openAs("rowan", "/account");
+  const page = await demo.openAs("rowan", "/account");
   const headers = { "lyceum-session": "cookie", origin: demo.url };
   const data = { personId: items[0]?.id };
-  const begun = await context.request.post("/api/v1/identity/view-as", { headers, data });
+  const begun = await page.context().request.post("/api/v1/identity/view-as", { headers, data });
   assert.equal(begun.status(), 200, await begun.text());
   await page.goto("/");
   await page.getByRole("region", { name: say("view.title") }).waitFor();
   if (pictures !== "") await page.screenshot({ path: join(pictures, "view.png") });
   await page.getByRole("button", { name: say("view.end") }).click();
   await page.getByRole("heading", { level: 1, name: /Rowan/ }).waitFor();
-  await context.close();
 });

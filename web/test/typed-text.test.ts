@@ -6,9 +6,9 @@
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { Browser, BrowserContext, Page } from "playwright-core";
-import { launchBrowser } from "./browser.ts";
-import { type Demo, openDemo, pagesOf } from "./demo.ts";
+import type { BrowserContext, Page } from "playwright-core";
+import { pagesOf } from "./all-pages.ts";
+import { type Demo, openDemo } from "./demo.ts";
 import { type Fields, fillIn, formOn, go, secret, valuesIn, type Way, waysFrom } from "./forms.ts";
 import { openSettled, visitSettled } from "./settled.ts";
 
@@ -20,17 +20,12 @@ const pressesMax = 3;
 const sample = ["account", "announcements", "assignment-to-do", "grade"];
 const isSample = process.env.ALL_PAGES !== "1";
 
-let browser: Browser;
 let demo: Demo;
 
 before(async () => {
-  browser = await launchBrowser();
-  demo = await openDemo(browser);
+  demo = await openDemo();
 });
-after(async () => {
-  await demo?.close();
-  await browser?.close();
-});
+after(() => demo?.close());
 
 test("no form loses what was typed, by Escape or by a reload, and none keeps a secret", async (t) => {
   const chosen = (await pagesOf(demo)).filter(({ name }) => !isSample || sample.includes(name));
