@@ -94,6 +94,8 @@ if (import.meta.main) {
     process.stdout.write(
       `${kind}: ${texts.length} texts, ${count(texts)} words, ${found.length} phrases that we do not use\n`,
     );
-    if (process.argv.includes(`--${kind}`)) for (const line of found) process.stdout.write(`  ${line}\n`);
+    if (!process.argv.includes(`--${kind}`)) continue;
+    for (const line of found) process.stdout.write(`  ${line}\n`);
+    if (found.length > 0) process.exitCode = 1;
   }
 }
