@@ -3,29 +3,19 @@
  * needed, because all commands start here.
  */
 
-import { flushCompileCache } from "node:module";
 import { confirm } from "#api/cli/composed-command.ts";
 import { CliFailure } from "#api/cli/failure.ts";
-import { runCli } from "#api/cli/program.ts";
-import { mcpCommand } from "#api/mcp/over-stdio.ts";
-import type { JsonValue } from "#base/json.ts";
 import { JoinRefused } from "#engines/peer/port.ts";
 import { JoinTokenInvalid } from "#engines/peer/trust/join-token.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
 import { isStorageFault } from "#engines/store/sqlite/storage-fault.ts";
-import { createRegistry } from "#kernel/run/registry.ts";
 import { ArchiveDamaged } from "./backup/archive.ts";
 import { RestoreRefused } from "./backup/restore.ts";
-import { clusterCommands } from "./cluster/commands.ts";
 import { helpOf } from "./command-help.ts";
 import { readCommandLine, type Takes } from "./command-line.ts";
-import { askCommand } from "./commands/ask.ts";
 import { NodeRefused } from "./control-socket.ts";
 import { exits } from "./lifecycle/run-node.ts";
-import { sessionOperations } from "./session-operations.ts";
 import { type Config, ConfigError, describeConfig, type Provenance, readConfig } from "./settings/config.ts";
-import { slices } from "./slices.ts";
-import { version } from "./version.ts";
 import { WebBuildFailed, WebNotBuilt } from "./web-build.ts";
 
 interface NodeCommand {
@@ -123,7 +113,8 @@ async function main(words: readonly string[]): Promise<number> {
   const command = nodeCommands.find(({ name }) =>
     name.split(" ").every((word, index) => words[index] === word),
   );
-  if (command === undefined) return runCli(cliParts(), words);
+  if (command === undefined)
+    return (await import("./client-commands.ts")).runClientCommand(words, nodeCommands);
   if (words.includes("--help") || words.includes("-h")) {
     process.stdout.write(helpOf(command));
     return exits.ok;
@@ -131,38 +122,7 @@ async function main(words: readonly string[]): Promise<number> {
   const rest = words.slice(command.name.split(" ").length);
   const { operand, flags, sources } = readCommandLine(command.name, rest, command.takes ?? {});
   const { config, provenance } = readConfig(sources);
-  // Node would keep the compiled code in memory, and only save it at a clean exit.
-  flushCompileCache();
   return command.run(config, { provenance, operand, flags, given: sources.flags });
-}
-
-function cliParts() {
-  const registry = createRegistry(slices);
-  return {
-    registry,
-    nodes: { operation: registry.byName("cluster.getLeader") ?? null, addressesIn: nodeAddresses },
-    version,
-    nodeCommands,
-    composedCommands: [askCommand, mcpCommand(registry, version, process), ...clusterCommands],
-    agent: `lyceum-cli/${version}`,
-    fetch,
-    sessions: sessionOperations,
-    terminal: {
-      stdin: process.stdin,
-      stdout: process.stdout,
-      stderr: process.stderr,
-      environment: process.env,
-      wait: (durationMs: number) => new Promise<void>((resolve) => setTimeout(resolve, durationMs)),
-      timeLimit: (durationMs: number) => AbortSignal.timeout(durationMs),
-      now: () => Date.now(),
-    },
-  };
-}
-
-/** The addresses of the nodes, from the result of `cluster.getLeader`. */
-function nodeAddresses(output: JsonValue): readonly string[] {
-  const { nodes = [] } = output as { readonly nodes?: readonly { readonly httpUrl: string | null }[] };
-  return nodes.flatMap(({ httpUrl }) => (httpUrl === null ? [] : [httpUrl]));
 }
 
 /** The error at startup as a sentence and an exit status. Null for a bug. */

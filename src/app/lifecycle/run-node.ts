@@ -1,4 +1,6 @@
 /** The life of a node's process: it opens, listens, logs its addresses, and closes cleanly. */
+
+import { flushCompileCache } from "node:module";
 import { constants } from "node:os";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Addresses, Node } from "../compose.ts";
@@ -28,6 +30,8 @@ export function untilStopped(
   node: Pick<Node, "close" | "reload"> & Partial<Pick<Node, "left">>,
   log: Log,
 ): Promise<number> {
+  // Node would keep the compiled code in memory, and only save it at a clean exit.
+  flushCompileCache();
   return new Promise((resolve) => {
     let stopping = false;
     const stop = (why: string) => {
