@@ -2,7 +2,7 @@
  * The browser of the tests: the one among the packages on Linux and x64, the only machines that it is built for, and
  * elsewhere the Chrome, Edge or Chromium that is installed.
  */
-import { type Browser, chromium, type LaunchOptions } from "playwright-core";
+import type { Browser, LaunchOptions } from "playwright-core";
 import { packagedChromium } from "./packaged-chromium.ts";
 
 export interface Machine {
@@ -64,7 +64,9 @@ export function candidates({ platform, arch }: Machine, chosen?: string): readon
   ];
 }
 
-function start(options: LaunchOptions): Promise<Browser> {
+async function start(options: LaunchOptions): Promise<Browser> {
+  // It takes half a second to load, and every run of tests imports this file.
+  const { chromium } = await import("playwright-core");
   return chromium.launch({
     chromiumSandbox: false,
     args: [

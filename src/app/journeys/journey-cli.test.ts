@@ -33,12 +33,14 @@ function environmentOf(who: string) {
   return { HOME: home, XDG_CONFIG_HOME: join(home, who), LYCEUM_URL: opened.addresses.http.url };
 }
 
-/** Runs `lyceum` as a person. Files are named from the current folder, so those commands get their own process. */
+/** Runs `lyceum` as a person, in this process. It names files by their whole path, because our folder isn't theirs. */
 function lyceum(who: string, words: readonly string[]): Promise<Outcome> {
-  if (words.includes("--file") || words.includes("--output")) return launch(who, words);
-  return runInScript(words, environmentOf(who), `${password}\n`);
+  const isPath = (at: number) => words[at - 1] === "--file" || words[at - 1] === "--output";
+  const withPaths = words.map((word, at) => (isPath(at) ? join(home, word) : word));
+  return runInScript(withPaths, environmentOf(who), `${password}\n`);
 }
 
+/** Runs the real program, in the person's folder. */
 function launch(who: string, words: readonly string[]): Promise<Outcome> {
   return new Promise((resolve) => {
     const environment = { ...bareEnvironment, ...environmentOf(who) };
@@ -55,8 +57,8 @@ function launch(who: string, words: readonly string[]): Promise<Outcome> {
   });
 }
 
-async function json<T>(who: string, words: readonly string[]): Promise<T> {
-  const { status, out, err } = await lyceum(who, [...words, "--json"]);
+async function json<T>(who: string, words: readonly string[], run = lyceum): Promise<T> {
+  const { status, out, err } = await run(who, [...words, "--json"]);
   assert.equal(status, 0, `lyceum ${words.join(" ")}: ${out}${err}`);
   return JSON.parse(out) as T;
 }
@@ -88,10 +90,14 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
   const course = await json<{ courseId: string; joinCode: string }>("ines", [
     ...["courses", "create-course", "--code", "SKY-101", "--term", "Autumn 2026", "--title", "The Sky"],
   ]);
-  const material = await json<{ materialId: string; pages: number }>("ines", [
-    ...["materials", "course-material-upload", "--course-id", course.courseId, "--title", "Chapter one"],
-    ...["--published", "--file", "chapter.pdf"],
-  ]);
+  const material = await json<{ materialId: string; pages: number }>(
+    "ines",
+    [
+      ...["materials", "course-material-upload", "--course-id", course.courseId, "--title", "Chapter one"],
+      ...["--published", "--file", "chapter.pdf"],
+    ],
+    launch,
+  );
   assert.equal(material.pages, 12);
   await json("mira", ["courses", "join-course", "--join-code", course.joinCode]);
   const shown = await lyceum("mira", [
@@ -112,7 +118,7 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
     "--output",
     "read.pdf",
   ];
-  await json("mira", download);
+  await json("mira", download, launch);
   assert.ok((await readFile(join(home, "read.pdf"))).equals(pdf));
   const again = await lyceum("mira", download);
   assert.equal(again.status, 74);

@@ -1,6 +1,5 @@
 /** A copy from a backup, at the school's own address, must not harm the real school. */
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { copyFile, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,11 +16,11 @@ import { restore } from "../commands/restore.ts";
 import { type Node, openNode } from "../compose.ts";
 import { type Config, readConfig } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
-import { bareEnvironment, withoutModel } from "../testing/environment.ts";
+import { withoutModel } from "../testing/environment.ts";
+import { runInScript } from "../testing/run-cli.ts";
 
 const email = "rowan@school.test";
 const password = "correct horse battery";
-const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
 
 let folder: string;
 let url: string;
@@ -98,14 +97,11 @@ async function ask(
 }
 
 /** Runs the command line with the same profile each time. */
-function lyceum(...words: string[]): Promise<string> {
-  const env = { ...bareEnvironment, HOME: folder, XDG_CONFIG_HOME: join(folder, "config") };
-  return new Promise((resolve, reject) => {
-    const child = execFile(process.execPath, [launcher, ...words], { env }, (error, out, err) =>
-      error === null ? resolve(out) : reject(new Error(`${words.join(" ")}: ${out}${err}`)),
-    );
-    child.stdin?.end(`${password}\n`);
-  });
+async function lyceum(...words: string[]): Promise<string> {
+  const environment = { HOME: folder, XDG_CONFIG_HOME: join(folder, "config") };
+  const { status, out, err } = await runInScript(words, environment, `${password}\n`);
+  assert.equal(status, 0, `${words.join(" ")}: ${out}${err}`);
+  return out;
 }
 
 test("a look at a restored copy locks nobody out of the real school", { timeout: 120_000 }, async () => {

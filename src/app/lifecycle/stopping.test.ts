@@ -7,7 +7,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { test } from "node:test";
+import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { bareEnvironment } from "../testing/environment.ts";
 
@@ -61,53 +61,45 @@ async function slowRequest(port: number): Promise<() => void> {
   return () => void socket.end("}");
 }
 
-async function withFolder(use: (folder: string) => Promise<void>): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), "lyceum-stopping-"));
-  try {
-    await use(folder);
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
-}
+/** One for all tests, because the first start takes longest. */
+let folder: string;
+before(async () => {
+  folder = await mkdtemp(join(tmpdir(), "lyceum-stopping-"));
+});
+after(() => rm(folder, { recursive: true, force: true }));
 
-test("systemctl stop reaches launcher and server, and both let requests end", limit, () =>
-  withFolder(async (folder) => {
-    const { starter, server, port, logged, log } = await serve(folder, onOldNode);
-    const letGo = await slowRequest(port);
-    process.kill(server, "SIGTERM");
-    await logged('"stopping"');
-    starter.kill("SIGTERM");
-    await setTimeout(500);
-    letGo();
-    const said = await log;
-    assert.match(said, /"stopped"/);
-    assert.doesNotMatch(said, /stopped immediately/);
-    assert.equal(starter.exitCode ?? (await once(starter, "exit"))[0], 0);
-  }),
-);
+test("systemctl stop reaches launcher and server, and both let requests end", limit, async () => {
+  const { starter, server, port, logged, log } = await serve(folder, onOldNode);
+  const letGo = await slowRequest(port);
+  process.kill(server, "SIGTERM");
+  await logged('"stopping"');
+  starter.kill("SIGTERM");
+  await setTimeout(500);
+  letGo();
+  const said = await log;
+  assert.match(said, /"stopped"/);
+  assert.doesNotMatch(said, /stopped immediately/);
+  assert.equal(starter.exitCode ?? (await once(starter, "exit"))[0], 0);
+});
 
-test("a second signal from an impatient person stops the server at once", limit, () =>
-  withFolder(async (folder) => {
-    const { starter, server, port, logged, log } = await serve(folder, direct);
-    assert.equal(server, starter.pid, "the server has replaced the launcher");
-    await slowRequest(port);
-    starter.kill("SIGTERM");
-    await logged('"stopping"');
-    await setTimeout(2_500);
-    starter.kill("SIGTERM");
-    assert.match(await log, /stopped immediately/);
-  }),
-);
+test("a second signal from an impatient person stops the server at once", limit, async () => {
+  const { starter, server, port, logged, log } = await serve(folder, direct);
+  assert.equal(server, starter.pid, "the server has replaced the launcher");
+  await slowRequest(port);
+  starter.kill("SIGTERM");
+  await logged('"stopping"');
+  await setTimeout(2_500);
+  starter.kill("SIGTERM");
+  assert.match(await log, /stopped immediately/);
+});
 
 for (const [name, command] of [
   ["the launcher", onOldNode],
   ["npm", throughNpm],
 ] as const)
   for (const signal of ["SIGTERM", "SIGKILL"] as const)
-    test(`${signal} to ${name} stops the server`, limit, () =>
-      withFolder(async (folder) => {
-        const { starter, log } = await serve(folder, command);
-        starter.kill(signal);
-        assert.match(await log, /"stopped"/);
-      }),
-    );
+    test(`${signal} to ${name} stops the server`, limit, async () => {
+      const { starter, log } = await serve(folder, command);
+      starter.kill(signal);
+      assert.match(await log, /"stopped"/);
+    });
