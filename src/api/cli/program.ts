@@ -45,7 +45,7 @@ export async function runCli(parts: CliParts, words: readonly string[]): Promise
   const wantsJson = words.includes("--json");
   let status = 0;
   try {
-    const program = buildProgram(parts, (given) => {
+    const program = buildProgram(parts, words, (given) => {
       status = given;
     });
     await program.parseAsync([...words], { from: "user" });
@@ -83,7 +83,11 @@ export function operationCommands(registry: Registry): readonly RegisteredOperat
   return registry.operations.filter((operation) => operation.policy !== systemOnly);
 }
 
-function buildProgram(parts: CliParts, onStatus: (status: number) => void): Command {
+function buildProgram(
+  parts: CliParts,
+  words: readonly string[],
+  onStatus: (status: number) => void,
+): Command {
   const program = new Command("lyceum")
     .description("Courses, materials, assignments and questions from the command line.")
     .version(parts.version)
@@ -103,7 +107,9 @@ function buildProgram(parts: CliParts, onStatus: (status: number) => void): Comm
   for (const operation of operationCommands(parts.registry)) {
     const [group, name] = operation.cliCommand;
     const parent = groups.get(group);
-    if (parent !== undefined) addOperation(parts, parent, { name, operation, onStatus });
+    // Adding all of them takes a tenth of a second, and only completion needs that.
+    const isNeeded = words.includes(group) || words.includes("completion");
+    if (parent !== undefined && isNeeded) addOperation(parts, parent, { name, operation, onStatus });
   }
   for (const composed of parts.composedCommands) {
     const group = composed.words.length === 1 ? program : groups.get(composed.words[0]);
