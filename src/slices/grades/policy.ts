@@ -1,6 +1,6 @@
 /** Who may see a gradebook, and who may change it. */
 import { withFact } from "#kernel/access/explain-policy.ts";
-import { anyOf, both, type Denial, type Policy } from "#kernel/declare/policy.ts";
+import { anyOf, type Policy } from "#kernel/declare/policy.ts";
 import { coursePolicy, courseRow, decideResults, onlyStaff, teachesCourse } from "#slices/courses/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 import type { GradesTables } from "./tables.ts";
@@ -24,30 +24,6 @@ const studiesOrTeaches = coursePolicy<GradesInput>(
 
 /** Students for their own grades, instructors for everyone's in the course, and observers for their students'. */
 export const seesGrades: Policy<GradesInput> = anyOf(observesStudentInCourse, studiesOrTeaches);
-
-const columnRows = courseRow<GradesTables>()({ table: "grade_columns", noun: "column", idField: "columnId" });
-
-const ofAddedColumn = columnRows.policy("teaches the column's course", onlyStaff, {
-  exists: ({ row }) => row.assignment_id === null,
-});
-
-const noAddedColumn: Denial = {
-  allowed: false,
-  kind: "not_found",
-  message: "This gradebook doesn't have this column, or it belongs to an assignment or quiz.",
-};
-
-/** The same people, for a column that was added to this course's gradebook. Only those are sure to have a row. */
-export const keepsAddedColumn: Policy<{ readonly courseId: string; readonly columnId: string }> = {
-  claim: keepsGradebook.claim,
-  async decide(question) {
-    const decision = await keepsGradebook.decide(question);
-    if (!decision.allowed) return decision;
-    const column = await ofAddedColumn.decide(question);
-    const isHere = column.allowed && column.found.courseId === question.input.courseId;
-    return isHere ? decision : both(decision, noAddedColumn);
-  },
-};
 
 const importRows = courseRow<GradesTables>()({ table: "grade_imports", noun: "import", idField: "importId" });
 

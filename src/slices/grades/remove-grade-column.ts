@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { columnRemoved } from "./events.ts";
-import { keepsAddedColumn } from "./policy.ts";
+import { keepsGradebook } from "./policy.ts";
 import { columnIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -13,9 +13,20 @@ export const removeGradeColumn = operation({
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, columnId: columnIdField }),
   output: z.object({ columnId: z.string() }),
-  policy: keepsAddedColumn,
+  policy: keepsGradebook,
   refusals: { column_in_use: "failed_precondition" },
   async handle({ input: { courseId, columnId }, tx, emit }) {
+    const column = await tx
+      .selectFrom("grade_columns")
+      .select("assignment_id")
+      .where("id", "=", columnId)
+      .where("course_id", "=", courseId)
+      .executeTakeFirst();
+    if (column === undefined || column.assignment_id !== null)
+      throw new Refusal(
+        "not_found",
+        "This gradebook doesn't have this column, or it belongs to an assignment or quiz.",
+      );
     const marked = await tx
       .selectFrom("grade_cells")
       .select("student_id")
