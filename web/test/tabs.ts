@@ -23,7 +23,7 @@ export interface Tabs {
   close(): Promise<void>;
 }
 
-/** The next file of tests usually needs the browser sooner than this. */
+/** The next file of tests usually has its school open sooner than this. */
 const idleMsMax = 3_000;
 
 let launched: Promise<Browser> | null = null;
