@@ -8,9 +8,9 @@ import { describe, mock } from "node:test";
 import { pathToFileURL } from "node:url";
 
 /** Larger batches save little more, and leave a core idle at the end. */
-const filesMax = 24;
+const filesMax = 64;
 /** Browser tests take seconds each, so they come in smaller batches. */
-const browserFilesMax = 6;
+const browserFilesMax = 12;
 
 /** Splits sorted files into batches of neighbors, which load the same code. The slowest kind comes first. */
 export function inBatches(files: readonly string[]): string[][] {
