@@ -41,9 +41,14 @@ test("slow expressions are found", () => {
     assert.notEqual(slowTextFor(expression), null, String(expression));
 });
 
+/** An expression that repeats something has this on one line. Most files don't, and parsing them takes seconds. */
+const mayRepeat = /\/(?![*/]).*(?:[*+]|,\}).*\//;
+
 function expressionsIn(file: string): RegExp[] {
+  const code = readFileSync(file, "utf8");
+  if (!mayRepeat.test(code)) return [];
   const found: RegExp[] = [];
-  const { program } = parseSync(file, readFileSync(file, "utf8"));
+  const { program } = parseSync(file, code);
   new Visitor({
     Literal(node) {
       if ("regex" in node) found.push(new RegExp(node.regex.pattern, node.regex.flags));
@@ -52,42 +57,63 @@ function expressionsIn(file: string): RegExp[] {
   return found.filter(({ source: pattern }) => /[*+]|,\}/.test(pattern));
 }
 
-/** Repeats each piece of a matching text, alone and after what comes before it. Returns the first that is slow. */
-function slowTextFor(expression: RegExp): string | null {
+/** A text that starts with `before` and then repeats `piece`. */
+interface Attack {
+  readonly before: string;
+  readonly piece: string;
+}
+
+/** Repeats each piece of a matching text, alone and after what comes before it. */
+function attacksOn(expression: RegExp): Attack[] {
   const example = exampleOf(expression);
-  const tried = new Set<string>();
+  const attacks = new Map<string, Attack>();
   for (let from = 0; from < example.length; from++)
     for (const repeated of repeatedLengths)
       for (const before of ["", example.slice(0, from)]) {
         const piece = example.slice(from, from + repeated);
-        if (tried.has(`${before}…${piece}`)) continue;
-        tried.add(`${before}…${piece}`);
-        if (isSlowOn(expression, (length) => `${before}${piece.repeat(length / piece.length)}\u0001`))
-          return JSON.stringify(`${before}${piece}${piece}${piece}…`);
+        attacks.set(`${before}…${piece}`, { before, piece });
       }
-  return null;
+  return [...attacks.values()];
 }
 
-function isSlowOn(expression: RegExp, textOf: (length: number) => string): boolean {
-  if (msFor(expression, textOf(shortText)) < suspiciousMs) return false;
-  // The machine may have been busy with something else.
-  return [1, 2, 3].every(() => msFor(expression, textOf(longText)) > slowMs);
+/** The first text on which the expression is slow, or null. */
+function slowTextFor(expression: RegExp): string | null {
+  const msFor = ({ before, piece }: Attack, length: number) => {
+    const text = `${before}${piece.repeat(length / piece.length)}\u0001`;
+    const began = process.threadCpuUsage();
+    text.replace(expression, "");
+    const { user, system } = process.threadCpuUsage(began);
+    return (user + system) / 1_000;
+  };
+  const attacks = attacksOn(expression);
+  // Each time limit starts a thread, so all short texts share one. Those that it cuts off remain suspects.
+  const suspects = new Set(attacks);
+  withinLimit(() => {
+    for (const attack of attacks) if (msFor(attack, shortText) < suspiciousMs) suspects.delete(attack);
+  });
+  const takesLonger = (attack: Attack, length: number, ms: number) =>
+    (withinLimit(() => msFor(attack, length)) ?? Number.POSITIVE_INFINITY) > ms;
+  const slow = [...suspects].find(
+    (attack) =>
+      takesLonger(attack, shortText, suspiciousMs) &&
+      // The machine may have been busy with something else.
+      [1, 2, 3].every(() => takesLonger(attack, longText, slowMs)),
+  );
+  return slow === undefined ? null : JSON.stringify(`${slow.before}${slow.piece.repeat(3)}…`);
 }
 
-const context = createContext({ expression: /./, text: "" });
-const replace = new Script("text.replace(expression, '')");
+const context = createContext({ work: null });
+const doWork = new Script("work()");
 
-/** The processor time that an expression needs for a text. Infinite if it had to be stopped. */
-function msFor(expression: RegExp, text: string): number {
-  Object.assign(context, { expression, text });
-  const began = process.threadCpuUsage();
+/** The result of `work`, or null if it had to be stopped. */
+function withinLimit<Result>(work: () => Result): Result | null {
+  context.work = work;
   try {
-    replace.runInContext(context, { timeout: 4 * slowMs });
-  } catch {
-    return Number.POSITIVE_INFINITY;
+    return doWork.runInContext(context, { timeout: 2 * slowMs });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw error;
+    return null;
   }
-  const { user, system } = process.threadCpuUsage(began);
-  return (user + system) / 1_000;
 }
 
 const classes: Readonly<Record<string, string>> = { s: " ", d: "0", n: "\n", b: "", B: "" };
