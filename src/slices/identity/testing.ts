@@ -1,5 +1,7 @@
 /** Shared by the tests of this slice: a complete kernel with identity and a school, on one engine. */
+import crypto from "node:crypto";
 import type { TestContext } from "node:test";
+import { promisify } from "node:util";
 import { ManualClock } from "#base/clock.ts";
 import type { TestEngine } from "#engines/store/testing/each-engine.ts";
 import { migrationsOf } from "#kernel/tables.ts";
@@ -16,12 +18,27 @@ export interface TestSchool extends TestKernel {
   teach(personId: string, ...courses: TaughtCourse[]): void;
 }
 
+const argon2 = promisify(crypto.argon2);
+const hashes = new Map<string, Promise<Buffer<ArrayBuffer>>>();
+
+/** The real argon2, but only once for the same input. Tests use the same few passwords and salts hundreds of times. */
+const rememberingArgon2: typeof crypto.argon2 = (algorithm, parameters, done) => {
+  const input = JSON.stringify([algorithm, parameters]);
+  const hash = hashes.get(input) ?? argon2(algorithm, parameters);
+  hashes.set(input, hash);
+  hash.then(
+    (bytes) => setImmediate(done, null, bytes),
+    (error: Error) => done(error, Buffer.alloc(0)),
+  );
+};
+
 /** A kernel with only the identity slice, closed after the test. */
 export async function openIdentity(
   t: TestContext,
   engine: TestEngine,
   options: Pick<TestKernelOptions, "publicUrl"> = {},
 ): Promise<TestKernel & Pick<TestSchool, "teach">> {
+  t.mock.method(crypto, "argon2", rememberingArgon2);
   const taught = new Map<string, TaughtCourse[]>();
   const clock = new ManualClock();
   const slices = [

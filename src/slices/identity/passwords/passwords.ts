@@ -2,13 +2,11 @@
  * Passwords, hashed with argon2id and stored as PHC strings, which contain their parameters. So we can use stronger
  * ones, while old hashes still work and are replaced at the next sign-in.
  */
-import { argon2, timingSafeEqual } from "node:crypto";
+import crypto from "node:crypto";
 import { promisify } from "node:util";
 import { Refusal, Unavailable } from "#kernel/declare/errors.ts";
 import { passwordLengthMin } from "../schema.ts";
 import { commonPasswords } from "./common-passwords.ts";
-
-const argon2Async = promisify(argon2);
 
 /** OWASP's first choice for argon2id: 19 MiB, two passes, one lane. Takes about 25 ms. */
 const current = { memoryKib: 19_456, passes: 2, lanes: 1 };
@@ -49,7 +47,7 @@ export async function verifyPassword(password: string, stored: string | null): P
       ? { ...current, salt: Buffer.alloc(saltBytes), hash: Buffer.alloc(hashBytes) }
       : parsePhc(stored);
   const hash = await derive(password, phc);
-  return timingSafeEqual(hash, phc.hash) && stored !== null;
+  return crypto.timingSafeEqual(hash, phc.hash) && stored !== null;
 }
 
 /** Whether `stored` has other parameters than today's. */
@@ -92,7 +90,7 @@ async function derive(password: string, phc: Phc): Promise<Buffer> {
     await new Promise<void>((resolve) => waiting.push(resolve));
   } else running++;
   try {
-    return await argon2Async("argon2id", {
+    return await promisify(crypto.argon2)("argon2id", {
       // The same password typed on two keyboards can have different code points (NIST SP 800-63B §3.1.1.2).
       message: password.normalize("NFKC"),
       nonce: phc.salt,
