@@ -29,11 +29,18 @@ interface Programs {
   readonly postgres: string;
 }
 
-const initdbFlags = ["--auth=password", "--username=postgres", "--locale=C", "--encoding=UTF8", "--no-sync"];
+const initdbFlags = [
+  ...["--auth=password", "--username=postgres", "--locale=C", "--encoding=UTF8", "--no-sync"],
+  // Tests connect thousands of times, and the server hashes the password each time.
+  "--set=scram_iterations=1",
+];
 const settings = [
   // Nothing here outlives the test, so nothing has to reach the disk.
   "fsync=off",
   "full_page_writes=off",
+  "wal_level=minimal",
+  "max_wal_senders=0",
+  "autovacuum=off",
   "max_connections=300",
   "listen_addresses=127.0.0.1",
   "unix_socket_directories=",
