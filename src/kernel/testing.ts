@@ -16,7 +16,7 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
-import { openSqliteStore } from "#engines/store/sqlite/open.ts";
+import { openMigratedStore } from "#engines/store/testing/migrated-store.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { Authenticator } from "./access/authenticator.ts";
 import { createKeyring } from "./access/keyring.ts";
@@ -30,6 +30,7 @@ import type { Slice } from "./declare/slice.ts";
 import { readEvents } from "./events/event-log.ts";
 import { type Kernel, type KernelParts, openKernel } from "./kernel.ts";
 import type { CallAnswer, CallRequest } from "./run/call.ts";
+import { migrationsOf } from "./tables.ts";
 
 /** The result of a call, as a value to compare. */
 export type Result =
@@ -84,7 +85,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const random = seededRandom(options.seed ?? 1);
   const log = () => {};
   const store = withinBudget(
-    options.store ?? (await openSqliteStore({ folder: join(folder, "store"), clock })),
+    options.store ?? (await openMigratedStore(join(folder, "store"), clock, migrationsOf(options.slices))),
   );
   const blobs = await openLocalBlobStore({ folder: join(folder, "blobs"), clock, random, report: log });
   const inspector = createFileInspector();

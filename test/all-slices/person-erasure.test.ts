@@ -11,7 +11,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Archive } from "#kernel/files/archive.ts";
-import { kernelTables } from "#kernel/tables.ts";
+import { kernelTables, migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildPerson } from "#slices/identity/fixtures.ts";
@@ -59,7 +59,10 @@ eachEngine("erasing people", (engine) => {
   let school: MatrixSchool;
   const closing: (() => Promise<void>)[] = [];
   before(async () => {
-    const store = await engine.open({ after: (close) => closing.push(close) });
+    const store = await engine.open(
+      { after: (close) => closing.push(close) },
+      { migrations: migrationsOf(slices) },
+    );
     kernel = await openTestKernel({ slices, store, authenticator: createAuthenticator });
     school = await buildMatrixSchool(kernel);
     await kernel.kernel.settle();

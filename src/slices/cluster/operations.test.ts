@@ -5,6 +5,7 @@ import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, personToken } from "#kernel/testing.ts";
 import { probeIdleMs, probesClearedMax, probesMax } from "./schema.ts";
 import { clusterSlice } from "./slice.ts";
@@ -16,7 +17,7 @@ const admin = personToken("ada", "admin");
 
 async function setUp(t: TestContext, engine: TestEngine) {
   const clock = new ManualClock();
-  const store = await engine.open(t, { clock });
+  const store = await engine.open(t, { clock, migrations: migrationsOf([clusterSlice]) });
   const school = await openTestKernel({ slices: [clusterSlice], store, clock });
   t.after(() => school.close());
   const write = (input: JsonObject) => school.call(admin, "cluster.writeProbe", input);

@@ -15,6 +15,7 @@ import { anyone } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { heldBlobs } from "#kernel/files/blob-holds.ts";
 import { retryDelayMs } from "#kernel/jobs/dispatcher.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, personToken, tokenOf } from "#kernel/testing.ts";
 import { systemSlice } from "./slice.ts";
 
@@ -78,9 +79,9 @@ function printingSlice(fails: () => boolean): Slice {
 
 async function setUp(t: TestContext, engine: TestEngine) {
   const clock = new ManualClock();
-  const store = await engine.open(t, { clock });
   const printer = { fails: false };
   const slices = [systemSlice, printingSlice(() => printer.fails)];
+  const store = await engine.open(t, { clock, migrations: migrationsOf(slices) });
   const school = await openTestKernel({ slices, store, clock });
   // This hook runs after the one that closes the store, and only ends what is in memory and files.
   t.after(() => school.close());

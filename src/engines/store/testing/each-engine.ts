@@ -1,13 +1,12 @@
 /** Runs the same tests on every engine: SQLite in a temporary folder, and a real PostgreSQL. */
-import { rmSync } from "node:fs";
-import { cp, mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe } from "node:test";
 import { type Clock, ManualClock } from "#base/clock.ts";
 import type { Migration, Store } from "../port.ts";
 import { openPostgresStore } from "../postgres/open.ts";
-import { openSqliteStore } from "../sqlite/open.ts";
+import { openMigratedStore, schemaOf } from "./migrated-store.ts";
 import { borrowTestDatabase, createTestDatabase } from "./postgres-cluster.ts";
 
 export interface OpenTestStoreOptions {
@@ -28,13 +27,11 @@ const engines: readonly TestEngine[] = [
     name: "sqlite",
     async open(t, { clock = new ManualClock(), migrations } = {}) {
       const folder = await mkdtemp(join(tmpdir(), "lyceum-store-"));
-      if (migrations !== undefined) await cp(await templateFor(migrations), folder, { recursive: true });
-      const store = await openSqliteStore({ folder: join(folder, "store"), clock });
+      const store = await openMigratedStore(join(folder, "store"), clock, migrations);
       t.after(async () => {
         await store.close();
         await rm(folder, { recursive: true, force: true });
       });
-      if (migrations !== undefined) await store.migrate(migrations);
       return store;
     },
   },
@@ -73,20 +70,4 @@ export function eachEngine(
 /** A problem in the background of a test makes that test fail. */
 function failOnError(fields: object, message: string): void {
   throw new Error(message, { cause: fields });
-}
-
-const schemaOf = (migrations: readonly Migration[]) => migrations.map(({ name }) => name).join();
-const templates = new Map<string, string>();
-
-/** A folder with a migrated SQLite store, created once per process. Copying is faster than migrating. */
-async function templateFor(migrations: readonly Migration[]): Promise<string> {
-  const known = templates.get(schemaOf(migrations));
-  if (known !== undefined) return known;
-  const folder = await mkdtemp(join(tmpdir(), "lyceum-template-"));
-  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-  const store = await openSqliteStore({ folder: join(folder, "store"), clock: new ManualClock() });
-  await store.migrate(migrations);
-  await store.close();
-  templates.set(schemaOf(migrations), folder);
-  return folder;
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { readOnlyView } from "#kernel/access/view.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, type Result } from "#kernel/testing.ts";
 import { createAuthenticator } from "../../identity/api.ts";
 import { buildSchool } from "../../identity/fixtures.ts";
@@ -14,8 +15,8 @@ const codeOf = (result: Result) => ("failure" in result ? result.failure.code : 
 
 eachEngine("looking at a course as its student", (engine) => {
   test("only that course is shown, reading only, and only while one teaches it", async (t) => {
-    const store = await engine.open(t);
     const slices = [identitySlice({ coursesTaughtBy }), coursesSlice];
+    const store = await engine.open(t, { migrations: migrationsOf(slices) });
     const kernel = await openTestKernel({ slices, store, authenticator: createAuthenticator });
     t.after(() => kernel.close());
     const { admin, instructor, otherInstructor, student, otherStudent } = await buildSchool(kernel);

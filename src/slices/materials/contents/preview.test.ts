@@ -4,6 +4,7 @@ import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
@@ -15,14 +16,10 @@ import { materialsSlice } from "../slice.ts";
 
 eachEngine("previewing a course as a student", (engine) => {
   test("nothing but what a student sees, drafts of the course itself included, and nothing is changed", async (t) => {
-    const kernel = await openTestKernel({
-      store: await engine.open(t),
-      slices: [
-        identitySlice({ coursesTaughtBy: async () => [] }),
-        ...[coursesSlice, materialsSlice, assignmentsSlice],
-      ],
-      authenticator: createAuthenticator,
-    });
+    const identity = identitySlice({ coursesTaughtBy: async () => [] });
+    const slices = [identity, coursesSlice, materialsSlice, assignmentsSlice];
+    const store = await engine.open(t, { migrations: migrationsOf(slices) });
+    const kernel = await openTestKernel({ slices, store, authenticator: createAuthenticator });
     t.after(() => kernel.close());
     const { instructor, otherInstructor, student, admin } = await buildSchool(kernel);
     const must = <Output>(token: string, name: string, input: JsonObject) =>
