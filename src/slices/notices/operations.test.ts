@@ -21,7 +21,15 @@ const call = <Output>({ test: kernel, people }: BuiltCourse, who: Persona, name:
   kernel.must<Output>(people[who].token, name, input);
 /** Subscribers create jobs and so do schedules, so repeat until nothing is left. */
 const settle = async ({ test: { kernel } }: BuiltCourse) => {
-  for (let round = 0; round < 3; round++) await kernel.settle();
+  let hasChanged = true;
+  const stopListening = kernel.store.onCommit(() => {
+    hasChanged = true;
+  });
+  for (let round = 0; round < 3 && hasChanged; round++) {
+    hasChanged = false;
+    await kernel.settle();
+  }
+  stopListening();
 };
 const listed = async (built: BuiltCourse, who: Persona) => {
   await settle(built);
