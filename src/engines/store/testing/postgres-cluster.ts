@@ -56,9 +56,10 @@ export async function createTestDatabase(original?: TestDatabase): Promise<TestD
   };
 }
 
-/** One statement for all tables, so that foreign keys are only checked at its end. */
+/** As a replica, so that no foreign key is checked and no trigger reports each row. */
 const deleteAllRows = `do $$ begin
-  execute (select 'with ' || string_agg(format('%I as (delete from %I)', 'of_' || tablename, tablename), ', ') || ' select'
+  set local session_replication_role = replica;
+  execute (select string_agg(format('delete from %I', tablename), '; ')
     from pg_tables where schemaname = 'public' and tablename not in ('store_migrations', 'store_origin'));
   alter sequence store_feed_positions restart;
 end $$`;
