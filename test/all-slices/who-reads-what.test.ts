@@ -11,6 +11,7 @@ import { slices } from "#app/slices.ts";
 import { idsIn, rowsOf } from "#app/testing/known-ids.ts";
 import { commonWord, type Marker, makeMarkedCourse, type Role } from "#app/testing/marked-course.ts";
 import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
@@ -209,16 +210,19 @@ async function readEverything(): Promise<Reached> {
   const tables = registry.slices.flatMap((slice) => Object.keys(slice.tables));
   const known = idsIn(await rowsOf(store, tables));
   const reached: Reached = new Map();
+  const read = async (operation: RegisteredOperation, input: JsonObject, role: Role) => {
+    const result = await kernel.call(tokens.get(role) ?? null, operation.name, input);
+    note(reached, wordsIn(JSON.stringify(result)), role, wayOf(operation, input));
+  };
   for (const operation of registry.operations)
     if (operation.kind !== "command" && !isOfAuditTrail(operation))
       for (const input of operation.name === "tutor.askLlm"
         ? tutorInputs()
         : inputsOf(operation, known, values))
-        for (const role of roles) {
-          const result = await kernel.call(tokens.get(role) ?? null, operation.name, input);
-          const words = wordsIn(JSON.stringify(result));
-          note(reached, words, role, wayOf(operation, input));
-        }
+        if (operation.name === "search.search")
+          // Each search waits a second for an index that is behind, so everyone waits together.
+          await Promise.all(roles.map((role) => read(operation, input, role)));
+        else for (const role of roles) await read(operation, input, role);
   return reached;
 }
 
