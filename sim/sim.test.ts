@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { isThorough } from "#base/thorough.ts";
 import { levelNames, levelOf, type SeedOptions } from "./level.ts";
 
 function options(seed: number, more: Partial<SeedOptions> = {}): SeedOptions {
@@ -7,7 +8,7 @@ function options(seed: number, more: Partial<SeedOptions> = {}): SeedOptions {
 }
 
 for (const name of levelNames) {
-  const seeds = name === "core" ? 100 : 8;
+  const seeds = (name === "core" ? 25 : 2) * (isThorough ? 4 : 1);
 
   test(`${name}: some seeds hold, and things happen in them`, async () => {
     const { runSeed } = await levelOf(name);

@@ -5,11 +5,14 @@
  */
 import assert from "node:assert/strict";
 import test from "node:test";
+import { isThorough } from "#base/thorough.ts";
 import { RandomGroup } from "./testing/random-group.ts";
+
+const seeds = isThorough ? 60 : 20;
 
 test("whatever the network and crashes do, what is committed stays", () => {
   let committed = 0;
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= seeds; seed++) {
     const group = new RandomGroup(seed);
     try {
       for (let step = 0; step < 3_000; step++) group.act();
@@ -19,5 +22,5 @@ test("whatever the network and crashes do, what is committed stays", () => {
     }
     committed += group.committedCount;
   }
-  assert(committed > 60 * 10, `the groups got something done: ${committed} entries`);
+  assert(committed > seeds * 10, `the groups got something done: ${committed} entries`);
 });

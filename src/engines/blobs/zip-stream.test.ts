@@ -7,6 +7,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import yauzl from "yauzl";
+import { isThorough } from "#base/thorough.ts";
 import { type ZipEntry, zipStream } from "./zip-stream.ts";
 
 const at = Date.UTC(2026, 10, 21);
@@ -60,9 +61,10 @@ test("the size is right on both sides of what a directory of 64 KiB takes", asyn
   }
 });
 
-test("five thousand files go through a small memory, one open at a time", async () => {
+test("a large ZIP file goes through a small memory, with one file open at a time", async () => {
   const size = 200_000;
-  const entries = Array.from({ length: 5_000 }, (_each, index) => stored(`student ${index}/work.pdf`, size));
+  const length = isThorough ? 5_000 : 1_250;
+  const entries = Array.from({ length }, (_each, index) => stored(`student ${index}/work.pdf`, size));
   let open = 0;
   let openMost = 0;
   const content = Buffer.alloc(size, 1);
@@ -72,16 +74,16 @@ test("five thousand files go through a small memory, one open at a time", async 
       return Readable.from([content]).on("close", () => open--);
     },
   };
-  const before = process.memoryUsage().rss;
+  const before = process.memoryUsage.rss();
   const { bytes, stream } = zipStream(blobs, entries);
   let got = 0;
   let grown = 0;
   for await (const piece of stream) {
     got += (piece as Buffer).length;
-    grown = Math.max(grown, process.memoryUsage().rss - before);
+    grown = Math.max(grown, process.memoryUsage.rss() - before);
   }
   assert.equal(got, bytes);
-  assert.ok(bytes > 1e9, `${bytes}`);
+  assert.ok(bytes > length * size, `${bytes}`);
   assert.equal(openMost, 1);
   assert.ok(grown < 200 * 1024 ** 2, `memory grew by ${grown} bytes`);
 });

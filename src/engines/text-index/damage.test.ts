@@ -4,12 +4,13 @@ import { cp, mkdtemp, open, rm, stat, truncate } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, type TestContext, test } from "node:test";
+import { isThorough } from "#base/thorough.ts";
 import { Unavailable } from "../errors.ts";
 import { indexFileName } from "./index-file.ts";
 import { openTextIndex } from "./open.ts";
 import type { SourceChange, TextIndex } from "./port.ts";
 
-const entries = 400;
+const entries = isThorough ? 400 : 80;
 const pageBytes = 4_096;
 
 /** Each has a unique word and words that all share, so that the file has pages of every kind. */
@@ -73,8 +74,8 @@ const damages: Readonly<Record<string, (file: string) => Promise<void>>> = {
   "its log's index is deleted": (file) => rm(`${file}-shm`),
 };
 
-for (const asked of [true, false])
-  for (const [what, damage] of Object.entries(damages))
+for (const [place, [what, damage]] of Object.entries(damages).entries())
+  for (const asked of isThorough ? [true, false] : [place % 2 === 1])
     test(`${asked ? "asked before" : "not asked yet"}: ${what}`, async (t) => {
       const { index, file } = await inUse(t, { asked });
       await damage(file);
@@ -90,7 +91,7 @@ for (const asked of [true, false])
         await follow(index, round).catch(unlessUnavailable);
       }
       assert(failed <= 3, `${failed} calls failed`);
-      for (const number of [0, 7, 199, entries - 1])
+      for (const number of [0, 7, entries / 2 - 1, entries - 1])
         assert.deepEqual(
           (await search(index, `moon${number}x`)).hits.map(({ sourceId }) => sourceId),
           [`s${number}`],

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
+import { isThorough } from "#base/thorough.ts";
 import { Unavailable } from "../errors.ts";
 import { fileFailureOf } from "./file-failures.ts";
 import { indexFileName } from "./index-file.ts";
@@ -78,7 +79,8 @@ test("wherever the room ends, the index answers, and is built anew once there is
   const beside = new DatabaseSync(join(folder, indexFileName));
   t.after(() => beside.close());
   let failed = 0;
-  for (let room = 0; room < 60; room += 2) {
+  const stride = isThorough ? 2 : 6;
+  for (let room = 0; room < 60; room += stride) {
     // Writes go to the log first, which is empty now.
     beside.exec("pragma wal_checkpoint(truncate)");
     limitFiles(room * pageBytes);
@@ -96,7 +98,7 @@ test("wherever the room ends, the index answers, and is built anew once there is
     assert.equal((await found()).length, 1);
     assert.equal(await index.position(1), 1);
   }
-  assert(failed > 30, `${failed} writes failed`);
+  assert(failed > 60 / stride, `${failed} writes failed`);
 });
 
 test("a node that starts on a full disk has its index once there is room", async (t) => {

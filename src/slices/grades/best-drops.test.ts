@@ -5,7 +5,7 @@ import { seededRandom } from "#base/random.ts";
 import { type Cell, type Rules, totalOf } from "./total.ts";
 
 /** `npm run prove -- properties` tries 10,000 or more. */
-const cases = Number(process.env.PROPERTY_CASES ?? 2_000);
+const cases = Number(process.env.PROPERTY_CASES ?? 500);
 
 interface Book {
   readonly rules: Rules;

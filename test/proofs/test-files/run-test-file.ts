@@ -3,10 +3,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 
-/** Runs a file of tests, without those for PostgreSQL. Returns how long it took, in words. Throws if a test fails. */
+/** Runs a file of tests. Returns how long it took, in words. Throws if a test fails. */
 export async function runTestFile(file: string, environment: Record<string, string> = {}): Promise<string> {
   const begun = performance.now();
-  const tests = spawn(process.execPath, ["--test", "--test-name-pattern=/^(?!.*postgres)/", file], {
+  const tests = spawn(process.execPath, ["--test", file], {
     env: { ...process.env, ...environment },
     stdio: ["ignore", "pipe", "inherit"],
   });

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
+import { isThorough } from "#base/thorough.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { BlobStore } from "../port.ts";
 import { Crash, FaultyFiles } from "./faulty-files.ts";
@@ -91,8 +92,9 @@ async function checkAfterRestart(folder: string, clock: ManualClock, told: Told)
 
 for (const powerCut of [false, true]) {
   test(`a crash at any step loses nothing that was told${powerCut ? ", not even with the power" : ""}`, async () => {
+    const stride = isThorough || powerCut ? 1 : 5;
     let crashes = 0;
-    for (let dieAt = 1; ; dieAt++) {
+    for (let dieAt = 1; ; dieAt += stride) {
       const folder = await mkdtemp(join(tmpdir(), "lyceum-blobs-"));
       const files = await FaultyFiles.open(dieAt);
       const clock = new ManualClock();
@@ -110,7 +112,7 @@ for (const powerCut of [false, true]) {
       if (!files.isDead) break;
       crashes++;
     }
-    assert.ok(crashes > 60, `${crashes} crashes`);
+    assert.ok(crashes * stride > 60, `${crashes} crashes`);
   });
 }
 

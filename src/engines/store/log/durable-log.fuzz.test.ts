@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
+import { isThorough } from "#base/thorough.ts";
 import type { Entry, EntryId } from "#raft/entry.ts";
 import type { HardState } from "#raft/port.ts";
 import { DataFolderRefused } from "../folder-refused.ts";
@@ -324,7 +325,7 @@ function sameEntries(found: readonly Entry[], entries: readonly Entry[], held: H
 
 test("whatever happens to the disk, the log holds what it promised", async () => {
   const only = Number(process.env.SEED ?? 0);
-  const seeds = only > 0 ? [only] : Array.from({ length: 300 }, (_, place) => place + 1);
+  const seeds = only > 0 ? [only] : Array.from({ length: isThorough ? 300 : 100 }, (_, place) => place + 1);
   const total = { crashes: 0, faults: 0, torn: 0, replaced: 0 };
   for (const seed of seeds) {
     const fuzz = new Fuzz(seed);
@@ -334,12 +335,13 @@ test("whatever happens to the disk, the log holds what it promised", async () =>
     for (const key of Object.keys(total) as (keyof typeof total)[]) total[key] += fuzz.counts[key];
   }
   if (only > 0) return;
-  for (const [what, count] of Object.entries(total)) assert.ok(count > 50, `${what}: ${count}`);
+  for (const [what, count] of Object.entries(total))
+    assert.ok(count > (isThorough ? 50 : 10), `${what}: ${count}`);
 });
 
 test("one bit that rots is found, or harmed nothing, or looks like the write that a crash cut off", async () => {
   const outcomes = { refused: 0, whole: 0, cut: 0 };
-  for (let seed = 1; seed <= 300; seed++) {
+  for (let seed = 1; seed <= (isThorough ? 300 : 150); seed++) {
     const fuzz = new Fuzz(seed);
     await fuzz.run(15);
     const outcome = await fuzz.rot(seed % 2 === 0).catch((error: unknown) => {

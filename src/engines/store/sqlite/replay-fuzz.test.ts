@@ -5,6 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type Kysely, sql } from "kysely";
 import { seededRandom } from "#base/random.ts";
+import { isThorough } from "#base/thorough.ts";
 import { DurableLog } from "../log/durable-log.ts";
 import { type Migration, tablesOf } from "../port.ts";
 import { Applier } from "./apply.ts";
@@ -14,7 +15,7 @@ import { openSqliteStore } from "./open.ts";
 import { contentOf } from "./rows.ts";
 import { temporaryFolder } from "./test-store.ts";
 
-const seeds = 12;
+const seeds = isThorough ? 12 : 3;
 const rounds = 60;
 
 for (let seed = 1; seed <= seeds; seed++) {

@@ -2,8 +2,10 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe } from "node:test";
+import { describe, type TestContext, test } from "node:test";
+import { present } from "#base/assert.ts";
 import { type Clock, ManualClock } from "#base/clock.ts";
+import { isThorough } from "#base/thorough.ts";
 import type { Migration, Store } from "../port.ts";
 import { openPostgresStore } from "../postgres/open.ts";
 import { openMigratedStore, schemaOf } from "./migrated-store.ts";
@@ -53,9 +55,12 @@ const engines: readonly TestEngine[] = [
 ];
 
 export interface EngineChoice {
-  /** Leaves PostgreSQL to a proof that sets `ALL_ENGINES=1`, because it would slow `npm test` down. */
+  /** Leaves PostgreSQL to `npm run prove -- thorough`, like `sqliteTest`, but for all tests. */
   readonly isLong?: boolean;
 }
+
+/** The engine whose tests are being declared. */
+let declaring: TestEngine | null = null;
 
 /** Defines the tests of `define` once for each engine, as `title (sqlite)` and `title (postgres)`. */
 export function eachEngine(
@@ -63,8 +68,22 @@ export function eachEngine(
   define: (engine: TestEngine) => void,
   { isLong }: EngineChoice = {},
 ): void {
-  const chosen = isLong && process.env.ALL_ENGINES !== "1" ? engines.slice(0, 1) : engines;
-  for (const engine of chosen) describe(`${title} (${engine.name})`, () => define(engine));
+  const chosen = isLong && !isThorough ? engines.slice(0, 1) : engines;
+  for (const engine of chosen)
+    describe(`${title} (${engine.name})`, () => {
+      declaring = engine;
+      define(engine);
+      declaring = null;
+    });
+}
+
+/**
+ * A test in `eachEngine` that leaves PostgreSQL to `npm run prove -- thorough`. Only use it if other tests run all of
+ * its queries on both engines, and it isn't about sorting, paging or commands that run at the same time.
+ */
+export function sqliteTest(title: string, run: (t: TestContext) => Promise<void>): void {
+  if (isThorough || present(declaring, "this test is declared in eachEngine").name === "sqlite")
+    test(title, run);
 }
 
 /** A problem in the background of a test makes that test fail. */
