@@ -8,7 +8,7 @@ import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import { kernelTables, migrationsOf } from "#kernel/tables.ts";
@@ -53,6 +53,8 @@ const erased = [
   "outsider",
   "colleague",
 ];
+/** Erasing these runs every query that erasing the others does. */
+const onBothEngines = ["student", "classmate", "teacher"];
 
 eachEngine("erasing people", (engine) => {
   let kernel: TestKernel;
@@ -175,7 +177,8 @@ eachEngine("erasing people", (engine) => {
   });
 
   for (const who of erased) {
-    test(`nothing is left of the ${who}`, async () => {
+    const declare = onBothEngines.includes(who) ? test : onSqlite().test;
+    declare(`nothing is left of the ${who}`, async () => {
       const found = school.people[who];
       assert(found !== undefined, `the school has a ${who}`);
       const words = [found.id, found.name, found.email];

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { gradeColumns, notification } from "#slices/courses/api.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
@@ -171,7 +172,7 @@ eachCourse(
       assert.match((await call("quizzes.exportResults", { quizId })).text, /,4,Mars,4,'=Pluto,0\r\n/);
     });
 
-    test("a corrected key reaches an open attempt, but a key that no one could choose reaches none", async () => {
+    onSqlite().test("a corrected key reaches an open attempt, but a key that no one could choose reaches none", async () => {
       const options = [
         { id: "a", text: "Venus", credit: 1 },
         { id: "b", text: "Mars" },

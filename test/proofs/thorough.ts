@@ -10,7 +10,7 @@ import { runTestFile } from "./test-files/run-test-file.ts";
 export const hasSample = false;
 
 const root = join(import.meta.dirname, "../..");
-const isSampled = /\b(isThorough|sqliteTest|isLong: true|turnedAway)\b/;
+const isSampled = /\b(isThorough|onSqlite|isLong: true|turnedAway)\b/;
 
 export async function prove({ print }: ProofOptions): Promise<void> {
   const files = globSync("{src,sim,test}/**/*.test.ts", { cwd: root })

@@ -1,6 +1,7 @@
 /** Who may ask why, what they learn, and that this doesn't reveal who submitted anonymous work. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildSubmission } from "../assignments/fixtures.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -50,7 +51,7 @@ const factOf = ({ facts }: Explanation, about: string, wanted: string) =>
   facts.find((each) => each.about === about && each.fact === wanted);
 
 eachCourse("access", slices, (built) => {
-  test("a locked material says by which rule a student may not open it, and what was found", async () => {
+  onSqlite().test("a locked material says by which rule a student may not open it, and what was found", async () => {
     const { course, people, test: kernel } = built();
     const { materialId, version } = await buildMaterial(built(), { title: "Parallax", published: true });
     const open = await why(built(), "instructor", "student", { kind: "material", id: materialId });
@@ -101,7 +102,7 @@ eachCourse("access", slices, (built) => {
     assert.equal(factOf(outsider, "course", "role")?.found, null);
   });
 
-  test("an archived course is closed to changes, a shut account to everything", async () => {
+  onSqlite().test("an archived course is closed to changes, a shut account to everything", async () => {
     const { people, test: kernel } = built();
     const { queryId } = await buildQuery(built(), { title: "A question" });
     const asked = { kind: "query", id: queryId };

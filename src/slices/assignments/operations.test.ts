@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { type BuiltCourse, type Persona, personas } from "../courses/fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../courses/testing.ts";
 import { pdfOf, sendFile } from "../materials/fixtures.ts";
@@ -500,7 +501,7 @@ test("every operation of the slice has scenarios", () => {
 });
 
 eachCourse("work over time", [assignmentsSlice], (built) => {
-  test("after the due date it is taken and marked late; extending the date takes that back, and changes no receipt", async () => {
+  onSqlite().test("after the due date it is taken and marked late; extending the date takes that back, and changes no receipt", async () => {
     const { test: kernel, people } = built();
     const assignment = await buildAssignment(built(), { dueInMs: 1_000 });
     const { assignmentId } = assignment;

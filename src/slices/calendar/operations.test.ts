@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import ICAL from "ical.js";
 import type { JsonObject } from "#base/json.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../courses/testing.ts";
@@ -245,7 +246,7 @@ eachCourse("materials and announcements in the calendar", slices, (built) => {
       )
     ).items.map(({ kind, title, isDraft }) => `${kind} ${title}${isDraft ? " (draft)" : ""}`);
 
-  test("a material's dates are there for whoever sees it, an announcement's for those who teach before it is posted", async () => {
+  onSqlite().test("a material's dates are there for whoever sees it, an announcement's for those who teach before it is posted", async () => {
     const { test: kernel, people, course } = built();
     kernel.clock.advance(at("2026-10-10T12:00Z") - kernel.clock.now());
     const dated = async (title: string, published: boolean) => {
@@ -302,7 +303,7 @@ eachCourse("a subscribed calendar", slices, (built) => {
   const parsed = (text: string) =>
     new ICAL.Component(ICAL.parse(text)).getAllSubcomponents("vevent").map((each) => new ICAL.Event(each));
 
-  test("holds every event at its true instant, and is gone when its address is", async () => {
+  onSqlite().test("holds every event at its true instant, and is gone when its address is", async () => {
     const { test: kernel, people, course } = built();
     kernel.clock.advance(at("2026-10-10T12:00Z") - kernel.clock.now());
     await makeEvents(built(), { ...lecture, title: "Größe; Maß, 天 🔭", note: "Bring\na stick" });

@@ -1,6 +1,7 @@
 /** Courses from the users' view: who sees, joins, changes and leaves one, and what refusals say. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { encodeCursor } from "#kernel/declare/paging.ts";
 import { type BuiltCourse, buildBareCourse, matrixInputs, type Persona } from "./fixtures.ts";
 import type { Enrolment } from "./schema.ts";
@@ -376,7 +377,7 @@ test("every operation of the slice has scenarios", () => {
 });
 
 eachCourse("a course over time", [], (built) => {
-  test("whoever is taken out of it loses sight of it at once", async () => {
+  onSqlite().test("whoever is taken out of it loses sight of it at once", async () => {
     const { test: kernel, people } = built();
     const { courseId } = await join("outsider")(built());
     const see = () => kernel.call(people.outsider.token, "courses.getCourse", { courseId });

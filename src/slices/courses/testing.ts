@@ -1,12 +1,17 @@
 /**
  * Test scenarios about a course, for all slices: who asks, what exists, the outcome, what must stay hidden, and the
- * exact events. Each runs on both engines.
+ * exact events. They run on both engines, but `npm test` turns people away only on SQLite.
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
-import { type EngineChoice, eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import {
+  type EngineChoice,
+  eachEngine,
+  onSqlite,
+  type TestEngine,
+} from "#engines/store/testing/each-engine.ts";
 import type { Decision } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
@@ -33,6 +38,8 @@ export interface Scenario<Operation extends string, Given extends object> {
   hides?(built: BuiltCourse, given: Given): readonly string[];
   /** The types of the expected events in order. None if absent. */
   readonly events?: readonly string[];
+  /** The policy refuses it, with the same queries as for those whom it allows. */
+  readonly isTurnedAway?: boolean;
 }
 
 /** Runs the scenarios on each engine, in a school with one course. Each gets its own data. */
@@ -42,7 +49,10 @@ export function runScenarios<Operation extends string, Given extends object>(
   scenarios: readonly Scenario<Operation, Given>[],
 ): void {
   eachCourse(title, slices, (built) => {
-    for (const scenario of scenarios) test(titleOf(scenario), () => runScenario(built(), scenario));
+    for (const scenario of scenarios) {
+      const declare = scenario.isTurnedAway ? onSqlite().test : test;
+      declare(titleOf(scenario), () => runScenario(built(), scenario));
+    }
   });
 }
 
@@ -85,7 +95,7 @@ export function turnedAway<Operation extends string, Given extends object>(
 ): Scenario<Operation, Given>[] {
   const outside: readonly Persona[] = ["former", "otherInstructor", "outsider"];
   const { given } = what;
-  const shared = given === undefined ? what : { ...what, given: oncePerCourse(given.bind(what)) };
+  const shared = { ...what, ...(given && { given: oncePerCourse(given.bind(what)) }), isTurnedAway: true };
   return [
     { ...shared, as: "nobody", outcome: "unauthenticated" },
     ...personas

@@ -6,6 +6,7 @@ import JSZip from "jszip";
 import { present } from "#base/assert.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { Slide } from "./content/slide.ts";
 import { findDeck } from "./deck/decks.ts";
@@ -212,7 +213,7 @@ eachCourse("decks", slicesForDecks, (school) => {
     await assert.rejects(call("decks.addSlide", { ...copy, slide }), invalid);
   });
 
-  test("each slide says so if it was made while the chat model was down", async (t) => {
+  onSqlite().test("each slide says so if it was made while the chat model was down", async (t) => {
     const { test: kernel, people } = school();
     const { call, writeDeck } = instructorOf(school());
     const server = await startModelServer(() => ({ status: 429 }));

@@ -1,6 +1,7 @@
 /** Gradebooks as instructors and students see them. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -53,7 +54,7 @@ const scheme = (built: BuiltCourse) =>
   call<{ scheme: GradingScheme }>(built, "instructor", "getGradebook").then((book) => book.scheme);
 
 eachCourse("grades", slices, (built) => {
-  test("those who teach keep the gradebook; everybody else is turned away", async () => {
+  onSqlite().test("those who teach keep the gradebook; everybody else is turned away", async () => {
     const { columnId } = await column(built(), "Taking part");
     const inputs = {
       getGradebook: {},
@@ -79,7 +80,7 @@ eachCourse("grades", slices, (built) => {
       assert.equal(await attempt(built(), who, "listGradebookRows"), "done", `listGradebookRows as ${who}`);
   });
 
-  test("a student sees what is released and posted, explained, and nobody else's", async () => {
+  onSqlite().test("a student sees what is released and posted, explained, and nobody else's", async () => {
     const assignment = await buildAssignment(built(), { title: "Two wells", pointsMax: 10 });
     const { assignmentId } = assignment;
     const work = await buildSubmission(built(), assignment);

@@ -3,11 +3,11 @@
  * each, no secret may appear in idempotency records, audit rows or events.
  */
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 import { sql } from "kysely";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { type BuiltSchool, fixturePassword, matrixInputs } from "./fixtures.ts";
 import { openSchool, type TestSchool } from "./testing.ts";
 
@@ -929,8 +929,11 @@ test("every operation of the slice has scenarios", () => {
 const denials = scenarios.filter(({ outcome, given }) => outcome !== "done" && given === undefined);
 const others = scenarios.filter((each) => !denials.includes(each));
 
+/** These are refused with the same queries as for those who are allowed. */
+const turnedAway = denials.filter(({ outcome }) => outcome === "unauthenticated" || outcome === "forbidden");
+
 eachEngine("identity", (engine) => {
-  test("what is refused changes nothing", async (t) => {
+  const refuse = (refused: readonly Scenario[]) => async (t: TestContext) => {
     const school = await openSchool(t, engine);
     const program = await school.must<{ secret: string }>(
       school.school.student.token,
@@ -939,11 +942,13 @@ eachEngine("identity", (engine) => {
         name: "Bot",
       },
     );
-    for (const scenario of denials)
+    for (const scenario of refused)
       await t.test(titleOf(scenario), () =>
         run(school, scenario, scenario.as === "program" ? program.secret : null),
       );
-  });
+  };
+  onSqlite().test("people who are turned away change nothing", refuse(turnedAway));
+  test("what is refused changes nothing", refuse(denials.filter((each) => !turnedAway.includes(each))));
 
   for (const scenario of others)
     test(titleOf(scenario), async (t) => run(await openSchool(t, engine), scenario, null));

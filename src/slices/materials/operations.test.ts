@@ -1,6 +1,7 @@
 /** Materials from the users' view: what is accepted, who sees what, and what happens to a file over time. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { buildBareCourse } from "../courses/fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../courses/testing.ts";
@@ -332,7 +333,7 @@ eachCourse("a course's contents", [materialsSlice], (built) => {
     assert.deepEqual(seen, titles);
   });
 
-  test("a refused file leaves nothing behind", async () => {
+  onSqlite().test("a refused file leaves nothing behind", async () => {
     const { test: kernel, people, course } = built();
     const count = async () => {
       const page = await kernel.must<{ items: Material[] }>(

@@ -7,6 +7,7 @@ import { ModelFailure } from "#engines/chat/port.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
@@ -87,7 +88,7 @@ eachCourse("models", [{ ...modelsSlice, operations: [...modelsSlice.operations, 
     ]);
   });
 
-  test("the school's own model gets everything, and nothing is recorded", async () => {
+  onSqlite().test("the school's own model gets everything, and nothing is recorded", async () => {
     assert.equal(await ask(), "not_set_up");
     await admin("setServer", { ...local, url: new URL(server.url).origin, seesImages: true });
     assert.equal(await ask({ text: "I'm Fritz" }), "Yes.");
@@ -119,7 +120,7 @@ eachCourse("models", [{ ...modelsSlice, operations: [...modelsSlice.operations, 
     assert.deepEqual(await sent(), []);
   });
 
-  test("a web search gets no names, and needs consent even next to the school's own model", async () => {
+  onSqlite().test("a web search gets no names, and needs consent even next to the school's own model", async () => {
     await admin("setServer", local);
     server.results = ["https://sky.example/", "javascript:alert(1)"].map((url) => ({
       title: "Sky",
@@ -203,7 +204,7 @@ eachCourse("models", [{ ...modelsSlice, operations: [...modelsSlice.operations, 
     assert.equal(await ask(), "Yes.");
   });
 
-  test("a finished call costs what it used, and a canceled one its reservation", async () => {
+  onSqlite().test("a finished call costs what it used, and a canceled one its reservation", async () => {
     await admin("setServer", hosted);
     await ask();
     await ask({ leaves: true });
@@ -231,7 +232,7 @@ eachCourse("models", [{ ...modelsSlice, operations: [...modelsSlice.operations, 
     ]);
   });
 
-  test("a job has no daily limit, and leaves a part of the budget for the tutor", async () => {
+  onSqlite().test("a job has no daily limit, and leaves a part of the budget for the tutor", async () => {
     const { test: school, people, course } = built();
     await admin("setServer", hosted);
     await admin("updateRules", { ...defaultRules, studentAnswers: 1, courseAnswers: 1, courseBudget: 1.27 });

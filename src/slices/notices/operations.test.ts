@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { MailRefused } from "#engines/mail/port.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildSubmission } from "../assignments/fixtures.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -53,7 +54,7 @@ const mailsTo = (built: BuiltCourse, who: Persona) =>
   built.test.mailer.sent.filter(({ to }) => to === built.people[who].email);
 
 eachCourse("notices", slices, (built) => {
-  test("an announcement reaches everybody in the course but who made it, and nobody else", async () => {
+  onSqlite().test("an announcement reaches everybody in the course but who made it, and nobody else", async () => {
     await quieten(built());
     await announce(built(), "Bring a stick");
     for (const who of ["assistant", "student", "classmate", "observer"] as const) {
@@ -67,7 +68,7 @@ eachCourse("notices", slices, (built) => {
       assert(!(await listed(built(), who)).some(({ title }) => title === "Bring a stick"), who);
   });
 
-  test("a query reaches those who teach, its answer who asked; classmates hear of neither", async () => {
+  onSqlite().test("a query reaches those who teach, its answer who asked; classmates hear of neither", async () => {
     await quieten(built());
     const { queryId } = await buildQuery(built(), { title: "Why two wells?" });
     assert.equal((await listed(built(), "instructor"))[0]?.title, "Why two wells?");
@@ -80,7 +81,7 @@ eachCourse("notices", slices, (built) => {
     assert(!JSON.stringify(await listed(built(), "classmate")).includes("Why two wells?"));
   });
 
-  test("a follow-up reaches those who teach; whoever's query was merged hears of it", async () => {
+  onSqlite().test("a follow-up reaches those who teach; whoever's query was merged hears of it", async () => {
     await quieten(built());
     const first = await buildQuery(built(), { title: "Which noon?" });
     const second = await buildQuery(built(), { as: "classmate", title: "Noon by whose clock?" });
@@ -101,7 +102,7 @@ eachCourse("notices", slices, (built) => {
     assert(!(await kinds("student")).includes("query_merged"));
   });
 
-  test("handing in, extensions, grades and appeals: each is told once, to whom it concerns", async () => {
+  onSqlite().test("handing in, extensions, grades and appeals: each is told once, to whom it concerns", async () => {
     await quieten(built());
     const { people } = built();
     const assignment = await buildAssignment(built(), { title: "Three shadows", dueInMs: null });
@@ -147,7 +148,7 @@ eachCourse("notices", slices, (built) => {
     assert.deepEqual(await ofIt("observer"), []);
   });
 
-  test("what a group handed in, and what it was given, reaches its members and nobody else", async () => {
+  onSqlite().test("what a group handed in, and what it was given, reaches its members and nobody else", async () => {
     await quieten(built());
     const { people, course } = built();
     const { courseId } = course;
@@ -192,7 +193,7 @@ eachCourse("notices", slices, (built) => {
     assert(!(await listed(built(), "observer")).some(({ title }) => title === "Together"));
   });
 
-  test("what is published anew is no second notice; what is taken back has no title any more", async () => {
+  onSqlite().test("what is published anew is no second notice; what is taken back has no title any more", async () => {
     await quieten(built());
     const { assignmentId } = await buildAssignment(built(), { title: "Measure the Moon", dueInMs: null });
     const ofMoon = async () =>
@@ -224,7 +225,7 @@ eachCourse("notices", slices, (built) => {
     );
   });
 
-  test("a day before it is due, those are reminded who have not handed in: once, and again for a new date", async () => {
+  onSqlite().test("a day before it is due, those are reminded who have not handed in: once, and again for a new date", async () => {
     await quieten(built());
     const { clock } = built().test;
     const assignment = await buildAssignment(built(), { title: "Two sticks", dueInMs: 60 * hourMs });
@@ -272,7 +273,7 @@ eachCourse("notices", slices, (built) => {
     await call(built(), "student", "identity.setTimeZone", { timeZone: null });
   });
 
-  test("who leaves the course sees no title of it any more, and gets no mail of it", async () => {
+  onSqlite().test("who leaves the course sees no title of it any more, and gets no mail of it", async () => {
     await quieten(built());
     const { test: kernel, people, course } = built();
     const enrolment = await call<{ enrolmentId: string }>(built(), "instructor", "courses.enrolPerson", {
@@ -349,7 +350,7 @@ eachCourse("notices", slices, (built) => {
     assert.deepEqual(await unread("assistant"), ["appeal_opened", "query_asked"]);
   });
 
-  test("a burst is two mails: the first at once, the rest after a pause, none of it twice", async () => {
+  onSqlite().test("a burst is two mails: the first at once, the rest after a pause, none of it twice", async () => {
     await quieten(built());
     const { clock } = built().test;
     const day = await atNoon(built());
@@ -388,7 +389,7 @@ eachCourse("notices", slices, (built) => {
     assert.equal(mailsTo(built(), "classmate").length, 1);
   });
 
-  test("beyond the day's number of mails, the rest waits for the digest", async () => {
+  onSqlite().test("beyond the day's number of mails, the rest waits for the digest", async () => {
     await quieten(built());
     const { clock } = built().test;
     await atNoon(built());
@@ -458,7 +459,7 @@ eachCourse("notices", slices, (built) => {
     assert.deepEqual([modes.get("announcement_posted"), modes.get("query_asked")], ["off", "digest"]);
   });
 
-  test("an address that refuses for good costs one mail, and the notice stays", async () => {
+  onSqlite().test("an address that refuses for good costs one mail, and the notice stays", async () => {
     await quieten(built());
     await atNoon(built());
     const { mailer } = built().test;
@@ -472,7 +473,7 @@ eachCourse("notices", slices, (built) => {
     assert.equal(staffMails.length, 1);
   });
 
-  test("notices go after their time", async () => {
+  onSqlite().test("notices go after their time", async () => {
     await announce(built(), "Long ago");
     await settle(built());
     built().test.clock.advance(noticeRetentionMs + hourMs);

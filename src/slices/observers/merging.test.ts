@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { tablesOf } from "#engines/store/port.ts";
-import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { coursesTaughtBy } from "../courses/api.ts";
@@ -51,7 +51,7 @@ async function open(t: { after(action: () => Promise<void>): void }, engine: Tes
 }
 
 eachEngine("merging accounts that observe", (engine) => {
-  test("whoever observed their other account does not observe themselves", async (t) => {
+  onSqlite().test("whoever observed their other account does not observe themselves", async (t) => {
     for (const way of ["old observes kept", "kept observes old", "both"]) {
       const { kernel, student: old, otherStudent: kept, link, merge, links } = await open(t, engine);
       if (way !== "kept observes old") await link(old, kept);
@@ -72,7 +72,7 @@ eachEngine("merging accounts that observe", (engine) => {
     }
   });
 
-  test("who observed one student with both accounts does so once, since when the kept one did", async (t) => {
+  onSqlite().test("who observed one student with both accounts does so once, since when the kept one did", async (t) => {
     const { student, instructor: old, otherStudent: kept, link, merge, links } = await open(t, engine);
     await link(old, student);
     const stays = await link(kept, student);
@@ -155,7 +155,7 @@ eachEngine("merging accounts that observe", (engine) => {
     assert.deepEqual(await links(old, kept), []);
   });
 
-  test("an account that was merged away or is deactivated is not linked", async (t) => {
+  onSqlite().test("an account that was merged away or is deactivated is not linked", async (t) => {
     const { kernel, admin, student: old, otherStudent: kept, thirdStudent, merge } = await open(t, engine);
     await merge(old, kept);
     await kernel.must(admin.token, "identity.setPersonActive", { personId: thirdStudent.id, active: false });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, type Persona, personas } from "../courses/fixtures.ts";
@@ -50,7 +51,7 @@ const outcomes = async (built: BuiltCourse, who: Persona, student: Persona) =>
   Promise.all(opened(built, student).map(([operation, input]) => attempt(built, who, operation, input)));
 
 eachCourse("observers", slices, (built) => {
-  test("a link opens one student to one person, and ends at once", async () => {
+  onSqlite().test("a link opens one student to one person, and ends at once", async () => {
     await must(built(), "instructor", "courses.publishCourse", { courseId: built().course.courseId });
     const made = await link(built(), "outsider", "student");
     assert.deepEqual(await outcomes(built(), "outsider", "student"), ["done", "done", "done", "done"]);
@@ -93,7 +94,7 @@ eachCourse("observers", slices, (built) => {
       await end(built(), who, await link(built(), "outsider", "student"));
   });
 
-  test("an observer sees what is due, late and released, and nothing that the student keeps", async () => {
+  onSqlite().test("an observer sees what is due, late and released, and nothing that the student keeps", async () => {
     const { test: kernel } = built();
     const { courseId } = built().course;
     const made = await link(built(), "outsider", "student");
@@ -174,7 +175,7 @@ eachCourse("observers", slices, (built) => {
     assert.deepEqual(after.items, []);
   });
 
-  test("the link lasts, and what it opens goes with the course and the enrolment", async () => {
+  onSqlite().test("the link lasts, and what it opens goes with the course and the enrolment", async () => {
     const { courseId } = built().course;
     const made = await link(built(), "outsider", "classmate");
     const inCourse = async () => (await outcomes(built(), "outsider", "classmate"))[0];

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { personToken } from "#kernel/testing.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -35,7 +36,7 @@ async function addAssignment({ test: kernel, people, course }: BuiltCourse, date
 const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, progressSlice];
 
 eachCourse("dates of work", slices, (built) => {
-  test("work is missing on the assignment's page when it is missing in the gradebook", async () => {
+  onSqlite().test("work is missing on the assignment's page when it is missing in the gradebook", async () => {
     const { test: kernel, people, course } = built();
     const { courseId } = course;
     const start = kernel.clock.now();
@@ -77,7 +78,7 @@ eachCourse("dates of work", slices, (built) => {
     assert(missing > 0);
   });
 
-  test("only what a student could have submitted is missing", async () => {
+  onSqlite().test("only what a student could have submitted is missing", async () => {
     const { test: kernel, people, course } = built();
     const { token } = people.instructor;
     const { courseId } = course;

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona, personas } from "../courses/fixtures.ts";
@@ -52,7 +53,7 @@ const lineOf = async (built: BuiltCourse, who: Persona) => {
 };
 
 eachCourse("progress", slices, (built) => {
-  test("everybody has a Today; progress of others is for those who teach", async () => {
+  onSqlite().test("everybody has a Today; progress of others is for those who teach", async () => {
     const { courseId } = built().course;
     const studentId = built().people.student.id;
     assert.equal(await attempt(built(), null, "progress.getToday", {}), "unauthenticated");
@@ -78,7 +79,7 @@ eachCourse("progress", slices, (built) => {
     );
   });
 
-  test("Today: what is due by one's own dates, struck when it is done", async () => {
+  onSqlite().test("Today: what is due by one's own dates, struck when it is done", async () => {
     const { test: kernel } = built();
     const due = await buildAssignment(built(), { title: "Soon", dueInMs: 2 * dayMs });
     const late = await buildAssignment(built(), { title: "Was due", dueInMs: 1_000 });
@@ -200,7 +201,7 @@ eachCourse("progress", slices, (built) => {
     assert.equal((await todayOf(built(), "assistant")).studies, false, "an archived course asks for nothing");
   });
 
-  test("a student's progress and the list of those who teach say the same", async () => {
+  onSqlite().test("a student's progress and the list of those who teach say the same", async () => {
     const { test: kernel, people } = built();
     const { courseId } = built().course;
     const { materialId } = await buildMaterial(built(), { published: true, title: "Counts" });
@@ -312,7 +313,7 @@ eachCourse("progress", slices, (built) => {
     );
   });
 
-  test("what is graded without names is beside no name, but in the student's own progress", async () => {
+  onSqlite().test("what is graded without names is beside no name, but in the student's own progress", async () => {
     const { test: kernel, people } = built();
     const blind = await must<{ assignmentId: string }>(
       built(),

@@ -1,6 +1,7 @@
 /** Questions shared with the class: who learns what, whose answers count, and what merging reveals. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
@@ -24,7 +25,7 @@ const eventsOf = async (built: BuiltCourse, work: () => Promise<unknown>) => {
 };
 
 eachCourse("queries of the class", slices, (built) => {
-  test("an anonymous asker is known to staff, and in nothing that a classmate is given", async () => {
+  onSqlite().test("an anonymous asker is known to staff, and in nothing that a classmate is given", async () => {
     const { test: kernel, people } = built();
     const about = { visibility: "class", anonymous: true };
     const { queryId } = await buildQuery(built(), { title: "A shy one", about });
@@ -91,7 +92,7 @@ eachCourse("queries of the class", slices, (built) => {
     assert.deepEqual(others.items, []);
   });
 
-  test("what was answered is not rewritten; and so many edits, no more", async () => {
+  onSqlite().test("what was answered is not rewritten; and so many edits, no more", async () => {
     const { queryId } = await buildQuery(built());
     for (let version = 1; version <= 20; version++)
       await run(built(), "student", "editQuery", { queryId, version, body: `Text ${version}` });

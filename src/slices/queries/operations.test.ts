@@ -1,6 +1,7 @@
 /** Questions from the users' view: asking, answering, and who never learns of one. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { encodeCursor } from "#kernel/declare/paging.ts";
 import { buildAssignment } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -365,7 +366,7 @@ eachCourse("queries over time", slices, (built) => {
     );
   });
 
-  test("so many may wait at once, and no more", async () => {
+  onSqlite().test("so many may wait at once, and no more", async () => {
     const { test: kernel, people, course } = built();
     const input = { courseId: course.courseId, title: "Again", body: "And again." };
     const results: string[] = [];

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";
@@ -44,7 +45,7 @@ async function addFile(built: BuiltCourse, fileName: string, bytes: Uint8Array, 
 }
 
 eachCourse("search", slices, (built) => {
-  test("a course is found by those who belong to it, and by nobody else", async () => {
+  onSqlite().test("a course is found by those who belong to it, and by nobody else", async () => {
     await settle(built());
     for (const persona of everyone)
       assert.deepEqual(
@@ -56,7 +57,7 @@ eachCourse("search", slices, (built) => {
       assert.deepEqual(await found(built(), persona, "how far stars"), [], persona);
   });
 
-  test("a draft is found by staff alone, and leaves no trace in what others are told", async () => {
+  onSqlite().test("a draft is found by staff alone, and leaves no trace in what others are told", async () => {
     const { test: kernel, people, course } = built();
     const draft = await buildMaterial(built(), { title: "Zwickmuehle exam" });
     await buildAssignment(built(), { title: "Zwickmuehle homework", published: false });
@@ -85,7 +86,7 @@ eachCourse("search", slices, (built) => {
     assert.equal(course.courseId, draft.courseId);
   });
 
-  test("what an assignment asks for is told nowhere before it opens", async () => {
+  onSqlite().test("what an assignment asks for is told nowhere before it opens", async () => {
     const { test: kernel, people, course } = built();
     const availableFrom = kernel.clock.now() + 3_600_000;
     const { assignmentId } = await kernel.must<{ assignmentId: string }>(
@@ -121,7 +122,7 @@ eachCourse("search", slices, (built) => {
     assert.deepEqual(await told("student"), all);
   });
 
-  test("what was taken out of a draft before it was published is not found, however far behind the index is", async () => {
+  onSqlite().test("what was taken out of a draft before it was published is not found, however far behind the index is", async () => {
     const { test: kernel, people, course } = built();
     const { courseId } = course;
     const { token } = people.instructor;
@@ -152,7 +153,7 @@ eachCourse("search", slices, (built) => {
     assert.deepEqual(await found(built(), "student", "count"), ["assignment: Petals"]);
   });
 
-  test("a query is found by who asked it and by staff, its answers too", async () => {
+  onSqlite().test("a query is found by who asked it and by staff, its answers too", async () => {
     const { test: kernel, people } = built();
     const query = await buildQuery(built(), { title: "Why Syene?", body: "Nobody lives in Aswanabad." });
     await kernel.must(people.instructor.token, "queries.answerQuery", {
@@ -187,7 +188,7 @@ eachCourse("search", slices, (built) => {
     assert.equal("failure" in refused ? refused.failure.code : "", "not_found");
   });
 
-  test("the pages of a PDF and the sections of a text are found, and open there", async () => {
+  onSqlite().test("the pages of a PDF and the sections of a text are found, and open there", async () => {
     const pdf = fileURLToPath(import.meta.resolve("../../app/demo/content/sky/01-the-size-of-the-earth.pdf"));
     await addFile(built(), "earth.pdf", await readFile(pdf), { title: "The stick" });
     const markdown =
@@ -228,7 +229,7 @@ eachCourse("search", slices, (built) => {
     assert.deepEqual(await found(built(), "student", "analemma"), []);
   });
 
-  test("a search can wait for the index, and says where it is behind", async () => {
+  onSqlite().test("a search can wait for the index, and says where it is behind", async () => {
     const { test: kernel, people, course } = built();
     await settle(built());
     await kernel.must(people.instructor.token, "courses.postAnnouncement", {
@@ -277,7 +278,7 @@ eachCourse("search", slices, (built) => {
     assert(!(await similar("classmate")).includes("How do I cite a sundial?"));
   });
 
-  test("an index that is thrown away is built again from the store", async () => {
+  onSqlite().test("an index that is thrown away is built again from the store", async () => {
     const { test: kernel } = built();
     const { textIndex } = kernel.kernel.services;
     await settle(built());
@@ -288,7 +289,7 @@ eachCourse("search", slices, (built) => {
     assert.deepEqual(await found(built(), "student", "how far stars"), ["course: Measuring the sky"]);
   });
 
-  test("an admin has it built anew, and nobody else", async () => {
+  onSqlite().test("an admin has it built anew, and nobody else", async () => {
     const { test: kernel, people } = built();
     const { textIndex } = kernel.kernel.services;
     await settle(built());

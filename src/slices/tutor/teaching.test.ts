@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";
@@ -123,7 +124,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
     assert.deepEqual([switches.web_search, closed?.code], [false, "tutor_off"]);
   });
 
-  test("graded work gets hints until its grade is final, and drafts stay unknown", async () => {
+  onSqlite().test("graded work gets hints until its grade is final, and drafts stay unknown", async () => {
     const assignment = await buildAssignment(built, { dueInMs: null });
     await buildAssignment(built, { published: false });
     const modes = async (as: Persona) => (await rulesOf(as)).openWork.map(({ mode }) => mode);
@@ -185,7 +186,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
     await expect("done");
   });
 
-  test("a question without a name only appears in a crowd, and says nothing about who or when", async () => {
+  onSqlite().test("a question without a name only appears in a crowd, and says nothing about who or when", async () => {
     const { name, email, id } = built.people.student;
     const { turnId } = await ask("student", `Why tides? I'm ${name}, ${email}`, "closest");
     await ask("classmate", "Is the Moon far?", "closest");
@@ -198,7 +199,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
     for (const hidden of [name, email, id, turnId, "A new one"]) assert(!shown.includes(hidden), hidden);
   });
 
-  test("names only appear for what was asked while the school allowed them", async () => {
+  onSqlite().test("names only appear for what was asked while the school allowed them", async () => {
     for (const each of students) await ask(each, "Before", "quoted");
     await setSchool({ showsNames: true });
     await ask("student", "Before", "quoted", { durationMs: 60 });
@@ -212,7 +213,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
     assert.deepEqual(await names(), [[], [], []]);
   });
 
-  test("distress, grades and files never appear, even with names and a bad rating", async () => {
+  onSqlite().test("distress, grades and files never appear, even with names and a bad rating", async () => {
     await setSchool({ showsNames: true });
     const uploadId = await built.test.upload(
       `person:${built.people.student.id}`,

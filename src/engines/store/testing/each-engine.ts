@@ -55,7 +55,7 @@ const engines: readonly TestEngine[] = [
 ];
 
 export interface EngineChoice {
-  /** Leaves PostgreSQL to `npm run prove -- thorough`, like `sqliteTest`, but for all tests. */
+  /** Leaves PostgreSQL to `npm run prove -- thorough`, like `onSqlite`, but for all tests. */
   readonly isLong?: boolean;
 }
 
@@ -77,13 +77,15 @@ export function eachEngine(
     });
 }
 
+type DeclareTest = (title: string, run: (t: TestContext) => Promise<void>) => void;
+
 /**
- * A test in `eachEngine` that leaves PostgreSQL to `npm run prove -- thorough`. Only use it if other tests run all of
- * its queries on both engines, and it isn't about sorting, paging or commands that run at the same time.
+ * In `eachEngine`, `onSqlite().test(…)` leaves PostgreSQL to `npm run prove -- thorough`. Only use it if other tests run
+ * all of its queries on both engines, and it isn't about sorting, paging or commands that run at the same time.
  */
-export function sqliteTest(title: string, run: (t: TestContext) => Promise<void>): void {
-  if (isThorough || present(declaring, "this test is declared in eachEngine").name === "sqlite")
-    test(title, run);
+export function onSqlite(): { readonly test: DeclareTest } {
+  const { name } = present(declaring, "this test is declared in eachEngine");
+  return { test: isThorough || name === "sqlite" ? test : () => {} };
 }
 
 /** A problem in the background of a test makes that test fail. */

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { Persona } from "../../courses/fixtures.ts";
@@ -41,7 +42,7 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
       ...(version === undefined ? {} : { version }),
     });
 
-  test("staff add, replace, remove and put back; students fetch what is there", async () => {
+  onSqlite().test("staff add, replace, remove and put back; students fetch what is there", async () => {
     const assignment = await buildAssignment(built());
     const sheet = await add(assignment);
     await add(assignment, "map.pdf", pdfOf(1));
@@ -121,7 +122,7 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
     );
   });
 
-  test("a wrong file is refused with what is taken; a description has only so many", async () => {
+  onSqlite().test("a wrong file is refused with what is taken; a description has only so many", async () => {
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;
     const odd = { assignmentId, uploadId: await send("instructor", "sheet.pdf", "no PDF") };
@@ -147,7 +148,7 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
     await must("admin", "courses.setStorageLimit", { courseId, bytesMax: null });
   });
 
-  test("every kind of file can use exactly the room that the storage page shows", async () => {
+  onSqlite().test("every kind of file can use exactly the room that the storage page shows", async () => {
     const { courseId } = built().course;
     const { assignmentId } = await buildAssignment(built());
     const kinds = {

@@ -1,6 +1,7 @@
 /** Extensions, the states of students, group work, and the effects of moving a date. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildBareCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "../fixtures.ts";
@@ -18,7 +19,7 @@ eachCourse("extensions", [assignmentsSlice], (built) => {
     return "failure" in result ? `${result.failure.code}: ${result.failure.message}` : "done";
   };
 
-  test("a later date for one student holds for them alone, and they are not told why", async () => {
+  onSqlite().test("a later date for one student holds for them alone, and they are not told why", async () => {
     const { test: kernel } = built();
     const now = kernel.clock.now();
     const assignment = await setting(built(), { dueAt: now + 1_000, untilAt: now + 2_000 });
@@ -45,7 +46,7 @@ eachCourse("extensions", [assignmentsSlice], (built) => {
     assert.equal((await student.must<Assignment>("getAssignment")).mine?.state, "late");
   });
 
-  test("an extension does not shorten the deadline when everybody's date moves past it", async () => {
+  onSqlite().test("an extension does not shorten the deadline when everybody's date moves past it", async () => {
     const { test: kernel, people } = built();
     const now = kernel.clock.now();
     const assignment = await setting(built(), { dueAt: now + 1_000, untilAt: now + 2_000 });
@@ -81,7 +82,7 @@ eachCourse("extensions", [assignmentsSlice], (built) => {
     assert.match(await refusal("grantExtension", { ...earlier, dueAt: everybodys.dueAt }), /changes nothing/);
   });
 
-  test("one more attempt may be used after the grade, too", async () => {
+  onSqlite().test("one more attempt may be used after the grade, too", async () => {
     const assignment = await setting(built(), { attemptsMax: 1 });
     const desk = deskOf(built(), assignment);
     await desk.add("first.md");
@@ -210,7 +211,7 @@ eachCourse("where everybody stands", [assignmentsSlice], (built) => {
 });
 
 eachCourse("a course without students", [assignmentsSlice], (built) => {
-  test("lists its assignments, with nobody to hand in", async () => {
+  onSqlite().test("lists its assignments, with nobody to hand in", async () => {
     const { test: kernel, people } = built();
     const { courseId } = await buildBareCourse(kernel, people.instructor, { code: "EMPTY-1" });
     await buildAssignment(built(), { courseId });
@@ -225,7 +226,7 @@ eachCourse("a course without students", [assignmentsSlice], (built) => {
 });
 
 eachCourse("work of groups", [assignmentsSlice], (built) => {
-  test("any member hands in for all, from one draft, and who was in the group then is kept", async () => {
+  onSqlite().test("any member hands in for all, from one draft, and who was in the group then is kept", async () => {
     const { test: kernel, people, course } = built();
     const { instructor, student, classmate } = people;
     const courses = <Output>(name: string, input: object) =>
@@ -273,7 +274,7 @@ eachCourse("work of groups", [assignmentsSlice], (built) => {
     assert.match(await ada.code("submitDraft", { version: 0 }), /^no_group/);
   });
 
-  test("who joins a group after its work was graded is told that it doesn't count for them", async () => {
+  onSqlite().test("who joins a group after its work was graded is told that it doesn't count for them", async () => {
     const { test: kernel, people, course } = built();
     const { instructor, student, classmate } = people;
     const courses = <Output>(name: string, input: object) =>

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
@@ -52,7 +53,7 @@ eachCourse("grading", [assignmentsSlice], (built) => {
       levels: levels.map((each) => ({ ...each })),
     }));
 
-  test("a mark by levels is their sum, and the student reads each level with its note", async () => {
+  onSqlite().test("a mark by levels is their sum, and the student reads each level with its note", async () => {
     const assignment = await buildAssignment(built());
     const made = await rubric(assignment);
     assert.deepEqual([made.state, made.pointsMax], ["current", 10]);
@@ -158,7 +159,7 @@ eachCourse("grading", [assignmentsSlice], (built) => {
     );
   });
 
-  test("a level that is gone leaves the mark until somebody looks; a proposal can be dropped", async () => {
+  onSqlite().test("a level that is gone leaves the mark until somebody looks; a proposal can be dropped", async () => {
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;
     const made = await rubric(assignment);
@@ -329,7 +330,7 @@ eachCourse("grading", [assignmentsSlice], (built) => {
     assert.equal(work.studentName, people.student.name);
   });
 
-  test("two markers mark apart, see the difference, and agree", async () => {
+  onSqlite().test("two markers mark apart, see the difference, and agree", async () => {
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;
     const { submissionId, ...rest } = await buildSubmission(built(), assignment);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { pdfOf } from "../../materials/fixtures.ts";
 import { buildAssignment, buildGrade } from "../fixtures.ts";
@@ -12,7 +13,7 @@ import { deskOf, setting } from "../testing.ts";
 const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes).digest("hex");
 
 eachCourse("handing in", [assignmentsSlice], (built) => {
-  test("a text and files wait in the draft, on every device, until they are handed in together", async () => {
+  onSqlite().test("a text and files wait in the draft, on every device, until they are handed in together", async () => {
     const assignment = await setting(built(), { filesMax: 3, acceptsText: true });
     const desk = deskOf(built(), assignment);
     assert.equal((await desk.write("It was short.", 0)).version, 1);
@@ -200,7 +201,7 @@ eachCourse("handing in", [assignmentsSlice], (built) => {
     await kernel.must(people.instructor.token, "courses.endEnrolment", { enrolmentId: again.enrolmentId });
   });
 
-  test("so many attempts and no more; what was taken back does not count and comes back into the draft", async () => {
+  onSqlite().test("so many attempts and no more; what was taken back does not count and comes back into the draft", async () => {
     const assignment = await setting(built(), { attemptsMax: 2, acceptsText: true, filesMax: 2 });
     const desk = deskOf(built(), assignment);
     const { test: kernel, people } = built();
@@ -250,7 +251,7 @@ eachCourse("handing in", [assignmentsSlice], (built) => {
     assert.equal((await desk.mine()).submission?.isHandedIn, true);
   });
 
-  test("nothing is submitted later, or at a higher cost, than the student has seen", async () => {
+  onSqlite().test("nothing is submitted later, or at a higher cost, than the student has seen", async () => {
     const { test: kernel } = built();
     const dueAt = kernel.clock.now() + 1_000;
     const late = { latePolicy: "per_day", latePercent: 10, lateFloorPercent: 50 } as const;
@@ -272,7 +273,7 @@ eachCourse("handing in", [assignmentsSlice], (built) => {
     assert.equal(await free.code("submitDraft", { version: 1, seenLatePercent: 0 }), "done");
   });
 
-  test("after its grade was released, work may be handed in again only where the assignment says so", async () => {
+  onSqlite().test("after its grade was released, work may be handed in again only where the assignment says so", async () => {
     const { test: kernel, people } = built();
     for (const [resubmission, outcome] of [
       ["until_graded", "already_graded"],

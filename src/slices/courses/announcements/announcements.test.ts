@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { BuiltCourse, Persona } from "../fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../testing.ts";
 import type { Announcement } from "./announcement-schema.ts";
@@ -192,7 +193,7 @@ eachCourse("announcements over time", [], (built) => {
     for (const { announcementId } of [first, second, third]) await remove(announcementId);
   });
 
-  test("up to five are pinned", async () => {
+  onSqlite().test("up to five are pinned", async () => {
     const made: Announcement[] = [];
     for (let count = 0; count < 5; count++) made.push(await post(built(), "Pinned", { pinned: true }));
     const one = await post(built(), "One too many");
@@ -205,7 +206,7 @@ eachCourse("announcements over time", [], (built) => {
     for (const { announcementId } of [...made, one]) await remove(announcementId);
   });
 
-  test("what is scheduled is told at its time and not earlier; put off, it waits; called back, it never comes", async () => {
+  onSqlite().test("what is scheduled is told at its time and not earlier; put off, it waits; called back, it never comes", async () => {
     const { test: kernel } = built();
     const now = kernel.clock.now();
     const soon = await post(built(), "Soon", { publishAt: now + hourMs });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
@@ -69,7 +70,7 @@ eachCourse("copying a course", [materialsSlice, assignmentsSlice, queriesSlice, 
   // 9:00 in Vienna, a week before daylight saving time ends.
   const dueAt = Date.parse("2026-10-19T07:00:00Z");
 
-  test("what was chosen goes along whole, links lead into the copy, dates keep their time of day", async () => {
+  onSqlite().test("what was chosen goes along whole, links lead into the copy, dates keep their time of day", async () => {
     const teach = <Output>(operation: string, input: object) => call<Output>("instructor", operation, input);
     const { sectionId } = await teach<CourseSection>("courses.createSection", {
       courseId: source(),
@@ -254,7 +255,7 @@ eachCourse("copying a course", [materialsSlice, assignmentsSlice, queriesSlice, 
     assert.equal((await settled(again)).state, "done");
   });
 
-  test("a copy shows that its job was canceled, and has nothing twice when that runs again", async () => {
+  onSqlite().test("a copy shows that its job was canceled, and has nothing twice when that runs again", async () => {
     const { store } = built().test.kernel;
     trouble.times = 1;
     const begun = await copy();

@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { groupIn, groupsOfPerson, membersBySet, membersOfGroup } from "../api.ts";
 import type { BuiltCourse, Persona } from "../fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../testing.ts";
@@ -352,7 +353,7 @@ eachCourse("a group over time", [], (built) => {
   const inGroup = async (persona: Persona, groupSetId: string) =>
     (await built().test.kernel.store.read((db) => groupIn(db, groupSetId, built().people[persona].id))).value;
 
-  test("whoever leaves the course or studies no more in it leaves its groups, and comes back without one", async () => {
+  onSqlite().test("whoever leaves the course or studies no more in it leaves its groups, and comes back without one", async () => {
     const { test: kernel, people, course, studentEnrolment } = built();
     const { courseId } = course;
     const { token } = people.instructor;

@@ -1,6 +1,7 @@
 /** Imports of members on both engines, from the upload to the report. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../fixtures.ts";
 import type { Course, Enrolment } from "../schema.ts";
@@ -158,7 +159,7 @@ eachCourse("imports of a course's members", [], (built) => {
     assert.deepEqual([one.invalid, one.removals], [1, 0]);
   });
 
-  test("what was changed here by hand stays, until the file says something new", async () => {
+  onSqlite().test("what was changed here by hand stays, until the file says something new", async () => {
     const { people, test: kernel } = built();
     const { courseId, preview, apply, lines, members, as } = await openMemberImport(built(), "ROSTER-5");
     const file = `email,role\n${people.student.email},student\n${people.classmate.email},student\n`;

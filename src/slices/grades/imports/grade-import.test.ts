@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parse } from "csv-parse/sync";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { type BuiltCourse, type Persona, personas } from "#slices/courses/fixtures.ts";
@@ -92,7 +93,7 @@ function edited(
 }
 
 eachCourse("marks as CSV", slices, (built) => {
-  test("only those who teach the course take marks out or bring them in", async () => {
+  onSqlite().test("only those who teach the course take marks out or bring them in", async () => {
     const { columnId } = await column(built(), "Whose");
     const { importId } = await preview(built(), await exported(built()));
     const { courseId } = built().course;
@@ -138,7 +139,7 @@ eachCourse("marks as CSV", slices, (built) => {
     assert.match(await exported(built(), { separator: "semicolon", decimal: "comma" }), /;8,5;/);
   });
 
-  test("a preview changes nothing; applied, each change is in the cell's history as one by CSV", async () => {
+  onSqlite().test("a preview changes nothing; applied, each change is in the cell's history as one by CSV", async () => {
     const { columnId } = await column(built(), "Round trip");
     const cleared = await column(built(), "Cleared");
     await set(built(), "instructor", cleared.columnId, { points: 3 });
@@ -235,7 +236,7 @@ eachCourse("marks as CSV", slices, (built) => {
     assert.match(cell?.skipped ?? "", /to 4 points after the preview/);
   });
 
-  test("an assignment's own mark: set over, and never cleared from a file", async () => {
+  onSqlite().test("an assignment's own mark: set over, and never cleared from a file", async () => {
     const assignment = await buildAssignment(built(), { title: "Graded there", pointsMax: 10 });
     const { assignmentId } = assignment;
     await buildGrade(built(), await buildSubmission(built(), assignment), { points: 8 });
@@ -258,7 +259,7 @@ eachCourse("marks as CSV", slices, (built) => {
     assert.deepEqual([cell?.herePoints, cell?.hereBy], [6, assistant.name], "whoever graded it there");
   });
 
-  test("bad input: unknown students and columns, letters, points out of range, lines twice, no table at all", async () => {
+  onSqlite().test("bad input: unknown students and columns, letters, points out of range, lines twice, no table at all", async () => {
     const { columnId } = await column(built(), "Bad input");
     const { student, classmate, outsider } = built().people;
     const file = [

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { PeopleImport } from "../imports/schema.ts";
 import type { Person, PersonDetails } from "../schema.ts";
 import { openSchool } from "../testing.ts";
 
 eachEngine("an admin's access token", (engine) => {
-  test("keeps accounts up to date, but makes no admin and opens no admin's account", async (t) => {
+  onSqlite().test("keeps accounts up to date, but makes no admin and opens no admin's account", async (t) => {
     const school = await openSchool(t, engine);
     const { admin, student } = school.school;
     const { secret } = await school.must<{ secret: string }>(admin.token, "identity.createAccessToken", {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { sql } from "kysely";
 import { MailRefused } from "#engines/mail/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { mailPerson } from "../api.ts";
 import type { IdentityTables } from "../tables.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
@@ -56,7 +56,7 @@ async function jobsOf({ kernel }: TestSchool): Promise<readonly { state: string;
 }
 
 eachEngine("mails", (engine) => {
-  test("another slice's mail goes to the person's address, once for its key, and is not kept", async (t) => {
+  onSqlite().test("another slice's mail goes to the person's address, once for its key, and is not kept", async (t) => {
     const school = await openSchool(t, engine);
     await write(school, "grade 1");
     await write(school, "grade 1");
@@ -72,7 +72,7 @@ eachEngine("mails", (engine) => {
     assert.deepEqual([row?.subject, row?.body, row?.sent_at], [null, null, school.clock.now()]);
   });
 
-  test("a server that is away is asked again, and gets the same mail", async (t) => {
+  onSqlite().test("a server that is away is asked again, and gets the same mail", async (t) => {
     const school = await openSchool(t, engine);
     school.mailer.failures.push(new Error("connection refused"));
     await write(school, "grade 1");
@@ -97,7 +97,7 @@ eachEngine("mails", (engine) => {
     assert.deepEqual([row?.sent_at, row?.reason], [null, "550 no such mailbox"]);
   });
 
-  test("an invitation's link works from the mail and stands in no row", async (t) => {
+  onSqlite().test("an invitation's link works from the mail and stands in no row", async (t) => {
     const school = await openSchool(t, engine);
     await school.must(school.school.admin.token, "identity.addPerson", {
       name: "ليلى 🌙",
@@ -123,7 +123,7 @@ eachEngine("mails", (engine) => {
     });
   });
 
-  test("invitations are mailed wherever the school sends mail, unless the admin says no", async (t) => {
+  onSqlite().test("invitations are mailed wherever the school sends mail, unless the admin says no", async (t) => {
     const school = await openSchool(t, engine);
     const { admin, invited } = school.school;
     const add = (name: string, more: object) =>
@@ -146,7 +146,7 @@ eachEngine("mails", (engine) => {
     assert.equal(await sent(), 0, "a school without mail gives the link to the admin only");
   });
 
-  test("an invitation that was used or withdrawn before its mail left is not sent", async (t) => {
+  onSqlite().test("an invitation that was used or withdrawn before its mail left is not sent", async (t) => {
     const school = await openSchool(t, engine);
     const { id } = school.school.invited;
     school.mailer.failures.push(new Error("away"));
@@ -164,7 +164,7 @@ eachEngine("mails", (engine) => {
     assert.equal(school.mailer.sent.length, 1);
   });
 
-  test("whoever was shut out gets no mail", async (t) => {
+  onSqlite().test("whoever was shut out gets no mail", async (t) => {
     const school = await openSchool(t, engine);
     await write(school, "grade 1");
     const { admin, student } = school.school;
@@ -173,7 +173,7 @@ eachEngine("mails", (engine) => {
     assert.equal(school.mailer.sent.length, 0);
   });
 
-  test("what was sent is forgotten after its time", async (t) => {
+  onSqlite().test("what was sent is forgotten after its time", async (t) => {
     const school = await openSchool(t, engine);
     await write(school, "grade 1");
     await school.kernel.settle();

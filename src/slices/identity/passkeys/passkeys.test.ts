@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { createHash, generateKeyPairSync, randomUUID, sign } from "node:crypto";
 import { test } from "node:test";
 import { isoCBOR } from "@simplewebauthn/server/helpers";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Result } from "#kernel/testing.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
@@ -118,7 +118,7 @@ async function signInBy(test: TestSchool, phone: Authenticator, signing: Omit<Si
 }
 
 eachEngine("passkeys", (engine) => {
-  test("one signs in with a passkey alone, and it stands beside the password as the second step", async (t) => {
+  onSqlite().test("one signs in with a passkey alone, and it stands beside the password as the second step", async (t) => {
     const test = await openSchool(t, engine, { publicUrl });
     const { student } = test.school;
     const { phone, recoveryCodes } = await addPasskey(test, student);
@@ -144,7 +144,7 @@ eachEngine("passkeys", (engine) => {
     );
   });
 
-  test("what another page, another school or somebody without the key sends is refused", async (t) => {
+  onSqlite().test("what another page, another school or somebody without the key sends is refused", async (t) => {
     const test = await openSchool(t, engine, { publicUrl });
     const { phone } = await addPasskey(test, test.school.student);
     const refused = async (signing: Omit<Signing, "nonce">) => codeOf(await signInBy(test, phone, signing));
@@ -175,7 +175,7 @@ eachEngine("passkeys", (engine) => {
     assert.equal(codeOf(await signInBy(test, phone, { counter: 6 })), "done");
   });
 
-  test("somebody else's passkey is no second step, and nobody adds one that is another's", async (t) => {
+  onSqlite().test("somebody else's passkey is no second step, and nobody adds one that is another's", async (t) => {
     const test = await openSchool(t, engine, { publicUrl });
     const { student, otherStudent } = test.school;
     const mine = await addPasskey(test, student);

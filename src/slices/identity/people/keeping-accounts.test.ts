@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Secret, TOTP } from "otpauth";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { noteLastUseEveryMs } from "../sessions/note-last-use.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
@@ -28,7 +28,7 @@ const requireOf = (school: TestSchool, who: string) =>
   school.must(school.school.admin.token, "identity.updateSchool", { version: 1, twoStepRequiredFor: who });
 
 eachEngine("keeping accounts", (engine) => {
-  test("all other sessions end at once, and the one that asks goes on", async (t) => {
+  onSqlite().test("all other sessions end at once, and the one that asks goes on", async (t) => {
     const school = await openSchool(t, engine);
     const { student, otherStudent } = school.school;
     const [here, there] = [await signIn(school, student), await signIn(school, student)];
@@ -47,7 +47,7 @@ eachEngine("keeping accounts", (engine) => {
     assert.deepEqual(await school.must(here, "identity.endOtherSessions", {}), { sessionsEnded: 0 });
   });
 
-  test("sessions and programs say when they were last used, and a read stays a read", async (t) => {
+  onSqlite().test("sessions and programs say when they were last used, and a read stays a read", async (t) => {
     const school = await openSchool(t, engine);
     const { student, admin } = school.school;
     const elsewhere = await signIn(school, student);
@@ -82,7 +82,7 @@ eachEngine("keeping accounts", (engine) => {
     assert.equal(details.lastSeenAt, minute, "the admin sees the latest of all sessions");
   });
 
-  test("a session opened before the school asked for two steps is renewed only with one", async (t) => {
+  onSqlite().test("a session opened before the school asked for two steps is renewed only with one", async (t) => {
     const school = await openSchool(t, engine);
     const { admin, instructor, student } = school.school;
     const elsewhere = await signIn(school, instructor);
@@ -102,7 +102,7 @@ eachEngine("keeping accounts", (engine) => {
     assert.equal(await renew(elsewhere), "second_step_due");
   });
 
-  test("a teacher without the role is asked too, once they teach", async (t) => {
+  onSqlite().test("a teacher without the role is asked too, once they teach", async (t) => {
     const school = await openSchool(t, engine);
     await requireOf(school, "teachers");
     const { student } = school.school;
@@ -110,7 +110,7 @@ eachEngine("keeping accounts", (engine) => {
     assert.equal(codeOf(await school.call(student.token, "identity.renewSession", {})), "second_step_due");
   });
 
-  test("an admin's link to a new password spares the programs where that was asked", async (t) => {
+  onSqlite().test("an admin's link to a new password spares the programs where that was asked", async (t) => {
     const school = await openSchool(t, engine);
     const { admin, student, otherStudent } = school.school;
     for (const [person, endAccessTokens, ended] of [

@@ -1,7 +1,7 @@
 /** Helping people to sign in again and correcting their details, with all emails. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
 
@@ -17,7 +17,7 @@ async function linkTo(test: TestSchool, address: string): Promise<string> {
 }
 
 eachEngine("people and their passwords", (engine) => {
-  test("a forgotten password: one link, used once, and everything that was open ends", async (t) => {
+  onSqlite().test("a forgotten password: one link, used once, and everything that was open ends", async (t) => {
     const school = await openSchool(t, engine);
     const { student } = school.school;
     const program = await school.must<{ secret: string }>(student.token, "identity.createAccessToken", {
@@ -51,7 +51,7 @@ eachEngine("people and their passwords", (engine) => {
     assert.equal(codeOf(result), "reset_expired");
   });
 
-  test("nobody learns which addresses are known, and nobody's mailbox is filled", async (t) => {
+  onSqlite().test("nobody learns which addresses are known, and nobody's mailbox is filled", async (t) => {
     const school = await openSchool(t, engine);
     const { student } = school.school;
     for (const email of [student.email, "nobody@else.example"]) {
@@ -65,7 +65,7 @@ eachEngine("people and their passwords", (engine) => {
     assert.equal(school.mailer.sent.length, 3);
   });
 
-  test("another's request does not spoil a link that is on its way", async (t) => {
+  onSqlite().test("another's request does not spoil a link that is on its way", async (t) => {
     const school = await openSchool(t, engine);
     const { student } = school.school;
     await school.must(null, "identity.requestPasswordReset", { email: student.email });
@@ -86,7 +86,7 @@ eachEngine("people and their passwords", (engine) => {
     assert.equal(codeOf(result), "reset_invalid");
   });
 
-  test("whoever has not joined gets the invitation again", async (t) => {
+  onSqlite().test("whoever has not joined gets the invitation again", async (t) => {
     const school = await openSchool(t, engine);
     const { invited } = school.school;
     await school.must(null, "identity.requestPasswordReset", { email: invited.email });
@@ -114,7 +114,7 @@ eachEngine("people and their passwords", (engine) => {
     await school.must(null, "identity.signIn", { email, password: fixturePassword });
   });
 
-  test("an address that somebody else took meanwhile cannot be confirmed", async (t) => {
+  onSqlite().test("an address that somebody else took meanwhile cannot be confirmed", async (t) => {
     const school = await openSchool(t, engine);
     const { admin, student } = school.school;
     const email = "shared@lindenhof.example";
@@ -125,7 +125,7 @@ eachEngine("people and their passwords", (engine) => {
     assert.equal(codeOf(result), "email_taken");
   });
 
-  test("a change of address is withdrawn by giving the old one", async (t) => {
+  onSqlite().test("a change of address is withdrawn by giving the old one", async (t) => {
     const school = await openSchool(t, engine);
     const { admin, student } = school.school;
     const change = (version: number, email: string) =>
@@ -137,7 +137,7 @@ eachEngine("people and their passwords", (engine) => {
     assert.equal(codeOf(result), "confirmation_invalid");
   });
 
-  test("without mail a new address counts at once", async (t) => {
+  onSqlite().test("without mail a new address counts at once", async (t) => {
     const school = await openSchool(t, engine);
     school.mailer.kind = "outbox";
     const { admin, student } = school.school;
@@ -146,7 +146,7 @@ eachEngine("people and their passwords", (engine) => {
     await school.must(null, "identity.signIn", { email, password: fixturePassword });
   });
 
-  test("changing one's password says how many programs go on, and ends them where asked", async (t) => {
+  onSqlite().test("changing one's password says how many programs go on, and ends them where asked", async (t) => {
     const school = await openSchool(t, engine);
     const { student } = school.school;
     await school.must(student.token, "identity.createAccessToken", { name: "Bot" });

@@ -1,7 +1,7 @@
 /** Two accounts of one person: how to sign in, where the old address leads, and what can't be done twice. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
 
@@ -97,7 +97,7 @@ eachEngine("merging accounts", (engine) => {
     assert.match(told.failure.message, /xiaoming@/, "the first address leads to the last account");
   });
 
-  test("an import that names the old address is about the kept account", async (t) => {
+  onSqlite().test("an import that names the old address is about the kept account", async (t) => {
     const school = await openSchool(t, engine);
     const { admin, student, thirdStudent } = school.school;
     await merge(school, { from: thirdStudent, into: student });

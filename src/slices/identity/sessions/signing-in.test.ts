@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { auditPage } from "#kernel/audit/audit-search.ts";
 import type { Result } from "#kernel/testing.ts";
 import { setUpToken } from "../api.ts";
@@ -34,7 +34,7 @@ function identityOf({ kernel }: TestSchool) {
 }
 
 eachEngine("signing in", (engine) => {
-  test("a retry with the same key gets a working token for the same session", async (t) => {
+  onSqlite().test("a retry with the same key gets a working token for the same session", async (t) => {
     const { must, call, school, kernel } = await openSchool(t, engine);
     const input = { email: school.student.email, password: fixturePassword };
     const first = await must<SignedIn>(null, "identity.signIn", input, { key: "k1" });
@@ -80,7 +80,7 @@ eachEngine("signing in", (engine) => {
     assert.deepEqual(await entriesOf(instructor.id), []);
   });
 
-  test("a program may do no more than its token was made for", async (t) => {
+  onSqlite().test("a program may do no more than its token was made for", async (t) => {
     const { must, call, school, clock } = await openSchool(t, engine);
     const { token } = school.student;
     const made = await must<{ secret: string; accessToken: { readOnly: boolean } }>(
@@ -108,7 +108,7 @@ eachEngine("signing in", (engine) => {
     assert.equal(codeOf(await again({ courseIds: [nowhere] })), "invalid_input");
   });
 
-  test("a session holds for 12 hours, can be renewed for 30 days, and not beyond", async (t) => {
+  onSqlite().test("a session holds for 12 hours, can be renewed for 30 days, and not beyond", async (t) => {
     const { must, call, clock, school } = await openSchool(t, engine);
     const opened = clock.now();
     let { token } = school.student;
@@ -136,7 +136,7 @@ eachEngine("signing in", (engine) => {
     assert.equal(codeOf(await call(token, "identity.renewSession", {})), "unauthenticated");
   });
 
-  test("revoking ends a session with the next call, shutting out ends all, and opening again revives none", async (t) => {
+  onSqlite().test("revoking ends a session with the next call, shutting out ends all, and opening again revives none", async (t) => {
     const { must, call, school } = await openSchool(t, engine);
     const { student, admin } = school;
     const { token } = await must<SignedIn>(null, "identity.signIn", {
@@ -153,7 +153,7 @@ eachEngine("signing in", (engine) => {
     await must(null, "identity.signIn", { email: student.email, password: fixturePassword });
   });
 
-  test("a session opened by StudentLogin cannot do what the account could", async (t) => {
+  onSqlite().test("a session opened by StudentLogin cannot do what the account could", async (t) => {
     const opened = await openSchool(t, engine);
     const both = { name: "Both", email: "both@lindenhof.example", roles: ["admin", "student"] } as const;
     await buildPerson(opened, both, seededRandom(5));
@@ -168,7 +168,7 @@ eachEngine("signing in", (engine) => {
     assert.equal(codeOf(await opened.call(program.secret, "identity.listPeople", {})), "forbidden");
   });
 
-  test("a program's token holds until it expires or is revoked, and only whole", async (t) => {
+  onSqlite().test("a program's token holds until it expires or is revoked, and only whole", async (t) => {
     const { must, call, clock, school } = await openSchool(t, engine);
     type Made = { secret: string; accessToken: { id: string } };
     const make = (expiresInDays: number) =>
@@ -197,7 +197,7 @@ eachEngine("signing in", (engine) => {
     assert.equal(codeOf(await call(long.secret, "identity.whoAmI", {})), "unauthenticated");
   });
 
-  test("guessing is stopped, and the owner gets in meanwhile", async (t) => {
+  onSqlite().test("guessing is stopped, and the owner gets in meanwhile", async (t) => {
     const { must, call, school, clock } = await openSchool(t, engine);
     const right = { email: school.student.email, password: fixturePassword };
     const wrong = { ...right, password: "not the password" };
@@ -237,7 +237,7 @@ eachEngine("signing in", (engine) => {
     assert.equal(codeOf(await from("192.0.2.204")), "done");
   });
 
-  test("unknown accounts are limited like known ones, so the limit tells nothing", async (t) => {
+  onSqlite().test("unknown accounts are limited like known ones, so the limit tells nothing", async (t) => {
     const { call } = await openSchool(t, engine);
     const guess = () =>
       call(null, "identity.signIn", { email: "no@one.example", password: "not the password" });
@@ -283,7 +283,7 @@ eachEngine("signing in", (engine) => {
     );
   });
 
-  test("after a change of password the old one and the other sessions are worth nothing", async (t) => {
+  onSqlite().test("after a change of password the old one and the other sessions are worth nothing", async (t) => {
     const { must, call, school } = await openSchool(t, engine);
     const { student } = school;
     const other = await must<SignedIn>(null, "identity.signIn", {
@@ -304,7 +304,7 @@ eachEngine("signing in", (engine) => {
     );
   });
 
-  test("a new invitation is the way back in: sessions and programs of before end when it is accepted", async (t) => {
+  onSqlite().test("a new invitation is the way back in: sessions and programs of before end when it is accepted", async (t) => {
     const { must, call, school } = await openSchool(t, engine);
     const { student, admin } = school;
     const program = await must<{ secret: string }>(student.token, "identity.createAccessToken", {
@@ -361,7 +361,7 @@ eachEngine("signing in", (engine) => {
     );
   });
 
-  test("rotating the keys signs nobody out", async (t) => {
+  onSqlite().test("rotating the keys signs nobody out", async (t) => {
     const { must, call, clock, school } = await openSchool(t, engine);
     const { student, admin } = school;
     const program = await must<{ secret: string }>(student.token, "identity.createAccessToken", {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { sql } from "kysely";
 import { Secret, TOTP } from "otpauth";
 import { tablesOf } from "#engines/store/port.ts";
-import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Result } from "#kernel/testing.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
@@ -55,7 +55,7 @@ const complete = ({ call }: TestSchool, { challengeToken }: Answer, code: string
   call(null, "identity.completeSignIn", { challengeToken, code });
 
 eachEngine("two-step sign-in", (engine) => {
-  test("from the first right code on, a password alone signs nobody in", async (t) => {
+  onSqlite().test("from the first right code on, a password alone signs nobody in", async (t) => {
     const test = await openSchool(t, engine);
     const { school, must } = test;
     const { secret, uri } = await enrol(test, school.student);
@@ -94,7 +94,7 @@ eachEngine("two-step sign-in", (engine) => {
     assert.equal(done.session?.scope, "faculty");
   });
 
-  test("a code is taken once, a step early or late, and no further off", async (t) => {
+  onSqlite().test("a code is taken once, a step early or late, and no further off", async (t) => {
     const test = await openSchool(t, engine);
     const { secret } = await enrol(test, test.school.student);
     const tried = async (driftMs: number) =>
@@ -108,7 +108,7 @@ eachEngine("two-step sign-in", (engine) => {
     assert.equal(await tried(0), "code_used", "older than the last one that was taken");
   });
 
-  test("a challenge is answered once, in its time, and dies with a change of the password", async (t) => {
+  onSqlite().test("a challenge is answered once, in its time, and dies with a change of the password", async (t) => {
     const test = await openSchool(t, engine);
     const { student } = test.school;
     const { secret, recoveryCodes } = await enrol(test, student);
@@ -129,7 +129,7 @@ eachEngine("two-step sign-in", (engine) => {
     assert.equal(codeOf(forged), "challenge_ended");
   });
 
-  test("each recovery code lets in once, however it is typed; new ones end the old", async (t) => {
+  onSqlite().test("each recovery code lets in once, however it is typed; new ones end the old", async (t) => {
     const test = await openSchool(t, engine);
     const { student } = test.school;
     const { recoveryCodes } = await enrol(test, student);
@@ -156,7 +156,7 @@ eachEngine("two-step sign-in", (engine) => {
     assert.equal(await tried(renewed.recoveryCodes[0] ?? ""), "done");
   });
 
-  test("guesses at a code are limited, and do not keep the owner's own device out", async (t) => {
+  onSqlite().test("guesses at a code are limited, and do not keep the owner's own device out", async (t) => {
     const test = await openSchool(t, engine);
     const { student } = test.school;
     const { secret } = await enrol(test, student);
@@ -212,7 +212,7 @@ eachEngine("two-step sign-in", (engine) => {
     for (const text of [secret, ...recoveryCodes]) assert(!kept.includes(text), text);
   });
 
-  test("a school may require it: one sets it up while signing in, and keeps it", async (t) => {
+  onSqlite().test("a school may require it: one sets it up while signing in, and keeps it", async (t) => {
     const test = await openSchool(t, engine);
     const { school, must, call } = test;
     await must(school.admin.token, "identity.updateSchool", { version: 1, twoStepRequiredFor: "teachers" });
@@ -249,7 +249,7 @@ eachEngine("two-step sign-in", (engine) => {
     );
   });
 
-  test("an admin takes it off for somebody who has lost the phone, not for themselves", async (t) => {
+  onSqlite().test("an admin takes it off for somebody who has lost the phone, not for themselves", async (t) => {
     const test = await openSchool(t, engine);
     const { school, must, call } = test;
     await enrol(test, school.student);

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { exampleItems } from "../fixtures.ts";
@@ -25,7 +26,7 @@ eachCourse("the question bank", [itemsSlice], (built) => {
   const get = (itemId = "", more = {}) =>
     must<{ item: StoredItem; images: ItemImage[] }>("items.getItem", { itemId, ...more });
 
-  test("an item with a problem or an unknown image isn't stored", async () => {
+  onSqlite().test("an item with a problem or an unknown image isn't stored", async () => {
     await assert.rejects(
       inCourse("items.createItem", { content: { ...examples.gap_text, text: "[[1]] [[2]]" } }),
       /Put \[\[3\]\]/,

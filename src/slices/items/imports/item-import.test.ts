@@ -4,6 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { zipStream } from "#engines/blobs/zip-stream.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { sampleFile } from "../formats/fixtures.ts";
@@ -59,7 +60,7 @@ eachCourse("files of questions", [itemsSlice], (built) => {
     );
   });
 
-  test("exports have every question, and the same image", async () => {
+  onSqlite().test("exports have every question, and the same image", async () => {
     const files = [
       Buffer.from((await inCourse<{ text: string }>("exportItems", { format: "moodle_xml" })).text),
     ];

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildBareCourse, type Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildMaterial, pdfOf, png, sendFile } from "../fixtures.ts";
@@ -33,7 +34,7 @@ eachCourse("the contents of a course", [materialsSlice], (built) => {
   const seenBy = async (who: Persona, { materialId }: Material) =>
     as(who).must<Material>("getMaterial", { materialId });
 
-  test("a link leads to https only, and nowhere else", async () => {
+  onSqlite().test("a link leads to https only, and nowhere else", async () => {
     const add = (url: string) => instructor.refused("addLink", { courseId: courseId(), title: "Sky", url });
     assert.equal(await add("https://sky.example/a?b=c"), "done");
     for (const url of [
@@ -70,7 +71,7 @@ eachCourse("the contents of a course", [materialsSlice], (built) => {
     );
   });
 
-  test("a file is replaced, and what cited the one before still opens it", async () => {
+  onSqlite().test("a file is replaced, and what cited the one before still opens it", async () => {
     const before = await buildMaterial(built(), { published: true, fileName: "a.pdf", bytes: pdfOf(2) });
     const { materialId, version } = before;
     const uploadId = await sendFile(built(), built().people.instructor, "b.pdf", pdfOf(3));
@@ -191,7 +192,7 @@ eachCourse("the contents of a course", [materialsSlice], (built) => {
     assert.equal(await student.refused("getPage", cited), "done");
   });
 
-  test("what comes after another opens when that is read; bytes and text heed it", async () => {
+  onSqlite().test("what comes after another opens when that is read; bytes and text heed it", async () => {
     const first = await page("First");
     const second = await page("Second");
     const { materialId, version } = second;

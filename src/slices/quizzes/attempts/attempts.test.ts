@@ -6,6 +6,7 @@ import type * as Re2 from "re2js";
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { AuditTables } from "#kernel/audit/audit.ts";
 import { attemptedWork } from "#slices/courses/api.ts";
 import type { BuiltCourse } from "../../courses/fixtures.ts";
@@ -154,7 +155,7 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     assert.deepEqual([await classmate(""), await classmate("otter")], ["wrong_quiz_password", "done"]);
   });
 
-  test("time given during an attempt counts, and at the deadline it's submitted with no one online", async () => {
+  onSqlite().test("time given during an attempt counts, and at the deadline it's submitted with no one online", async () => {
     const {
       test: { clock, kernel },
       people: { student },
@@ -228,7 +229,7 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     );
   });
 
-  test("no key or score appears before the rules allow it", async () => {
+  onSqlite().test("no key or score appears before the rules allow it", async () => {
     const { save, outcome, paper, review, quizId } = await sit(built(), {
       attemptsMax: 2,
       reviewGrade: "on_release",
@@ -265,7 +266,7 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     assert.equal((await review()).points, 2.25);
   });
 
-  test("an answer is scored once, so that no request matches the patterns of a whole quiz", async ({
+  onSqlite().test("an answer is scored once, so that no request matches the patterns of a whole quiz", async ({
     mock,
   }) => {
     const content = { ...planet, answers: [{ text: "Mars?", match: "pattern" }] };
@@ -281,7 +282,7 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     assert.equal(compile.mock.callCount(), 2);
   });
 
-  test("a practice quiz can't be reviewed during a graded one that has the same question", async () => {
+  onSqlite().test("a practice quiz can't be reviewed during a graded one that has the same question", async () => {
     const { outcome, review, itemId } = await sit(built(), {
       isGraded: false,
       reviewSolutions: "after_submit",
@@ -318,7 +319,7 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     assert.equal(await change("removeAccommodation", given), "done");
   });
 
-  test("once correct answers are out, only an instructor gives another chance", async () => {
+  onSqlite().test("once correct answers are out, only an instructor gives another chance", async () => {
     const { test: kernel, people, course } = built();
     const assist = (name: string, input: JsonObject) =>
       outcomeOf(built(), people.assistant.token, name, input);
@@ -360,7 +361,7 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     await teach("quizzes.updateQuiz", { quizId, version: 2, isGraded: false });
   });
 
-  test("certainty raises the stakes, and can't be withdrawn after the check", async () => {
+  onSqlite().test("certainty raises the stakes, and can't be withdrawn after the check", async () => {
     for (const [text, certainty, points] of [
       ["Mars", 2, 2],
       ["Venus", 3, -6],
@@ -378,7 +379,7 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     }
   });
 
-  test("only files that were uploaded for the question count, and a person grades them", async () => {
+  onSqlite().test("only files that were uploaded for the question count, and a person grades them", async () => {
     const { save, must, outcome, paper, review } = await sit(
       built(),
       {},

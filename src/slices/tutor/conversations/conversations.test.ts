@@ -6,6 +6,7 @@ import { rowsOf } from "#app/testing/known-ids.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { Unavailable } from "#kernel/declare/errors.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { type Persona, personas } from "../../courses/fixtures.ts";
@@ -57,7 +58,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     return JSON.stringify(await must(by, "identity.getPersonExport", { exportId, area: "tutor" }));
   }
 
-  test("an answer is kept, and hidden while its material is withdrawn", async () => {
+  onSqlite().test("an answer is kept, and hidden while its material is withdrawn", async () => {
     const materialId = await publish(
       "Stars",
       "Parallax is the apparent shift of a near star against distant ones.",
@@ -77,7 +78,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     assert.deepEqual(await turnsIn(asked), [turn]);
   });
 
-  test("no one else can read, continue or rate a conversation, and the audit trail doesn't name it", async () => {
+  onSqlite().test("no one else can read, continue or rate a conversation, and the audit trail doesn't name it", async () => {
     const { conversationId, turnId } = await ask("Is my zebrafish question silly?");
     await must("student", "tutor.rateAnswer", { turnId, rating: "unhelpful", comment: "zebrafish" });
     for (const who of personas.filter((each) => each !== "student")) {
@@ -108,7 +109,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     assert(trail.includes("tutor.rateAnswer") && !trail.includes(built().people.student.id));
   });
 
-  test("due dates include the student's own extension, and grades must be released", async () => {
+  onSqlite().test("due dates include the student's own extension, and grades must be released", async () => {
     const work = { title: "Sundial", pointsMax: 10, published: true, dueAt: Date.UTC(2031, 2, 10, 12) };
     const { assignmentId = "" } = await must("instructor", "assignments.createAssignment", inCourse(work));
     const studentId = built().people.student.id;
@@ -214,7 +215,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     await ask("Hi", {}, "assistant");
   });
 
-  test("conversations are deleted a year after their last question", async () => {
+  onSqlite().test("conversations are deleted a year after their last question", async () => {
     const old = await ask("Hello");
     built().test.clock.advance(conversationKeptMs + 1);
     const recent = await ask("Hello");
