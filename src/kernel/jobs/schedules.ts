@@ -19,13 +19,10 @@ export interface Schedule {
 export interface Schedules {
   /** Runs each schedule now, and then repeatedly. */
   start(): void;
-  /** Runs each schedule until there is nothing more to do. One that rests for long runs only once at the same instant. */
+  /** Runs each schedule until there is nothing more to do. */
   settle(): Promise<void>;
   close(): Promise<void>;
 }
-
-/** Schedules that rest this long clean up what is old, and nothing gets older while a test's clock stands still. */
-const longRestMs = 10 * 60_000;
 
 export function createSchedules({
   schedules,
@@ -38,27 +35,23 @@ export function createSchedules({
 }): Schedules {
   const loops = schedules.map(({ name, everyMs, run }) => {
     assert(everyMs > 0, `the schedule ${name} rests between its runs`);
-    let doneAt: number | null = null;
-    const loop = createWorkLoop({
+    return createWorkLoop({
       clock,
       step: async () => {
-        const now = clock.now();
-        const next = await run(now);
-        doneAt = next === false ? now : null;
+        const next = await run(clock.now());
         if (typeof next === "number") return next;
         return next ? 0 : everyMs;
       },
       failed: (error, retryInMs) =>
         log("error", "a schedule failed", { schedule: name, retryInMs, err: error }),
     });
-    return { ...loop, isDone: () => everyMs >= longRestMs && doneAt === clock.now() };
   });
   return {
     start() {
       for (const loop of loops) loop.start();
     },
     async settle() {
-      await Promise.all(loops.filter((loop) => !loop.isDone()).map((loop) => loop.settle()));
+      await Promise.all(loops.map((loop) => loop.settle()));
     },
     async close() {
       await Promise.all(loops.map((loop) => loop.close()));

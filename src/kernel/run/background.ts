@@ -60,9 +60,11 @@ export async function clusterWork({
       await following.register();
       const schedules = createSchedules({
         schedules: [
-          trimSchedule(store, subscribers),
+          oncePerInstant(trimSchedule(store, subscribers)),
           collectSchedule({ store, blobs, replicas, log }),
-          ...slices.flatMap((slice) => scheduled(slice, { store, clock, random }, services)),
+          ...slices
+            .flatMap((slice) => scheduled(slice, { store, clock, random }, services))
+            .map((schedule) => (schedule.everyMs < cleanUpEveryMsMin ? schedule : oncePerInstant(schedule))),
         ],
         clock,
         log,
@@ -139,6 +141,22 @@ export function nodeWork({
       closing.abort();
       await following.close();
       await schedules.close();
+    },
+  };
+}
+
+/** Schedules that rest this long clean up what is old. */
+const cleanUpEveryMsMin = 3_600_000;
+
+/** For schedules that clean up. Tests settle often while their clock stands still, and then nothing gets older. */
+function oncePerInstant(schedule: Schedule): Schedule {
+  let doneAt: number | null = null;
+  return {
+    ...schedule,
+    async run(now) {
+      const next = now === doneAt ? false : await schedule.run(now);
+      doneAt = next === false ? now : null;
+      return next;
     },
   };
 }
