@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { type Clock, ManualClock } from "#base/clock.ts";
 import type { Migration, Store } from "../port.ts";
 import { openSqliteStore } from "../sqlite/open.ts";
+import { compileMigration, hashOf } from "../sqlite/schema/migration.ts";
 
 /** Filling, copying and scanning log files of the usual size takes longer than most tests. */
 const limits = { segmentBytes: 1 << 19 };
@@ -12,9 +13,17 @@ const limits = { segmentBytes: 1 << 19 };
 const templates = new Map<string, Promise<string>>();
 let templatesFolder: string | null = null;
 
-/** The same text for the same migrations. */
+const hashes = new WeakMap<Migration, string>();
+
+/** The same text for the same migrations. Names aren't enough, because several tests have their own `notes`. */
 export function schemaOf(migrations: readonly Migration[]): string {
-  return migrations.map(({ name }) => name).join();
+  return migrations
+    .map((migration) => {
+      const hash = hashes.get(migration) ?? hashOf(compileMigration(migration));
+      hashes.set(migration, hash);
+      return `${migration.name} ${hash}`;
+    })
+    .join();
 }
 
 /** A store in `folder`, which must not exist yet. Without `migrations`, it has no tables. */
