@@ -303,7 +303,7 @@ eachCourse("a subscribed calendar", slices, (built) => {
   const parsed = (text: string) =>
     new ICAL.Component(ICAL.parse(text)).getAllSubcomponents("vevent").map((each) => new ICAL.Event(each));
 
-  onSqlite().test("holds every event at its true instant, and is gone when its address is", async () => {
+  test("holds every event at its true instant, and is gone when its address is", async () => {
     const { test: kernel, people, course } = built();
     kernel.clock.advance(at("2026-10-10T12:00Z") - kernel.clock.now());
     await makeEvents(built(), { ...lecture, title: "Größe; Maß, 天 🔭", note: "Bring\na stick" });

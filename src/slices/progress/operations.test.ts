@@ -313,7 +313,7 @@ eachCourse("progress", slices, (built) => {
     );
   });
 
-  onSqlite().test("what is graded without names is beside no name, but in the student's own progress", async () => {
+  test("what is graded without names is beside no name, but in the student's own progress", async () => {
     const { test: kernel, people } = built();
     const blind = await must<{ assignmentId: string }>(
       built(),

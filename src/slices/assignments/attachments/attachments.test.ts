@@ -42,7 +42,7 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
       ...(version === undefined ? {} : { version }),
     });
 
-  onSqlite().test("staff add, replace, remove and put back; students fetch what is there", async () => {
+  test("staff add, replace, remove and put back; students fetch what is there", async () => {
     const assignment = await buildAssignment(built());
     const sheet = await add(assignment);
     await add(assignment, "map.pdf", pdfOf(1));

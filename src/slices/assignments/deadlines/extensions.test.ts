@@ -19,7 +19,7 @@ eachCourse("extensions", [assignmentsSlice], (built) => {
     return "failure" in result ? `${result.failure.code}: ${result.failure.message}` : "done";
   };
 
-  onSqlite().test("a later date for one student holds for them alone, and they are not told why", async () => {
+  test("a later date for one student holds for them alone, and they are not told why", async () => {
     const { test: kernel } = built();
     const now = kernel.clock.now();
     const assignment = await setting(built(), { dueAt: now + 1_000, untilAt: now + 2_000 });

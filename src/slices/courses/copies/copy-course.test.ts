@@ -70,7 +70,7 @@ eachCourse("copying a course", [materialsSlice, assignmentsSlice, queriesSlice, 
   // 9:00 in Vienna, a week before daylight saving time ends.
   const dueAt = Date.parse("2026-10-19T07:00:00Z");
 
-  onSqlite().test("what was chosen goes along whole, links lead into the copy, dates keep their time of day", async () => {
+  test("what was chosen goes along whole, links lead into the copy, dates keep their time of day", async () => {
     const teach = <Output>(operation: string, input: object) => call<Output>("instructor", operation, input);
     const { sectionId } = await teach<CourseSection>("courses.createSection", {
       courseId: source(),

@@ -6,7 +6,6 @@ import { fileURLToPath } from "node:url";
 import type { JsonObject } from "#base/json.ts";
 import { wordDocument } from "#engines/inspector/sample-documents.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildMaterial } from "../fixtures.ts";
@@ -30,7 +29,7 @@ eachCourse("office documents", [materialsSlice], (built) => {
     return "failure" in result ? result.failure.code : (result.output as unknown as Document);
   };
 
-  onSqlite().test("one is read in the background, for whoever may open it, and once for the same content", async () => {
+  test("one is read in the background, for whoever may open it, and once for the same content", async () => {
     const bytes = await readFile(file);
     const material = await buildMaterial(built(), { published: true, fileName: "report.docx", bytes });
     const { materialId } = material;
@@ -51,7 +50,7 @@ eachCourse("office documents", [materialsSlice], (built) => {
     assert.equal(await document("student", { materialId: again.materialId }), "not_found", "a draft");
   });
 
-  onSqlite().test("one that cannot be read says so; a file of another kind is none", async () => {
+  test("one that cannot be read says so; a file of another kind is none", async () => {
     const bytes = await wordDocument(null);
     const { materialId, revision } = await buildMaterial(built(), { fileName: "broken.docx", bytes });
     await built().test.kernel.settle();

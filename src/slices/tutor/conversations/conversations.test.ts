@@ -58,7 +58,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     return JSON.stringify(await must(by, "identity.getPersonExport", { exportId, area: "tutor" }));
   }
 
-  onSqlite().test("an answer is kept, and hidden while its material is withdrawn", async () => {
+  test("an answer is kept, and hidden while its material is withdrawn", async () => {
     const materialId = await publish(
       "Stars",
       "Parallax is the apparent shift of a near star against distant ones.",
