@@ -8,7 +8,7 @@ import { type Clock, ManualClock } from "#base/clock.ts";
 import { isThorough } from "#base/thorough.ts";
 import type { Migration, Store } from "../port.ts";
 import { openPostgresStore } from "../postgres/open.ts";
-import { openMigratedStore, schemaOf } from "./migrated-store.ts";
+import { openMigratedStore } from "./migrated-store.ts";
 import { borrowTestDatabase, createTestDatabase } from "./postgres-cluster.ts";
 
 export interface OpenTestStoreOptions {
@@ -42,7 +42,7 @@ const engines: readonly TestEngine[] = [
     async open(t, { clock = new ManualClock(), migrations } = {}) {
       const database = await (migrations === undefined
         ? createTestDatabase()
-        : borrowTestDatabase(schemaOf(migrations)));
+        : borrowTestDatabase(migrations));
       const store = await openPostgresStore({ url: database.url, clock, log: { error: failOnError } });
       t.after(async () => {
         await store.close();

@@ -1,30 +1,24 @@
 /** SQLite stores for tests that open in milliseconds: copies of one that was migrated once per process. */
+import { randomUUID } from "node:crypto";
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Clock, ManualClock } from "#base/clock.ts";
 import type { Migration, Store } from "../port.ts";
 import { openSqliteStore } from "../sqlite/open.ts";
-import { compileMigration, hashOf } from "../sqlite/schema/migration.ts";
+import { isPartOf, partsOf, type SchemaParts } from "./schema-parts.ts";
 
 /** Filling, copying and scanning log files of the usual size takes longer than most tests. */
 const limits = { segmentBytes: 1 << 19 };
 
-const templates = new Map<string, Promise<string>>();
-let templatesFolder: string | null = null;
-
-const hashes = new WeakMap<Migration, string>();
-
-/** The same text for the same migrations. Names aren't enough, because several tests have their own `notes`. */
-export function schemaOf(migrations: readonly Migration[]): string {
-  return migrations
-    .map((migration) => {
-      const hash = hashes.get(migration) ?? hashOf(compileMigration(migration));
-      hashes.set(migration, hash);
-      return `${migration.name} ${hash}`;
-    })
-    .join();
+interface Template {
+  readonly folder: string;
+  readonly parts: SchemaParts;
 }
+
+/** The largest comes first. */
+const templates: Template[] = [];
+let templatesFolder: string | null = null;
 
 /** A store in `folder`, which must not exist yet. Without `migrations`, it has no tables. */
 export async function openMigratedStore(
@@ -33,21 +27,33 @@ export async function openMigratedStore(
   migrations?: readonly Migration[],
 ): Promise<Store> {
   if (migrations === undefined) return openSqliteStore({ folder, clock, limits });
-  const template = templates.get(schemaOf(migrations)) ?? createTemplate(migrations);
-  templates.set(schemaOf(migrations), template);
-  cpSync(await template, folder, { recursive: true });
+  return openCopy(await templateFor(migrations), folder, clock, migrations);
+}
+
+/** A new template starts from the largest one that has nothing else. */
+async function templateFor(migrations: readonly Migration[]): Promise<Template> {
+  const parts = partsOf(migrations);
+  const closest = templates.find((each) => isPartOf(each.parts, parts));
+  if (closest?.parts.size === parts.size) return closest;
+  templatesFolder ??= folderUntilExit();
+  const template = { folder: join(templatesFolder, randomUUID()), parts };
+  const store = await openCopy(closest, template.folder, new ManualClock(), migrations);
+  await store.close();
+  templates.push(template);
+  templates.sort((one, other) => other.parts.size - one.parts.size);
+  return template;
+}
+
+async function openCopy(
+  original: Template | undefined,
+  folder: string,
+  clock: Clock,
+  migrations: readonly Migration[],
+): Promise<Store> {
+  if (original !== undefined) cpSync(original.folder, folder, { recursive: true });
   const store = await openSqliteStore({ folder, clock, limits });
   await store.migrate(migrations);
   return store;
-}
-
-async function createTemplate(migrations: readonly Migration[]): Promise<string> {
-  templatesFolder ??= folderUntilExit();
-  const folder = join(templatesFolder, String(templates.size));
-  const store = await openSqliteStore({ folder, clock: new ManualClock(), limits });
-  await store.migrate(migrations);
-  await store.close();
-  return folder;
 }
 
 function folderUntilExit(): string {

@@ -4,16 +4,18 @@
  */
 import { after } from "node:test";
 import pg from "pg";
+import type { Migration } from "../port.ts";
 import { type PostgresServer, serverForTests } from "./postgres-server.ts";
+import { fitTogether, partsOf, type SchemaParts, sliceOf } from "./schema-parts.ts";
 
 let server: Promise<PostgresServer> | null = null;
 let databases = 0;
 
-/** Emptied databases that the next test can use, by their schema. */
-const idle = new Map<string, TestDatabase[]>();
+/** Databases that the next test can use, with what has been created in them. */
+const idle = new Map<TestDatabase, SchemaParts>();
 
 after(async () => {
-  for (const database of [...idle.values()].flat()) await database.drop();
+  for (const database of idle.keys()) await database.drop();
   idle.clear();
   const running = server;
   server = null;
@@ -59,22 +61,29 @@ export async function createTestDatabase(original?: TestDatabase): Promise<TestD
 /** As a replica, so that no foreign key is checked and no trigger reports each row. */
 const deleteAllRows = `do $$ begin
   set local session_replication_role = replica;
-  execute (select string_agg(format('delete from %I', tablename), '; ')
-    from pg_tables where schemaname = 'public' and tablename not in ('store_migrations', 'store_origin'));
+  execute (select string_agg(format('delete from %I', relname), '; ') from pg_class
+    where relnamespace = 'public'::regnamespace and relkind = 'r' and relname <> 'store_origin' and pg_relation_size(oid) > 0);
   alter sequence store_feed_positions restart;
 end $$`;
 
 /**
- * A database without rows, which may have the tables of an earlier test with the same `schema`. Emptying tables is
- * much faster than creating them.
+ * A database without rows, in which only those of `migrations` still have to run that no earlier test needed. Emptying
+ * tables is much faster than creating them. Tables of other slices stay, but the store doesn't know of them.
  */
-export async function borrowTestDatabase(schema: string): Promise<TestDatabase> {
-  const database = idle.get(schema)?.pop() ?? (await createTestDatabase());
+export async function borrowTestDatabase(migrations: readonly Migration[]): Promise<TestDatabase> {
+  const wanted = partsOf(migrations);
+  const fitting = [...idle].find(([, parts]) => fitTogether(wanted, parts));
+  const [database, parts] = fitting ?? [await createTestDatabase(), new Map<string, string>()];
+  if (idle.delete(database)) {
+    const applied = migrations.filter((migration) => parts.has(sliceOf(migration)));
+    await database.query(`${deleteAllRows};
+      insert into store_migrations (name, number, applied_at)
+      select *, 0 from unnest('{${applied.map(({ name }) => name)}}'::text[]) with ordinality`);
+  }
   return {
     ...database,
     async drop() {
-      await database.query(deleteAllRows);
-      idle.set(schema, [...(idle.get(schema) ?? []), database]);
+      idle.set(database, new Map([...parts, ...wanted]));
     },
   };
 }

@@ -1,0 +1,36 @@
+/** Compares the schemas of tests, so that they can share databases. Names aren't enough: several have their own `notes`. */
+import type { Migration } from "../port.ts";
+import { type CompiledMigration, compileMigration, hashOf } from "../sqlite/schema/migration.ts";
+
+/** The slices, tables and indexes of a schema by name, each with a text that differs if they do. */
+export type SchemaParts = ReadonlyMap<string, string>;
+
+const compiled = new WeakMap<Migration, CompiledMigration>();
+const created = /^create (?:table|index|unique index) "(\w+)"/;
+
+/** The part of a schema that this migration belongs to. */
+export function sliceOf({ name }: Migration): string {
+  return name.slice(0, name.indexOf("/") + 1);
+}
+
+export function partsOf(migrations: readonly Migration[]): SchemaParts {
+  const parts = new Map<string, string>();
+  for (const migration of migrations) {
+    const known = compiled.get(migration) ?? compileMigration(migration);
+    compiled.set(migration, known);
+    const slice = sliceOf(migration);
+    parts.set(slice, `${parts.get(slice) ?? ""} ${known.name} ${hashOf(known)}`);
+    for (const [, name] of known.statements.map((statement) => created.exec(statement) ?? []))
+      if (name !== undefined) parts.set(name, slice);
+  }
+  return parts;
+}
+
+/** Whether one database can hold both schemas. */
+export function fitTogether(one: SchemaParts, other: SchemaParts): boolean {
+  return [...one].every(([name, text]) => (other.get(name) ?? text) === text);
+}
+
+export function isPartOf(smaller: SchemaParts, larger: SchemaParts): boolean {
+  return [...smaller].every(([name, text]) => larger.get(name) === text);
+}
