@@ -7,7 +7,7 @@
  * Everything else about the two differs in ways that graders know: one has more time, another attempt and a larger group.
  */
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
@@ -54,7 +54,6 @@ interface World {
 /** A school with anonymous work. With `swapped`, the two students have each other's. */
 async function openWorld(swapped: boolean): Promise<World> {
   const kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
-  after(() => kernel.close());
   const school = await buildMatrixSchool(kernel);
   const { teacher, student, classmate, outsider: friend } = people(school);
   const courseId = idIn(school, "courses.getCourse", "courseId");
@@ -281,21 +280,7 @@ function comparable({ scenes, known }: World, line: string): string {
   );
 }
 
-test("no answer to a grader changes when two students swap their anonymous work", async () => {
-  const [one, other] = [await openWorld(false), await openWorld(true)];
-  const told: string[] = [];
-  for (const grader of ["assistant", "teacher"]) {
-    const [here, there] = [one, other].map(({ school }) => school.people[grader]);
-    assert(here && there);
-    const [lines, swapped] = [await transcript(one, here), await transcript(other, there)];
-    for (const [at, line] of lines.entries())
-      if (line !== swapped[at]) told.push(`${grader}: ${line}\n  swapped: ${swapped[at]}`);
-  }
-  assert.deepEqual(told, []);
-});
-
-test("the audit trail names anonymous work beside nobody, however it is searched", async () => {
-  const { kernel, school, scenes } = await openWorld(false);
+async function checkAuditTrail({ kernel, school, scenes }: World): Promise<void> {
   const { student, classmate } = people(school);
   const admin = school.people.admin?.token ?? null;
   const secrets = scenes.flatMap(({ ids }) => [ids.submissionId, ids.otherId, ids.appealId]);
@@ -314,4 +299,29 @@ test("the audit trail names anonymous work beside nobody, however it is searched
     const graded = items.map(({ subject }) => subject.assignmentId);
     assert(!scenes.some(({ ids }) => graded.includes(ids.assignmentId)), JSON.stringify(items));
   }
+}
+
+let one: World;
+let other: World;
+before(async () => {
+  [one, other] = [await openWorld(false), await openWorld(true)];
+});
+after(async () => {
+  for (const { kernel } of [one, other]) await kernel.close();
+});
+
+test("the audit trail names anonymous work beside nobody, however it is searched", async () => {
+  for (const world of [one, other]) await checkAuditTrail(world);
+});
+
+test("no answer to a grader changes when two students swap their anonymous work", async () => {
+  const told: string[] = [];
+  for (const grader of ["assistant", "teacher"]) {
+    const [here, there] = [one, other].map(({ school }) => school.people[grader]);
+    assert(here && there);
+    const [lines, swapped] = [await transcript(one, here), await transcript(other, there)];
+    for (const [at, line] of lines.entries())
+      if (line !== swapped[at]) told.push(`${grader}: ${line}\n  swapped: ${swapped[at]}`);
+  }
+  assert.deepEqual(told, []);
 });

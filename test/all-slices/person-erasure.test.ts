@@ -5,9 +5,10 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
+import { rowsOf } from "#app/testing/known-ids.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Archive } from "#kernel/files/archive.ts";
@@ -196,7 +197,7 @@ eachEngine("erasing people", (engine) => {
         ["audit_entries", "audit_subjects"],
         "say in the slice's person-life.ts what becomes of them",
       );
-      const audit = await textOf(kernel, "audit_entries");
+      const audit = JSON.stringify(await rowsOf(kernel.kernel.store, ["audit_entries"]));
       for (const word of [found.name, found.email]) assert(!audit.includes(word), "the audit has ids only");
     });
   }
@@ -267,17 +268,10 @@ async function takeOut(kernel: TestKernel, line: string): Promise<void> {
 
 /** The tables, including the kernel's, that contain any of `words`. */
 async function tablesNaming(kernel: TestKernel, words: readonly string[]): Promise<string[]> {
-  const found: string[] = [];
-  for (const table of tables) {
-    const text = (await textOf(kernel, table)).toLowerCase();
-    if (words.some((word) => text.includes(JSON.stringify(word).slice(1, -1).toLowerCase())))
-      found.push(table);
-  }
-  return found;
-}
-
-async function textOf(kernel: TestKernel, table: string): Promise<string> {
-  const read = (database: Database) => tablesOf<AnyTables>(database).selectFrom(table).selectAll().execute();
-  // JSON inside JSON has its quotes escaped again, but these names have none.
-  return JSON.stringify((await kernel.kernel.store.read(read)).value);
+  const wanted = words.map((word) => JSON.stringify(word).slice(1, -1).toLowerCase());
+  return (await rowsOf(kernel.kernel.store, tables)).flatMap(([table, rows]) => {
+    // JSON inside JSON has its quotes escaped again, but these names have none.
+    const text = JSON.stringify(rows).toLowerCase();
+    return wanted.some((word) => text.includes(word)) ? [table] : [];
+  });
 }

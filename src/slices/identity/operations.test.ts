@@ -927,7 +927,12 @@ test("every operation of the slice has scenarios", () => {
 
 // Refusals change nothing, so these scenarios can share a school, unless they need a prepared one.
 const denials = scenarios.filter(({ outcome, given }) => outcome !== "done" && given === undefined);
-const others = scenarios.filter((each) => !denials.includes(each));
+// Neither do reads, but they would show the access token that the refusals need.
+const reads = scenarios.filter(
+  ({ operation, outcome, given, as }) =>
+    /\.(get|list)[A-Z]/.test(operation) && outcome === "done" && given === undefined && as !== "program",
+);
+const others = scenarios.filter((each) => !denials.includes(each) && !reads.includes(each));
 
 /** These are refused with the same queries as for those who are allowed. */
 const turnedAway = denials.filter(({ outcome }) => outcome === "unauthenticated" || outcome === "forbidden");
@@ -949,6 +954,11 @@ eachEngine("identity", (engine) => {
   };
   onSqlite().test("people who are turned away change nothing", refuse(turnedAway));
   test("what is refused changes nothing", refuse(denials.filter((each) => !turnedAway.includes(each))));
+
+  test("reads", async (t) => {
+    const school = await openSchool(t, engine);
+    for (const scenario of reads) await t.test(titleOf(scenario), () => run(school, scenario, null));
+  });
 
   for (const scenario of others)
     test(titleOf(scenario), async (t) => run(await openSchool(t, engine), scenario, null));
