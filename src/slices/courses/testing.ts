@@ -38,7 +38,7 @@ export interface Scenario<Operation extends string, Given extends object> {
   hides?(built: BuiltCourse, given: Given): readonly string[];
   /** The types of the expected events in order. None if absent. */
   readonly events?: readonly string[];
-  /** The policy refuses it, with the same queries as for those whom it allows. */
+  /** The policy refuses it, with the same queries that it runs for everyone. */
   readonly isTurnedAway?: boolean;
 }
 

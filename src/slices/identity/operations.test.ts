@@ -934,7 +934,7 @@ const reads = scenarios.filter(
 );
 const others = scenarios.filter((each) => !denials.includes(each) && !reads.includes(each));
 
-/** These are refused with the same queries as for those who are allowed. */
+/** The policy refuses these with the same queries that it runs for everyone. */
 const turnedAway = denials.filter(({ outcome }) => outcome === "unauthenticated" || outcome === "forbidden");
 
 eachEngine("identity", (engine) => {

@@ -201,7 +201,7 @@ eachCourse("progress", slices, (built) => {
     assert.equal((await todayOf(built(), "assistant")).studies, false, "an archived course asks for nothing");
   });
 
-  onSqlite().test("a student's progress and the list of those who teach say the same", async () => {
+  test("a student's progress and the list of those who teach say the same", async () => {
     const { test: kernel, people } = built();
     const { courseId } = built().course;
     const { materialId } = await buildMaterial(built(), { published: true, title: "Counts" });

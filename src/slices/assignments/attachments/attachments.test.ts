@@ -148,7 +148,7 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
     await must("admin", "courses.setStorageLimit", { courseId, bytesMax: null });
   });
 
-  onSqlite().test("every kind of file can use exactly the room that the storage page shows", async () => {
+  test("every kind of file can use exactly the room that the storage page shows", async () => {
     const { courseId } = built().course;
     const { assignmentId } = await buildAssignment(built());
     const kinds = {
