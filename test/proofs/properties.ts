@@ -1,6 +1,6 @@
 /**
  * Tests promises about numbers and files with thousands of generated cases: dropped grades give the best total, every
- * page agrees on whose work something is, and each export can be imported unchanged. `npm test` tries a few hundred of
+ * page agrees on whose work something is, and each export can be imported unchanged. `npm test` tries a fixed sample of
  * each.
  */
 import type { ProofOptions } from "./run.ts";

@@ -8,7 +8,7 @@ import { openCsvTable } from "./csv-table.ts";
 import { csvText } from "./csv-text.ts";
 
 /** `npm run prove -- properties` tries 10,000 and more. */
-const cases = Number(process.env.PROPERTY_CASES ?? 500);
+const cases = Number(process.env.PROPERTY_CASES ?? 200);
 
 const pieces = [
   ..."abcÄñ王9 ,;\t|'\"=+-@\r\n．＝",

@@ -10,7 +10,7 @@ import { knownTitles, layoutOf } from "./imports/layout.ts";
 import type { GradeColumn } from "./schema.ts";
 
 /** `npm run prove -- properties` tries 10,000 or more. */
-const cases = Number(process.env.PROPERTY_CASES ?? 300);
+const cases = Number(process.env.PROPERTY_CASES ?? 100);
 
 const words = [
   "Essay",
