@@ -1,6 +1,6 @@
 /** One class is graded from start to end. Each test continues where the one before it stopped. */
 import assert from "node:assert/strict";
-import test, { after } from "node:test";
+import test, { after, before } from "node:test";
 import type { z } from "zod";
 import { rowsOf } from "#app/testing/known-ids.ts";
 import { present } from "#base/assert.ts";
@@ -48,6 +48,8 @@ eachCourse(
 );
 
 function gradeClass(built: () => BuiltCourse): void {
+  // The tests on the other engine used the same server.
+  before(() => void sent());
   let assignmentId = "";
   let taskId = "";
   const students: { id: string; email: string; token: string; answerId: string }[] = [];
