@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { systemClock } from "#base/clock.ts";
+import { type Clock, ManualClock, systemClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
 import { systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
@@ -28,6 +28,8 @@ import { createHeavyReaders, type HeavyReaderLimits, type HeavyReaders } from ".
 
 type EngineName = "sqlite" | "postgres";
 interface SchoolOptions {
+  /** The clock for the time limits of long reads. */
+  readonly timers?: Clock;
   readonly engine?: EngineName;
   readonly limits?: Partial<HeavyReaderLimits>;
 }
@@ -54,7 +56,10 @@ function callOf(kernel: Kernel) {
 }
 
 /** A school with an admin. `near` answers long reads in this process, `far` in others. */
-async function openSchool(t: TestContext, { engine = "sqlite", limits = {} }: SchoolOptions = {}) {
+async function openSchool(
+  t: TestContext,
+  { engine = "sqlite", limits = {}, timers = systemClock }: SchoolOptions = {},
+) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-reader-"));
   const database = engine === "postgres" ? await createTestDatabase() : null;
   const storeFolder = join(folder, "store");
@@ -77,6 +82,7 @@ async function openSchool(t: TestContext, { engine = "sqlite", limits = {} }: Sc
     log: (_level, message) => logged.push(message),
     slicesModule: import.meta.resolve("../testing/slow-slices.ts"),
     limits,
+    clock: timers,
   });
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
   const parts: KernelParts = {
@@ -196,16 +202,19 @@ for (const engine of ["sqlite", "postgres"] as const) {
   });
 
   test(`a read without an end is stopped, its process killed, and the next one is answered (${engine})`, async (t) => {
-    const { admin, call, readers, logged } = await openSchool(t, { engine, limits: { readMsMax: 8_000 } });
+    const timers = new ManualClock();
+    const limits = { readMsMax: 30_000 };
+    const { admin, call, readers, logged } = await openSchool(t, { engine, limits, timers });
     await call(null, countTo, { end: 3 });
     const pid = onlyProcess(readers);
     const endless = failureOf(call(null, countTo, {}));
     // Neither other calls nor other long reads wait for it.
     await call(admin, "courses.listCourses", {});
     assert.deepEqual((await call(null, countTo, { end: 4 })).output, { counted: 4 });
+    timers.advance(limits.readMsMax);
     const { failure } = await endless;
     assert.equal(failure.kind, "unavailable");
-    assert.match(failure.message, /took longer than 8 seconds and was stopped/);
+    assert.match(failure.message, /took longer than 30 seconds and was stopped/);
     assert.deepEqual((await call(null, countTo, { end: 5 })).output, { counted: 5 });
     await readers.close();
     assert.equal(isAlive(pid), false);

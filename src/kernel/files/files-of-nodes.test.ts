@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { open, readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import { ManualClock, systemClock } from "#base/clock.ts";
+import { ManualClock } from "#base/clock.ts";
 import { openKernelGroup } from "../testing/kernel-group.ts";
 import { blobGraceMs, heldBlobs } from "./blob-holds.ts";
 import { orphanAgeMs } from "./collector.ts";
@@ -49,8 +49,8 @@ test("a node that was away when a file came fetches it, and others that nobody a
 test("a node that has not heard of any file, or was not given one, looks again soon and not after the usual rest", async (t) => {
   const { at, peers, put, hold, holders } = await setUp(t);
   const { store, services } = at("c");
-  // The connection rests after a slow check. This clock must move.
-  const { run } = keepFilesSchedule({ store, blobs: services.blobs, clock: systemClock });
+  // The connection rests after a slow check. On this clock, none is slow.
+  const { run } = keepFilesSchedule({ store, blobs: services.blobs, clock: new ManualClock() });
   assert.equal(await run(0), keepFilesSoonMs);
   const blob = await put("a", "a worksheet");
   await hold(blob, "test:1", 0);
