@@ -8,10 +8,10 @@ import assert from "node:assert/strict";
 import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
-import { cleaned, createNamer, isSame } from "./doors/alike.ts";
-import type { Outcome, Sending, Taken } from "./doors/door.ts";
-import { handsOf, makeThings, preferencesOfPeople, type Things, wrongFiles } from "./doors/files-to-send.ts";
-import { type Asker, askers, openSchools, type SchoolBehindDoor } from "./doors/schools.ts";
+import { cleaned, createNamer, isSame } from "./parity/alike.ts";
+import type { Outcome, Sending, Taken } from "./parity/door.ts";
+import { handsOf, makeThings, preferencesOfPeople, type Things, wrongFiles } from "./parity/files-to-send.ts";
+import { type Asker, askers, openSchools, type SchoolBehindDoor } from "./parity/schools.ts";
 import type { ProofOptions } from "./run.ts";
 
 const noSuchId = "01890a5d-ac96-7000-8000-000000000000";
@@ -72,7 +72,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     assert.deepEqual(findings.differences, []);
     const { calls, files, bytes, refusals } = findings;
     print(
-      `doors-files: ${calls} calls of ${taking.length} operations that take a file and ${giving.length} that give some, through HTTP, gRPC and ` +
+      `parity-files: ${calls} calls of ${taking.length} operations that take a file and ${giving.length} that give some, through HTTP, gRPC and ` +
         `the command line: ${files} files (${bytes} bytes) came out alike, the others were refused alike, for ${refusals.size} reasons`,
     );
   } finally {

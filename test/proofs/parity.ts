@@ -7,9 +7,9 @@ import assert from "node:assert/strict";
 import type { JsonValue } from "#base/json.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
-import { cleaned, isSame } from "./doors/alike.ts";
-import type { Outcome } from "./doors/door.ts";
-import { type Asker, askers, openSchools } from "./doors/schools.ts";
+import { cleaned, isSame } from "./parity/alike.ts";
+import type { Outcome } from "./parity/door.ts";
+import { type Asker, askers, openSchools } from "./parity/schools.ts";
 import type { ProofOptions } from "./run.ts";
 
 export async function prove({ count, print }: ProofOptions): Promise<void> {
@@ -36,7 +36,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
       }
     assert.deepEqual(differences, []);
     print(
-      `doors: ${calls} calls of ${operations.length} operations by ${asking.length} kinds of people through HTTP, gRPC and the command ` +
+      `parity: ${calls} calls of ${operations.length} operations by ${asking.length} kinds of people through HTTP, gRPC and the command ` +
         `line: answered alike; ${done.size} operations were done, the others refused alike, for ${refusedWith.size} reasons`,
     );
   } finally {

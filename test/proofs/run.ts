@@ -5,6 +5,7 @@
  *   npm run prove                      everything in full (500 kills each; about an hour)
  *   npm run prove -- --sample          a few of each, for CI
  *   npm run prove -- store-crash       only the proofs whose names begin like this
+ *   npm run prove -- --except cluster  all others
  *   npm run prove -- --count 50 --seed 7
  */
 import { readdirSync } from "node:fs";
@@ -27,14 +28,20 @@ interface Proof {
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { sample: { type: "boolean" }, count: { type: "string" }, seed: { type: "string" } },
+  options: {
+    sample: { type: "boolean" },
+    count: { type: "string" },
+    seed: { type: "string" },
+    except: { type: "string" },
+  },
 });
 const count = Number(values.count ?? (values.sample ? 8 : 500));
 const seed = Number(values.seed ?? Date.now() % 1_000_000);
 const names = readdirSync(import.meta.dirname)
   .filter((file) => file.endsWith(".ts") && file !== "run.ts" && !file.endsWith(".test.ts"))
   .map((file) => file.slice(0, -3))
-  .filter((name) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)));
+  .filter((name) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)))
+  .filter((name) => values.except === undefined || !name.startsWith(values.except));
 
 let failed = 0;
 let held = 0;
