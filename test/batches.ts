@@ -7,21 +7,28 @@ import { dirname } from "node:path";
 import { describe, mock } from "node:test";
 import { pathToFileURL } from "node:url";
 
-/** Larger batches save little more, and leave a core idle at the end. */
-const filesMax = 64;
+/** Smaller batches spend too much of their time on loading. */
+const filesMin = 24;
 /** Browser tests take seconds each, so they come in smaller batches. */
 const browserFilesMax = 12;
 
-/** Splits sorted files into batches of neighbors, which load the same code. The slowest kind comes first. */
+/**
+ * Splits sorted files into batches of neighbors, which load the same code. The slowest kind comes first. The others get
+ * smaller toward the end, so that all processes finish at about the same time.
+ */
 export function inBatches(files: readonly string[]): string[][] {
   const inBrowser = (file: string) => /^web.test$/.test(dirname(file));
   const others = files.filter((file) => !inBrowser(file));
-  return [...split(files.filter(inBrowser), browserFilesMax), ...split(others, filesMax)];
+  return [
+    ...split(files.filter(inBrowser), () => browserFilesMax),
+    ...split(others, (left) => Math.max(filesMin, Math.ceil(left / 4))),
+  ];
 }
 
-function split(files: readonly string[], size: number): string[][] {
-  const length = Math.ceil(files.length / size);
-  return Array.from({ length }, (_, at) => files.slice(at * size, (at + 1) * size));
+function split(files: string[], sizeOf: (filesLeft: number) => number): string[][] {
+  const batches: string[][] = [];
+  while (files.length > 0) batches.push(files.splice(0, sizeOf(files.length)));
+  return batches;
 }
 
 /** The text of a test file that runs a batch. */
