@@ -15,8 +15,6 @@ const root = join(import.meta.dirname, "..");
 const all = ["src", "test", "eval", "sim", "nemesis", "web"].map((folder) => `${folder}/**/*.test.ts`);
 /** The slowest files are listed at the end, so that we notice when the tests get slow. */
 const slowestListed = 10;
-/** One more than CI has cores, because tests often wait for a timer or another process. */
-const processes = 3;
 /** V8 then collects garbage less often, which saves a quarter of the time to load Lyceum. */
 const roomForGarbage = "--min-semi-space-size=32";
 
@@ -42,7 +40,7 @@ export async function runTests(files: readonly string[]): Promise<number> {
     if (testsInFile > 0 && unfinished.delete(name)) durationsMs.set(name, details.duration_ms);
     testsInFile = 0;
   };
-  const events = run({ files: programs, concurrency: processes, execArgv: [roomForGarbage] });
+  const events = run({ files: programs, concurrency: 2, execArgv: [roomForGarbage] });
   events.on("test:pass", count);
   events.on("test:fail", (result) => {
     hasFailed = true;
