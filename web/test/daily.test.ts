@@ -28,10 +28,10 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
   await dialog.getByLabel(say("announcements.title")).fill("Clouds on Thursday");
   await dialog.getByLabel(say("announcements.body")).last().fill("We measure **indoors** with a lamp.");
   await dialog.getByText(say("announcements.pinned")).click();
+  // It appears on the student's open page, where it can count as read before they click.
+  const counted = student.waitForResponse((response) => response.url().includes("mark-announcements-read"));
   await dialog.getByRole("button", { name: say("announcements.post") }).click();
   await teacher.getByText(say("announcements.posted")).waitFor();
-  const counted = student.waitForResponse((response) => response.url().includes("mark-announcements-read"));
-  await student.reload();
   await student.getByRole("link", { name: "Clouds on Thursday" }).click();
   await student.waitForURL(/\/announcements\/[\w-]+$/);
   await student.getByText("indoors").waitFor();

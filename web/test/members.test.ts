@@ -136,7 +136,7 @@ test("groups: a set is made, students are moved, one chooses and leaves; what ha
     .getByRole("region", { name: "Projects" })
     .getByRole("button", { name: say("groups.signUpFor", { name: "Group 2" }) })
     .click();
-  await mira.getByText("Jonas Weber, Mira Osei").waitFor();
+  await mira.getByRole("region", { name: "Projects" }).getByText("Jonas Weber, Mira Osei").waitFor();
   await mira
     .getByRole("region", { name: "Projects" })
     .getByRole("button", { name: say("groups.leave", { name: "Group 2" }) })
