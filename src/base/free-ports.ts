@@ -14,7 +14,8 @@ export async function freePorts(count: number): Promise<number[]> {
   return found;
 }
 
-function isFree(port: number): Promise<boolean> {
+/** Whether a server could listen on this port now. */
+export function isFree(port: number): Promise<boolean> {
   const server = net.createServer();
   return new Promise((resolve) => {
     server.once("error", () => resolve(false));

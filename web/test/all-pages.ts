@@ -29,7 +29,8 @@ export async function pagesOf(
   );
   const decks = await demo.call<{ items: { deckId: string }[] }>("ines", "decks.listDecks", { courseId });
   const [deck, outline] = decks.items.map(({ deckId }) => deckId);
-  const todo = assignments.items.find(({ title }) => title === "How far is the thumb?")?.assignmentId ?? "";
+  const unsubmittedId =
+    assignments.items.find(({ title }) => title === "How far is the thumb?")?.assignmentId ?? "";
   const work = await demo.call<{ blobs: Record<string, { submissionId: string }> }>(
     "ines",
     "assignments.getSubmittedAssignment",
@@ -95,7 +96,7 @@ export async function pagesOf(
     { name: "announcement", who: "mira", path: `${at}/announcements/${announced.items[0]?.announcementId}` },
     { name: "assignments-instructor", who: "ines", path: `${at}/assignments` },
     { name: "assignments-student", who: "mira", path: `${at}/assignments` },
-    { name: "assignment-to-do", who: "mira", path: `${at}/assignments/${todo}` },
+    { name: "assignment-to-do", who: "mira", path: `${at}/assignments/${unsubmittedId}` },
     { name: "assignment-graded", who: "mira", path: `${at}/assignments/${assignmentId}` },
     { name: "submissions", who: "ines", path: `${at}/assignments/${assignmentId}/submissions` },
     { name: "rubric", who: "ines", path: `${at}/assignments/${assignmentId}/rubric` },

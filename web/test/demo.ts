@@ -1,7 +1,5 @@
 /** The demo school on a free port with the built web app, for tests in a real browser. */
-import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
@@ -11,6 +9,7 @@ import { readConfig } from "../../src/app/settings/config.ts";
 import { copyDemoSchool, demoPassword } from "../../src/app/testing/demo-school.ts";
 import { withoutModel } from "../../src/app/testing/environment.ts";
 import { builtWeb } from "../../src/app/web-build.ts";
+import { isFree } from "../../src/base/free-ports.ts";
 import { type Look, openTabs } from "./tabs.ts";
 
 export { demoPassword } from "../../src/app/testing/demo-school.ts";
@@ -37,7 +36,8 @@ export interface Demo {
   close(): Promise<void>;
 }
 
-let lastPort = "0";
+/** Each demo uses the port of the one before, because tabs only keep their compiled code for the same address. */
+let lastPort = 0;
 
 /** With an empty `environment`, it has the embedding model. */
 export async function openDemo(environment: Record<string, string> = withoutModel): Promise<Demo> {
@@ -45,7 +45,8 @@ export async function openDemo(environment: Record<string, string> = withoutMode
   const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-"));
   const data = join(folder, "data");
   await copyDemoSchool(data);
-  const flags = { data, "http-port": await preferredPort(), "grpc-port": "0" };
+  const port = (await isFree(lastPort)) ? lastPort : 0;
+  const flags = { data, "http-port": String(port), "grpc-port": "0" };
   const { config } = readConfig({ flags, environment, file: null });
   const node = await openNode({ config, log: () => {}, webRoot });
   const addresses = await node.listen();
@@ -128,19 +129,7 @@ export async function openDemo(environment: Record<string, string> = withoutMode
         await node.close();
         await rm(folder, { recursive: true, force: true });
       }
-      lastPort = new URL(url).port;
+      lastPort = Number(new URL(url).port);
     },
   };
-}
-
-/** The port of the demo before, if it's still free. Tabs only keep their compiled code for the same address. */
-async function preferredPort(): Promise<string> {
-  const probe = createServer().listen(Number(lastPort), "127.0.0.1");
-  try {
-    await once(probe, "listening");
-    await once(probe.close(), "close");
-    return lastPort;
-  } catch {
-    return "0";
-  }
 }

@@ -246,8 +246,8 @@ test("an instructor sees the assignment as a student would, hand-in form include
     "assignments.listAssignments",
     { courseId },
   );
-  const todo = assignments.find(({ title }) => title === "How far is the thumb?")?.assignmentId;
-  const page = await demo.openAs("ines", `/courses/${courseId}/assignments/${todo}`);
+  const unsubmittedId = assignments.find(({ title }) => title === "How far is the thumb?")?.assignmentId;
+  const page = await demo.openAs("ines", `/courses/${courseId}/assignments/${unsubmittedId}`);
   page.setDefaultTimeout(60_000);
   await page.getByRole("button", { name: say("preview.begin") }).click();
   const banner = page.getByRole("region", { name: say("view.previewTitle") });

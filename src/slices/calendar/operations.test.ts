@@ -246,7 +246,7 @@ eachCourse("materials and announcements in the calendar", slices, (built) => {
       )
     ).items.map(({ kind, title, isDraft }) => `${kind} ${title}${isDraft ? " (draft)" : ""}`);
 
-  onSqlite().test("a material's dates are there for whoever sees it, an announcement's for those who teach before it is posted", async () => {
+  onSqlite().test("everyone who sees a material sees its dates, but only instructors see a scheduled announcement", async () => {
     const { test: kernel, people, course } = built();
     kernel.clock.advance(at("2026-10-10T12:00Z") - kernel.clock.now());
     const dated = async (title: string, published: boolean) => {

@@ -377,7 +377,7 @@ test("every operation of the slice has scenarios", () => {
 });
 
 eachCourse("a course over time", [], (built) => {
-  onSqlite().test("whoever is taken out of it loses sight of it at once", async () => {
+  onSqlite().test("people who are removed lose access immediately", async () => {
     const { test: kernel, people } = built();
     const { courseId } = await join("outsider")(built());
     const see = () => kernel.call(people.outsider.token, "courses.getCourse", { courseId });

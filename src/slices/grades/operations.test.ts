@@ -54,7 +54,7 @@ const scheme = (built: BuiltCourse) =>
   call<{ scheme: GradingScheme }>(built, "instructor", "getGradebook").then((book) => book.scheme);
 
 eachCourse("grades", slices, (built) => {
-  onSqlite().test("those who teach keep the gradebook; everybody else is turned away", async () => {
+  onSqlite().test("only people who teach the course can use the gradebook", async () => {
     const { columnId } = await column(built(), "Taking part");
     const inputs = {
       getGradebook: {},

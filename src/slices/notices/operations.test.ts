@@ -54,7 +54,7 @@ const mailsTo = (built: BuiltCourse, who: Persona) =>
   built.test.mailer.sent.filter(({ to }) => to === built.people[who].email);
 
 eachCourse("notices", slices, (built) => {
-  onSqlite().test("an announcement reaches everybody in the course but who made it, and nobody else", async () => {
+  onSqlite().test("an announcement reaches everyone in the course except its author, and no one else", async () => {
     await quieten(built());
     await announce(built(), "Bring a stick");
     for (const who of ["assistant", "student", "classmate", "observer"] as const) {
@@ -68,7 +68,7 @@ eachCourse("notices", slices, (built) => {
       assert(!(await listed(built(), who)).some(({ title }) => title === "Bring a stick"), who);
   });
 
-  onSqlite().test("a query reaches those who teach, its answer who asked; classmates hear of neither", async () => {
+  onSqlite().test("a question reaches instructors and its answer reaches the asker, but classmates get neither", async () => {
     await quieten(built());
     const { queryId } = await buildQuery(built(), { title: "Why two wells?" });
     assert.equal((await listed(built(), "instructor"))[0]?.title, "Why two wells?");
@@ -81,7 +81,7 @@ eachCourse("notices", slices, (built) => {
     assert(!JSON.stringify(await listed(built(), "classmate")).includes("Why two wells?"));
   });
 
-  onSqlite().test("a follow-up reaches those who teach; whoever's query was merged hears of it", async () => {
+  onSqlite().test("a follow-up reaches instructors, and students are told when their question is merged", async () => {
     await quieten(built());
     const first = await buildQuery(built(), { title: "Which noon?" });
     const second = await buildQuery(built(), { as: "classmate", title: "Noon by whose clock?" });
@@ -148,7 +148,7 @@ eachCourse("notices", slices, (built) => {
     assert.deepEqual(await ofIt("observer"), []);
   });
 
-  onSqlite().test("what a group handed in, and what it was given, reaches its members and nobody else", async () => {
+  onSqlite().test("only a group's members are notified of its submission and its grade", async () => {
     await quieten(built());
     const { people, course } = built();
     const { courseId } = course;
@@ -225,7 +225,7 @@ eachCourse("notices", slices, (built) => {
     );
   });
 
-  onSqlite().test("a day before it is due, those are reminded who have not handed in: once, and again for a new date", async () => {
+  onSqlite().test("students who haven't submitted are reminded once, a day before it's due, and again for a new date", async () => {
     await quieten(built());
     const { clock } = built().test;
     const assignment = await buildAssignment(built(), { title: "Two sticks", dueInMs: 60 * hourMs });

@@ -51,7 +51,7 @@ async function open(t: { after(action: () => Promise<void>): void }, engine: Tes
 }
 
 eachEngine("merging accounts that observe", (engine) => {
-  onSqlite().test("whoever observed their other account does not observe themselves", async (t) => {
+  onSqlite().test("someone who observed their other account doesn't end up observing themselves", async (t) => {
     for (const way of ["old observes kept", "kept observes old", "both"]) {
       const { kernel, student: old, otherStudent: kept, link, merge, links } = await open(t, engine);
       if (way !== "kept observes old") await link(old, kept);

@@ -53,7 +53,7 @@ const lineOf = async (built: BuiltCourse, who: Persona) => {
 };
 
 eachCourse("progress", slices, (built) => {
-  onSqlite().test("everybody has a Today; progress of others is for those who teach", async () => {
+  onSqlite().test("everyone has a Today page, but only instructors see the progress of others", async () => {
     const { courseId } = built().course;
     const studentId = built().people.student.id;
     assert.equal(await attempt(built(), null, "progress.getToday", {}), "unauthenticated");

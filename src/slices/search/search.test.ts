@@ -289,7 +289,7 @@ eachCourse("search", slices, (built) => {
     assert.deepEqual(await found(built(), "student", "how far stars"), ["course: Measuring the sky"]);
   });
 
-  onSqlite().test("an admin has it built anew, and nobody else", async () => {
+  onSqlite().test("only an admin can rebuild the index", async () => {
     const { test: kernel, people } = built();
     const { textIndex } = kernel.kernel.services;
     await settle(built());

@@ -211,7 +211,7 @@ eachCourse("where everybody stands", [assignmentsSlice], (built) => {
 });
 
 eachCourse("a course without students", [assignmentsSlice], (built) => {
-  onSqlite().test("lists its assignments, with nobody to hand in", async () => {
+  onSqlite().test("lists its assignments, which no one has to submit", async () => {
     const { test: kernel, people } = built();
     const { courseId } = await buildBareCourse(kernel, people.instructor, { code: "EMPTY-1" });
     await buildAssignment(built(), { courseId });
@@ -226,7 +226,7 @@ eachCourse("a course without students", [assignmentsSlice], (built) => {
 });
 
 eachCourse("work of groups", [assignmentsSlice], (built) => {
-  onSqlite().test("any member hands in for all, from one draft, and who was in the group then is kept", async () => {
+  onSqlite().test("any member submits the shared draft for the group, and its members at that time are recorded", async () => {
     const { test: kernel, people, course } = built();
     const { instructor, student, classmate } = people;
     const courses = <Output>(name: string, input: object) =>

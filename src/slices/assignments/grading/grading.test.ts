@@ -53,7 +53,7 @@ eachCourse("grading", [assignmentsSlice], (built) => {
       levels: levels.map((each) => ({ ...each })),
     }));
 
-  onSqlite().test("a mark by levels is their sum, and the student reads each level with its note", async () => {
+  onSqlite().test("a rubric grade is the sum of its levels, and the student sees each level with its note", async () => {
     const assignment = await buildAssignment(built());
     const made = await rubric(assignment);
     assert.deepEqual([made.state, made.pointsMax], ["current", 10]);
@@ -159,7 +159,7 @@ eachCourse("grading", [assignmentsSlice], (built) => {
     );
   });
 
-  onSqlite().test("a level that is gone leaves the mark until somebody looks; a proposal can be dropped", async () => {
+  onSqlite().test("deleting a rubric level keeps the grade until someone reviews it, and a proposal can be dropped", async () => {
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;
     const made = await rubric(assignment);
@@ -330,7 +330,7 @@ eachCourse("grading", [assignmentsSlice], (built) => {
     assert.equal(work.studentName, people.student.name);
   });
 
-  onSqlite().test("two markers mark apart, see the difference, and agree", async () => {
+  onSqlite().test("two graders grade separately, see the difference, and agree", async () => {
     const assignment = await buildAssignment(built());
     const { assignmentId } = assignment;
     const { submissionId, ...rest } = await buildSubmission(built(), assignment);

@@ -13,7 +13,7 @@ import { deskOf, setting } from "../testing.ts";
 const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes).digest("hex");
 
 eachCourse("handing in", [assignmentsSlice], (built) => {
-  onSqlite().test("a text and files wait in the draft, on every device, until they are handed in together", async () => {
+  onSqlite().test("text and files stay in the draft, on every device, until they are submitted together", async () => {
     const assignment = await setting(built(), { filesMax: 3, acceptsText: true });
     const desk = deskOf(built(), assignment);
     assert.equal((await desk.write("It was short.", 0)).version, 1);
@@ -273,7 +273,7 @@ eachCourse("handing in", [assignmentsSlice], (built) => {
     assert.equal(await free.code("submitDraft", { version: 1, seenLatePercent: 0 }), "done");
   });
 
-  onSqlite().test("after its grade was released, work may be handed in again only where the assignment says so", async () => {
+  onSqlite().test("after its grade is released, work can only be resubmitted if the assignment allows it", async () => {
     const { test: kernel, people } = built();
     for (const [resubmission, outcome] of [
       ["until_graded", "already_graded"],

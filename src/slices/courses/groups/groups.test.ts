@@ -353,7 +353,7 @@ eachCourse("a group over time", [], (built) => {
   const inGroup = async (persona: Persona, groupSetId: string) =>
     (await built().test.kernel.store.read((db) => groupIn(db, groupSetId, built().people[persona].id))).value;
 
-  onSqlite().test("whoever leaves the course or studies no more in it leaves its groups, and comes back without one", async () => {
+  onSqlite().test("people who stop being students of a course leave its groups, and have no group if they return", async () => {
     const { test: kernel, people, course, studentEnrolment } = built();
     const { courseId } = course;
     const { token } = people.instructor;

@@ -93,7 +93,7 @@ function edited(
 }
 
 eachCourse("marks as CSV", slices, (built) => {
-  onSqlite().test("only those who teach the course take marks out or bring them in", async () => {
+  onSqlite().test("only people who teach the course can export or import grades", async () => {
     const { columnId } = await column(built(), "Whose");
     const { importId } = await preview(built(), await exported(built()));
     const { courseId } = built().course;

@@ -97,7 +97,7 @@ eachEngine("mails", (engine) => {
     assert.deepEqual([row?.sent_at, row?.reason], [null, "550 no such mailbox"]);
   });
 
-  onSqlite().test("an invitation's link works from the mail and stands in no row", async (t) => {
+  onSqlite().test("the link in an invitation email works, and isn't stored in the database", async (t) => {
     const school = await openSchool(t, engine);
     await school.must(school.school.admin.token, "identity.addPerson", {
       name: "ليلى 🌙",
@@ -164,7 +164,7 @@ eachEngine("mails", (engine) => {
     assert.equal(school.mailer.sent.length, 1);
   });
 
-  onSqlite().test("whoever was shut out gets no mail", async (t) => {
+  onSqlite().test("deactivated people get no email", async (t) => {
     const school = await openSchool(t, engine);
     await write(school, "grade 1");
     const { admin, student } = school.school;

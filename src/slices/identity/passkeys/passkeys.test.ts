@@ -175,7 +175,7 @@ eachEngine("passkeys", (engine) => {
     assert.equal(codeOf(await signInBy(test, phone, { counter: 6 })), "done");
   });
 
-  onSqlite().test("somebody else's passkey is no second step, and nobody adds one that is another's", async (t) => {
+  onSqlite().test("someone else's passkey doesn't work as a second step, and can't be added", async (t) => {
     const test = await openSchool(t, engine, { publicUrl });
     const { student, otherStudent } = test.school;
     const mine = await addPasskey(test, student);

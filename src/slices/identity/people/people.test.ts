@@ -86,7 +86,7 @@ eachEngine("people and their passwords", (engine) => {
     assert.equal(codeOf(result), "reset_invalid");
   });
 
-  onSqlite().test("whoever has not joined gets the invitation again", async (t) => {
+  onSqlite().test("people who haven't joined get the invitation again", async (t) => {
     const school = await openSchool(t, engine);
     const { invited } = school.school;
     await school.must(null, "identity.requestPasswordReset", { email: invited.email });
