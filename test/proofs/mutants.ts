@@ -10,10 +10,12 @@ import { promisify } from "node:util";
 import { assert } from "#base/assert.ts";
 import { featureMutants } from "./mutants/features.ts";
 import { type Mutant, storeMutants } from "./mutants/mutants.ts";
+import { pageMutants } from "./mutants/pages.ts";
+import { postgresMutants } from "./mutants/postgres.ts";
 import type { ProofOptions } from "./run.ts";
 
 const root = join(import.meta.dirname, "../..");
-const mutants = [...storeMutants, ...featureMutants];
+const mutants = [...storeMutants, ...featureMutants, ...postgresMutants, ...pageMutants];
 const run = promisify(execFile);
 const testMsMax = 60_000;
 
@@ -23,7 +25,7 @@ export const hasSample = false;
 export async function prove({ count, seed, print }: ProofOptions): Promise<void> {
   const copy = mkdtempSync(join(tmpdir(), "lyceum-mutants-"));
   try {
-    for (const each of ["bin", "src", "package.json"])
+    for (const each of ["bin", "src", "web", "package.json", "package-lock.json", "tsconfig.json"])
       cpSync(join(root, each), join(copy, each), { recursive: true });
     symlinkSync(join(root, "node_modules"), join(copy, "node_modules"), "junction");
     const chosen = some(count, seed);

@@ -1,6 +1,7 @@
 /** What commands and reads can rely on with every engine. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Changes } from "../changes.ts";
 import { type Database, type Migration, type Store, tablesOf } from "../port.ts";
 import { eachEngine } from "./each-engine.ts";
 
@@ -62,6 +63,24 @@ eachEngine("store", (engine) => {
       for (const id of ["b", "a", "B", "ä", "_", "Z"]) await add(tx.database, id);
     });
     assert.deepEqual(await ids(store), ["B", "Z", "_", "a", "b", "ä"]);
+  });
+
+  test("listeners hear of each row that is added, changed or deleted", { timeout: 20_000 }, async (t) => {
+    const store = await engine.open(t, { migrations });
+    let heard = Promise.withResolvers<Changes>();
+    t.after(store.onChange((changes) => heard.resolve(changes)));
+    // Null means that PostgreSQL has started to listen.
+    if (store.engine === "postgres") assert.equal(await heard.promise, null);
+    const commands: ((database: Database) => Promise<unknown>)[] = [
+      (database) => add(database, "a"),
+      (database) => things(database).updateTable("things").set({ amount: 1 }).execute(),
+      (database) => things(database).deleteFrom("things").execute(),
+    ];
+    for (const command of commands) {
+      heard = Promise.withResolvers();
+      await store.write((tx) => command(tx.database));
+      assert.deepEqual(await heard.promise, ["things", "things.id=a"]);
+    }
   });
 
   test("a command that throws leaves nothing, and what it threw comes out", async (t) => {

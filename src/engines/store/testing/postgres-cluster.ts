@@ -42,7 +42,9 @@ export async function createTestDatabase(original?: TestDatabase): Promise<TestD
   databases += 1;
   const name = `lyceum_test_${process.pid}_${databases}`;
   const template = original === undefined ? "template0" : new URL(original.url).pathname.slice(1);
-  await runOn(url("postgres"), `create database ${name} template ${template} encoding 'UTF8' locale 'C'`);
+  // Most real databases sort like a dictionary. With "C", no test could tell if our columns sort by bytes.
+  const locale = "locale 'C' locale_provider icu icu_locale 'en'";
+  await runOn(url("postgres"), `create database ${name} template ${template} encoding 'UTF8' ${locale}`);
   return {
     url: url(name),
     query: (sql) => runOn(url(name), sql),
