@@ -33,7 +33,8 @@ export async function withLiveSchool<T>(
     const { nodes, password } = await startLocalCluster({
       parent,
       count,
-      shared: {},
+      // The model would index the demo's materials while we measure.
+      shared: { "embedding-model": "off" },
       demoPassword: null,
       signal: new AbortController().signal,
       say: () => {},
