@@ -8,6 +8,7 @@ import {
   createContextValues,
   type HandlerContext,
 } from "@connectrpc/connect";
+import { parseTimeout } from "@connectrpc/connect/protocol-grpc";
 import { connectNodeAdapter } from "@connectrpc/connect-node";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
@@ -20,6 +21,7 @@ import { createHealthService } from "./health.ts";
 import { messageBytesMaxOf, pieceBytesMax } from "./message-size.ts";
 import { createMethods } from "./methods.ts";
 import { reflectionRoutes } from "./reflection.ts";
+import { createSlowCalls } from "./slow-calls.ts";
 import { GrpcResponse } from "./status-message.ts";
 import { createUnaryCalls } from "./unary-calls.ts";
 import { packageName } from "./wire-model.ts";
@@ -40,6 +42,10 @@ export interface GrpcCalls {
   drain(): void;
 }
 
+/** A timer for longer than this, about 25 days, would go off at once. */
+const timerMsMax = 2 ** 31 - 1;
+
+const reflectionName = "grpc.reflection.v1.ServerReflection";
 const remoteAddress = createContextKey<string | null>(null);
 
 /** Builds the contract and a method for each operation. */
@@ -92,11 +98,20 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
         }
       }
       health.routes(router);
-      reflectionRoutes(router, service("grpc.reflection.v1.ServerReflection"), contract.linked);
+      reflectionRoutes(router, service(reflectionName), contract.linked);
     },
   });
+  const slowCalls = createSlowCalls(clock);
+  const sendingMany = new Set(
+    [...names, reflectionName]
+      .flatMap((name) => service(name).methods)
+      .filter(({ methodKind }) => methodKind === "client_streaming" || methodKind === "bidi_streaming")
+      .map(({ parent, name }) => `/${parent.typeName}/${name}`),
+  );
   return {
     answer(stream, headers, rawHeaders) {
+      slowCalls(stream, { sendsMany: sendingMany.has(headers[":path"] ?? "") });
+      if (isDeadlineTooFar(headers)) delete headers["grpc-timeout"];
       if (unaryCalls(stream, headers)) return;
       handler(new Http2ServerRequest(stream, headers, {}, rawHeaders), new GrpcResponse(stream));
       // After the response, the client's remaining data isn't read. Without a reset, the stream would stay open.
@@ -104,4 +119,8 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
     },
     drain: () => health.drain(),
   };
+}
+
+function isDeadlineTooFar({ "grpc-timeout": timeout }: IncomingHttpHeaders): boolean {
+  return typeof timeout === "string" && (parseTimeout(timeout, Infinity).timeoutMs ?? 0) > timerMsMax;
 }

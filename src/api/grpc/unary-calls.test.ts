@@ -1,13 +1,17 @@
 /** Unary calls byte by byte: what good clients never send, and what proxies change. */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import http2, { type ClientHttp2Session, type ClientHttp2Stream, type IncomingHttpHeaders } from "node:http2";
+import { connect } from "node:net";
 import { after, before, describe, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { present } from "#base/assert.ts";
 import { openTestKernel, personToken, type TestKernel } from "#kernel/testing.ts";
 import { buildContract, type GrpcContract } from "./contract.ts";
 import { createGrpcDoor, type GrpcDoor } from "./door.ts";
+import { lookEveryMs, slowCallsMax, waitMsMax } from "./slow-calls.ts";
 import { notesSlice } from "./test-slice.ts";
 
 const makeNote = "/lyceum.v1.NotesService/MakeNote";
@@ -16,6 +20,7 @@ let opened: TestKernel;
 let door: GrpcDoor;
 let contract: GrpcContract;
 let session: ClientHttp2Session;
+let port: number;
 
 before(async () => {
   opened = await openTestKernel({ slices: [notesSlice] });
@@ -28,7 +33,7 @@ before(async () => {
     clock: opened.clock,
     fieldNumbers: {},
   });
-  const { port } = await door.start();
+  ({ port } = await door.start());
   session = http2.connect(`http://127.0.0.1:${port}`);
 });
 
@@ -45,8 +50,11 @@ interface Told {
   readonly body: Buffer;
 }
 
-function begin(headers: Record<string, string> = {}): { stream: ClientHttp2Stream; told: Promise<Told> } {
-  const stream = session.request({
+function begin(
+  headers: Record<string, string> = {},
+  on = session,
+): { stream: ClientHttp2Stream; told: Promise<Told> } {
+  const stream = on.request({
     ":method": "POST",
     ":path": makeNote,
     "content-type": "application/grpc",
@@ -197,11 +205,59 @@ describe("a call that nobody waits for", () => {
     assert.equal((await sent(framed(noteBytes("goes on")))).status["grpc-status"], "0");
   });
 
+  test("with a deadline that is longer than a timer can be is answered", async () => {
+    const json = framed(Buffer.from(JSON.stringify({ title: "next month" })));
+    const { stream, told } = begin({ "grpc-timeout": "600H", "content-type": "application/grpc+json" });
+    await arrived(stream, json);
+    await sleep(5);
+    stream.end();
+    assert.equal((await told).status["grpc-status"], "0");
+  });
+
+  for (const kind of ["grpc", "grpc+json"]) {
+    const headers = { "content-type": `application/${kind}` };
+    const half = () => framed(noteBytes("only half")).subarray(0, 8);
+
+    test(`doesn't stop the server if its connection breaks halfway (${kind})`, async () => {
+      const accepted = once(door.server, "session");
+      const socket = connect(port, "127.0.0.1");
+      const other = http2.connect("http://127.0.0.1", { createConnection: () => socket });
+      other.on("error", () => {});
+      const { stream, told } = begin(headers, other);
+      await arrived(stream, half());
+      const [served] = await accepted;
+      socket.end();
+      await Promise.allSettled([told, once(served, "close")]);
+      assert.equal((await sent(framed(noteBytes(`after ${kind}`)))).status["grpc-status"], "0");
+    });
+
+    test(`is ended if its message never comes, and at once if there are many (${kind})`, async () => {
+      const calls = Array.from({ length: slowCallsMax + 1 }, () => begin(headers));
+      const ends = calls.map(({ told }) => assert.rejects(told, /ENHANCE_YOUR_CALM/));
+      await Promise.all(calls.map(({ stream }) => new Promise((resolve) => stream.write(half(), resolve))));
+      assert.equal((await sent(framed(noteBytes(`next to ${kind}`)))).status["grpc-status"], "0");
+      opened.clock.advance(lookEveryMs);
+      await ends.at(-1);
+      assert.equal(calls.filter(({ stream }) => stream.closed).length, 1);
+      opened.clock.advance(waitMsMax);
+      await Promise.all(ends);
+    });
+  }
+
+  test("is ended if its client doesn't read the response", async (t) => {
+    const other = http2.connect(`http://127.0.0.1:${port}`, { settings: { initialWindowSize: 0 } });
+    t.after(() => other.destroy());
+    const { stream, told } = begin({}, other);
+    await once(stream.end(framed(noteBytes("unread"))), "response");
+    opened.clock.advance(waitMsMax);
+    await assert.rejects(told, /ENHANCE_YOUR_CALM/);
+  });
+
   /** Writes `bytes` and waits until the server has them, because a connection keeps the order of frames. */
   async function arrived(stream: ClientHttp2Stream, bytes: Buffer): Promise<void> {
     await new Promise((resolve) => stream.write(bytes, resolve));
     await new Promise<void>((resolve, reject) => {
-      session.ping((error) => (error === null ? resolve() : reject(error)));
+      stream.session?.ping((error) => (error === null ? resolve() : reject(error)));
     });
   }
 });

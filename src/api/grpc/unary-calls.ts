@@ -106,8 +106,7 @@ class UnaryCall {
   readonly #abandoned = new AbortController();
   #chunks: Buffer[] = [];
   #bytes = 0;
-  /** The response is being sent, or no one is there to get it. */
-  #over = false;
+  #hasEnded = false;
   #cancelDeadline: () => void = () => {};
 
   constructor(
@@ -132,6 +131,11 @@ class UnaryCall {
     stream.on("error", () => {});
     stream.on("close", () => this.#closed());
     if (timeoutMs !== null) this.#cancelDeadline = this.#parts.clock.after(timeoutMs, () => this.#late());
+  }
+
+  /** The response is being sent, or no one is there to get it. A broken stream emits "end" before "close". */
+  get #over(): boolean {
+    return this.#hasEnded || this.#stream.destroyed || this.#stream.closed;
   }
 
   #take(chunk: Buffer): void {
@@ -264,13 +268,13 @@ class UnaryCall {
   }
 
   #closed(): void {
-    if (this.#over) return;
+    if (this.#hasEnded) return;
     this.#end();
     this.#abandoned.abort();
   }
 
   #end(): void {
-    this.#over = true;
+    this.#hasEnded = true;
     this.#chunks = [];
     this.#cancelDeadline();
   }
