@@ -9,6 +9,9 @@ import { positionPattern } from "../run/position.ts";
 /** How many reads and topics one connection can follow. */
 export const subscriptionsMax = 200;
 
+/** The input of a watch stays in memory. Proxies allow about as much in the address of the same read. */
+export const watchInputLengthMax = 8 * 1_024;
+
 /** Doors check these before they parse a request. */
 export const requestLimits: InputLimits = { bytesMax: 64 * 1_024, depthMax: 12, valuesMax: 3_000 };
 

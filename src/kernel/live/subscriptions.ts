@@ -14,7 +14,7 @@ import { admit, answerRead, type PlannedRead, type ReadParts } from "../run/read
 import type { RegisteredOperation, Registry } from "../run/registry.ts";
 import { Check, type Checks } from "./checks.ts";
 import type { Dependency, Tracer } from "./dependencies.ts";
-import { canBeWatched, digestOf, type LiveMessage } from "./protocol.ts";
+import { canBeWatched, digestOf, type LiveMessage, watchInputLengthMax } from "./protocol.ts";
 import type { Listener, Rooms } from "./rooms.ts";
 
 /** If the client has another answer than we expect, a commit is usually on its way. If not, we look after this time. */
@@ -54,6 +54,11 @@ export abstract class Subscription extends Check {
       throw new Refusal("not_found", `There is no read named ${read}.`);
     if (!canBeWatched(operation))
       throw new Refusal("failed_precondition", `${read} takes too long to be watched.`);
+    if (JSON.stringify(input).length > watchInputLengthMax)
+      throw new Refusal(
+        "too_large",
+        `The input of a watch can have up to ${watchInputLengthMax} characters.`,
+      );
     this.id = id;
     this.owner = subscriber.owner;
     this.subscriber = subscriber;

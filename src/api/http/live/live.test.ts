@@ -1,4 +1,5 @@
 /** Live updates through a real door, on both engines. */
+
 import assert from "node:assert/strict";
 import { on, once } from "node:events";
 import { createConnection } from "node:net";
@@ -21,6 +22,7 @@ import { topic } from "#kernel/declare/topic.ts";
 import { Check, Checks, restMsMin } from "#kernel/live/checks.ts";
 import { sessionConnectionsMax } from "#kernel/live/live.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
+import { watchInputLengthMax } from "#kernel/live/protocol.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
 import { createHttpDoor } from "../server.ts";
 import { sendRaw } from "../test-door.ts";
@@ -261,12 +263,14 @@ test("strangers, other sites and bad requests are refused", async (t) => {
       watch: [
         { ...good, read: "chat.say" },
         { ...good, input: {} },
+        { ...good, input: { room: "a".repeat(watchInputLengthMax) } },
       ],
       listen: [{ topic: "nothing/a" }],
     },
     { cookie, origin: url },
   );
-  for (const code of ["not_found", "invalid_input", "not_found"]) await page.gets({ type: "refused", code });
+  for (const code of ["not_found", "invalid_input", "too_large", "not_found"])
+    await page.gets({ type: "refused", code });
   page.socket.send("{");
   await page.gets({ type: "end", code: "invalid_input" });
   for (let count = 0; count < sessionConnectionsMax; count++) await connect({});
