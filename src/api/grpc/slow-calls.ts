@@ -4,6 +4,7 @@
  */
 import { constants, type ServerHttp2Stream } from "node:http2";
 import type { Clock } from "#base/clock.ts";
+import { hangUp } from "#base/hang-up.ts";
 
 /** How often a call is looked at. Nearly all are over before the first look. */
 export const lookEveryMs = 1_000;
@@ -11,6 +12,7 @@ export const lookEveryMs = 1_000;
 export const waitMsMax = 120_000;
 /** How many calls can wait for the clients at one address. */
 export const slowCallsMax = 64;
+const resetMsMax = 10_000;
 
 /** Watches a call until it ends. `sendsMany` is for uploads and the like, which can go on for as long as they need. */
 export type SlowCalls = (stream: ServerHttp2Stream, call: { readonly sendsMany: boolean }) => void;
@@ -53,8 +55,8 @@ export function createSlowCalls(clock: Clock): SlowCalls {
       }
       leave();
       stream.on("error", () => {}).close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
-      // Closing alone would wait for a client that reads nothing.
-      stream.destroy();
+      // A client that reads nothing at all doesn't get the reset either.
+      cancel = clock.after(resetMsMax, () => stream.session && hangUp(stream.session));
     }
   };
 }

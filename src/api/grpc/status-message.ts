@@ -1,5 +1,8 @@
 /** The error text in the `grpc-message` trailer. */
 import { Http2ServerResponse, type OutgoingHttpHeaders } from "node:http2";
+import { Code, ConnectError } from "@connectrpc/connect";
+
+type Written = (error: Error) => void;
 
 const trailerName = "grpc-message";
 
@@ -22,5 +25,17 @@ function messageTrailer(text: string): string {
 export class GrpcResponse extends Http2ServerResponse {
   override addTrailers(trailers: OutgoingHttpHeaders): void {
     super.addTrailers(withPlainMessage(trailers));
+  }
+
+  /** A write only fails if the call is over. For any error but `Aborted`, the library would print a stack trace. */
+  override write(
+    chunk: string | Uint8Array,
+    encoding?: BufferEncoding | Written,
+    written?: Written,
+  ): boolean {
+    if (typeof encoding !== "string") return super.write(chunk, encoding);
+    return super.write(chunk, encoding, (error) =>
+      written?.(error && new ConnectError(error.message, Code.Aborted)),
+    );
   }
 }

@@ -251,6 +251,9 @@ describe("a call that nobody waits for", () => {
     await once(stream.end(framed(noteBytes("unread"))), "response");
     opened.clock.advance(waitMsMax);
     await assert.rejects(told, /ENHANCE_YOUR_CALM/);
+    const next = begin({}, other);
+    next.stream.end();
+    assert.equal((await next.told).status["grpc-status"], "12", "the connection still works");
   });
 
   /** Writes `bytes` and waits until the server has them, because a connection keeps the order of frames. */
