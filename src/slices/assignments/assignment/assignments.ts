@@ -2,8 +2,9 @@
 import type { Kysely } from "kysely";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate } from "../deadlines/dates.ts";
-import { feedbackFilesOf } from "../grading/feedback-files.ts";
-import type { ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
+import { feedbackFileOf, loadFeedbackFiles } from "../grading/feedback-files.ts";
+import type { ChosenLevel } from "../grading/grading-schema.ts";
+import type { FeedbackFilesTable } from "../grading/grading-tables.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { type NameView, openNames, withoutLateness } from "../grading/pseudonyms.ts";
 import type { Sight } from "../policy.ts";
@@ -47,7 +48,7 @@ export function assignmentOf(
 export interface GradeParts {
   readonly people: ReadonlyMap<string, Person>;
   readonly levels: (row: GradesTable) => ChosenLevel[];
-  readonly files: ReadonlyMap<string, readonly FeedbackFile[]>;
+  readonly files: (row: GradesTable) => FeedbackFilesTable[];
 }
 
 /** Looks all of that up in a fixed number of queries. */
@@ -59,10 +60,7 @@ export async function gradeParts(
   return {
     people: await peopleByIds(db, [...personIds, ...rows.map((row) => row.graded_by)]),
     levels: await levelReader(db, rows),
-    files: await feedbackFilesOf(
-      db,
-      rows.map((row) => row.submission_id),
-    ),
+    files: await loadFeedbackFiles(db, rows),
   };
 }
 
@@ -86,6 +84,6 @@ export function gradeOf(
     latePercent: row.late_percent,
     lateDueAt: row.late_due_at,
     levels: parts.levels(row),
-    feedbackFiles: [...(parts.files.get(row.submission_id) ?? [])],
+    feedbackFiles: parts.files(row).map(feedbackFileOf),
   };
 }

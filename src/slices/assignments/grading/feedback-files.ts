@@ -2,7 +2,8 @@
 import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
-import type { AssignmentsTables } from "../tables.ts";
+import { loadParticipation } from "../submissions/own-attempts.ts";
+import type { AssignmentsTables, GradesTable } from "../tables.ts";
 import type { FeedbackFile } from "./grading-schema.ts";
 import type { FeedbackFilesTable } from "./grading-tables.ts";
 
@@ -12,15 +13,17 @@ export const feedbackFiles = attachments<AssignmentsTables, FeedbackFilesTable>(
   holder: ({ id }) => `feedback:${id}`,
 });
 
-/** The feedback files of each submission, in the order in which they were added. */
-export async function feedbackFilesOf(
+/** Loads the feedback files for these grades. Returns those of one grade, in the order in which they were added. */
+export async function loadFeedbackFiles(
   db: Kysely<AssignmentsTables>,
-  submissionIds: readonly string[],
-): Promise<ReadonlyMap<string, readonly FeedbackFile[]>> {
-  if (submissionIds.length === 0) return new Map();
-  const rows = await feedbackFiles.list(db, { submission_id: [...new Set(submissionIds)] });
+  grades: readonly Pick<GradesTable, "submission_id">[],
+): Promise<(grade: Pick<GradesTable, "submission_id" | "student_id">) => FeedbackFilesTable[]> {
+  const submissionIds = [...new Set(grades.map((grade) => grade.submission_id))];
+  const rows = grades.length === 0 ? [] : await feedbackFiles.list(db, { submission_id: submissionIds });
   const bySubmission = Map.groupBy(rows, (row) => row.submission_id);
-  return new Map([...bySubmission].map(([id, files]) => [id, files.map(feedbackFileOf)]));
+  const { ownsFeedback } = await loadParticipation(db, [...bySubmission.keys()]);
+  return ({ submission_id, student_id }) =>
+    (bySubmission.get(submission_id) ?? []).filter((file) => ownsFeedback(student_id, file));
 }
 
 export function feedbackFileOf(row: FeedbackFilesTable): FeedbackFile {

@@ -13,6 +13,7 @@ import {
 } from "#kernel/declare/policy.ts";
 import { type FoundRow, idField, studies, teaches } from "#slices/courses/api.ts";
 import { mayGradeSubmission, maySeeSubmission, submissionRows } from "../policy.ts";
+import { loadParticipation } from "../submissions/own-attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
 export const appealIdField = idField("the regrade request");
@@ -80,6 +81,9 @@ export const seesFeedbackFile = feedbackFileRows.policy(
     const graded = await mayGradeSubmission(work, question);
     if (graded.allowed) return graded;
     const owned = withReasons(await hasReleasedGrade(work, question), graded);
-    return owned.allowed ? owned : withReasons(denyNotFound("file"), owned);
+    const { actor, database } = question;
+    const { ownsFeedback } = await loadParticipation(tablesOf(database), [found.parent.id]);
+    const isOwn = actor.kind === "person" && ownsFeedback(actor.personId, found.row);
+    return owned.allowed && isOwn ? owned : withReasons(denyNotFound("file"), owned);
   },
 );

@@ -1,9 +1,11 @@
 /** Someone's work in the export of their data: all attempts with their files, and released grades. */
 import type { Kysely } from "kysely";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
+import { loadFeedbackFiles } from "../grading/feedback-files.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { safeName, uniqueNames } from "../submissions/archive-names.ts";
 import { attemptKey, filesOfAttempts } from "../submissions/attempts.ts";
+import { ownAttempts } from "../submissions/own-attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
 const section = personSectionFor<AssignmentsTables>();
@@ -31,20 +33,11 @@ export const submissionsSection = section({
       .offset(offset)
       .execute();
     const titles = await titlesOf(db, works);
-    const attempts =
-      works.length === 0
-        ? []
-        : await db
-            .selectFrom("submission_attempts")
-            .selectAll()
-            .where(
-              "submission_id",
-              "in",
-              works.map(({ id }) => id),
-            )
-            .orderBy("submission_id")
-            .orderBy("attempt")
-            .execute();
+    const attempts = await ownAttempts(
+      db,
+      personId,
+      works.map(({ id }) => id),
+    );
     const files = await filesOfAttempts(db, attempts);
     const byWork = Map.groupBy(attempts, ({ submission_id }) => submission_id);
     return {
@@ -101,19 +94,8 @@ export const gradesSection = section({
       .limit(limit)
       .offset(offset)
       .execute();
-    const files =
-      rows.length === 0
-        ? []
-        : await db
-            .selectFrom("feedback_files")
-            .selectAll()
-            .where(
-              "submission_id",
-              "in",
-              rows.map(({ submission_id }) => submission_id),
-            )
-            .orderBy("id")
-            .execute();
+    const filesOf = await loadFeedbackFiles(db, rows);
+    const files = rows.flatMap(({ submission_id }) => filesOf({ submission_id, student_id: personId }));
     return {
       rows: rows.map(({ title, points_hundredths, points_max_hundredths, levels, ...row }) => ({
         ...row,

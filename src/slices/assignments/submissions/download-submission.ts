@@ -1,14 +1,15 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { membersOf } from "../grading/grade-writer.ts";
+import { teaches } from "#slices/courses/api.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { seesSubmission } from "../policy.ts";
 import { operation } from "../tables.ts";
-import { attemptKey, filesOfAttempts } from "./attempts.ts";
+import { attemptKey, attemptRows, filesOfAttempts } from "./attempts.ts";
+import { loadParticipation } from "./own-attempts.ts";
 import { submissionIdField } from "./submission-schema.ts";
 
-/** Returns a file of the latest attempt, or of an earlier one. */
+/** Returns a file of the latest attempt, or of an earlier one. Students only get attempts that they took part in. */
 export const downloadSubmission = operation({
   name: "assignments.downloadSubmission",
   summary: "Downloads a file of a submission.",
@@ -21,22 +22,23 @@ export const downloadSubmission = operation({
   }),
   output: FileReference,
   policy: seesSubmission,
-  async handle({ input, found: { row: work }, actor, db }) {
+  async handle({ input, found: { row: work, access }, actor, db }) {
     const names = await nameView(db, work.assignment_id, [work.student_id]);
-    const isOwn = async (attempt: number) =>
-      actor.kind === "person" &&
-      [work.student_id, ...(await membersOf(db, { ...work, attempt }))].includes(actor.personId);
-    let select = db
-      .selectFrom("submission_attempts")
-      .selectAll()
-      .where("submission_id", "=", input.submissionId)
-      .orderBy("attempt", "desc")
-      .limit(1);
+    const { ownsAttempt } = await loadParticipation(db, [work.id]);
+    const isOwn = (attempt: number) =>
+      actor.kind === "person" && ownsAttempt(actor.personId, { submission_id: work.id, attempt });
+    const attempts = await attemptRows.list(db, { submission_id: work.id });
+    const readable = attempts.filter(({ attempt }) => teaches(access) || isOwn(attempt));
     // Graders who don't see names don't know how many attempts there are, and always get the latest.
-    if (input.attempt !== undefined && (!names.hidesNames || (await isOwn(input.attempt))))
-      select = select.where("attempt", "=", input.attempt);
-    const row = await select.executeTakeFirst();
-    if (row === undefined) throw new Refusal("not_found", `This submission has no attempt ${input.attempt}.`);
+    const row =
+      input.attempt === undefined || (teaches(access) && names.hidesNames && !isOwn(input.attempt))
+        ? readable.at(-1)
+        : readable.find(({ attempt }) => attempt === input.attempt);
+    if (row === undefined)
+      throw new Refusal(
+        "not_found",
+        `This submission has no attempt ${input.attempt ?? 1} that you can open.`,
+      );
     const files = (await filesOfAttempts(db, [row])).get(attemptKey(row)) ?? [];
     const file = files[input.place - 1];
     if (file === undefined)
@@ -44,7 +46,7 @@ export const downloadSubmission = operation({
         "not_found",
         `This attempt has ${files.length} files. File ${input.place} doesn't exist.`,
       );
-    if (await isOwn(row.attempt)) return file;
+    if (isOwn(row.attempt)) return file;
     return { ...file, fileName: names.fileNameOf(work.student_id, file.fileName, input.place) };
   },
 });

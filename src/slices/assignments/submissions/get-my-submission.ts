@@ -21,6 +21,7 @@ import {
 } from "../tables.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
+import { ownAttempts } from "./own-attempts.ts";
 import { submissionOf } from "./owners.ts";
 import { handIn, refusalOf } from "./submission.ts";
 import { Draft, MySubmission, MyTerms } from "./submission-schema.ts";
@@ -80,12 +81,7 @@ async function mySubmissionOf(
   row: SubmissionsTable,
   { personId, now }: { readonly personId: string; readonly now: number },
 ): Promise<MySubmission> {
-  const attempts = await db
-    .selectFrom("submission_attempts")
-    .selectAll()
-    .where("submission_id", "=", row.id)
-    .orderBy("attempt", "desc")
-    .execute();
+  const attempts = (await ownAttempts(db, personId, [row.id])).toReversed();
   const { dueAt } = await datesOfWork(db, assignment, row);
   const files = await filesOfAttempts(db, attempts);
   const grade = await db

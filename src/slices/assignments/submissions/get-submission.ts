@@ -4,7 +4,7 @@ import { courseTimeZone } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { appealsForGraders } from "../appeals/appeal.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
-import { feedbackFilesOf } from "../grading/feedback-files.ts";
+import { feedbackFileOf, feedbackFiles } from "../grading/feedback-files.ts";
 import { latenessOf, membersOf } from "../grading/grade-writer.ts";
 import { Appeal, FeedbackFile, GradingSettings, Mark, Rubric } from "../grading/grading-schema.ts";
 import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
@@ -120,7 +120,7 @@ export const getSubmission = operation({
           markedAt: mark.marked_at,
         })),
       marksGiven: marks.filter((mark) => mark.attempt === row.attempt).length,
-      feedbackFiles: [...((await feedbackFilesOf(db, [row.id])).get(row.id) ?? [])],
+      feedbackFiles: (await feedbackFiles.list(db, { submission_id: row.id })).map(feedbackFileOf),
       appeals: await appealsForGraders(db, appeals),
       ...(await neighboursOf(db, assignment, row.id, {
         filter: input.filter,

@@ -40,7 +40,7 @@ export async function submissionOf(
     : select.where("group_id", "=", groupId).executeTakeFirst();
 }
 
-/** Whether `personId` had a part in any attempt of this group's submission. They may see it, but never grade it. */
+/** Whether `personId` had a part in any attempt of this group's submission. They may see those attempts, and never grade it. */
 export async function hadPartIn(
   db: Kysely<AssignmentsTables>,
   submissionId: string,

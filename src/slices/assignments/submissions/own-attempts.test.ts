@@ -1,0 +1,54 @@
+/** A student who leaves a group keeps what they took part in, and gets nothing of what the group does later. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { eachCourse } from "../../courses/testing.ts";
+import { sendFile } from "../../materials/fixtures.ts";
+import { buildGrade } from "../fixtures.ts";
+import { gradesSection, submissionsSection } from "../personal-data/export-person.ts";
+import { assignmentsSlice } from "../slice.ts";
+import { deskOf, setting } from "../testing.ts";
+
+eachCourse("a student who has left a group", [assignmentsSlice], (built) => {
+  test("gets only their own attempts and the feedback on them: on the page, as files and in the export", async () => {
+    const { test: kernel, people, course } = built();
+    const { instructor, student, classmate } = people;
+    const teach = <Output>(name: string, input: object) =>
+      kernel.must<Output>(instructor.token, name, { ...input });
+    const { groupSetId } = await teach<{ groupSetId: string }>("courses.createGroupSet", {
+      ...{ courseId: course.courseId, name: "Benches", groupCount: 1 },
+    });
+    const { items } = await teach<{ items: { groupId: string }[] }>("courses.listGroups", { groupSetId });
+    for (const { id: personId } of [student, classmate])
+      await teach("courses.setGroupOfPerson", { groupSetId, groupId: items[0]?.groupId, personId });
+    const assignment = await setting(built(), { groupSetId, resubmission: "after_release" });
+    const [leaver, stayer] = [deskOf(built(), assignment), deskOf(built(), assignment, "classmate")];
+    const first = await leaver.submit((await leaver.add("first.md")).version);
+    const { submissionId } = first;
+    const giveBack = async (name: string) => {
+      const uploadId = await sendFile(built(), instructor, name, Buffer.from(name));
+      return teach<{ feedbackFileId: string }>("assignments.addFeedbackFile", { submissionId, uploadId });
+    };
+    await giveBack("on-first.md");
+    await buildGrade(built(), first);
+    await teach("assignments.releaseGrades", { assignmentId: assignment.assignmentId });
+    await teach("courses.setGroupOfPerson", { groupSetId, groupId: null, personId: student.id });
+    kernel.clock.advance(1_000);
+    await stayer.submit((await stayer.add("second.md")).version);
+    const { feedbackFileId } = await giveBack("on-second.md");
+
+    const download = (name: string, input: object) =>
+      kernel.must<{ fileName: string }>(student.token, `assignments.${name}`, { ...input });
+    assert.equal((await download("downloadSubmission", { submissionId })).fileName, "first.md");
+    await assert.rejects(download("downloadSubmission", { submissionId, attempt: 2 }), { code: "not_found" });
+    await assert.rejects(download("downloadFeedbackFile", { feedbackFileId }), { code: "not_found" });
+    const { value: exported } = await kernel.kernel.store.read(async (database) => {
+      const context = { db: database as never, personId: student.id };
+      const page = { limit: 10, offset: 0 };
+      return [await submissionsSection.page(context, page), await gradesSection.page(context, page)];
+    });
+    const namesIn = (shown: unknown) => [...new Set(JSON.stringify(shown).match(/[a-z-]+\.md/g))].sort();
+    assert.deepEqual(namesIn(exported), ["first.md", "on-first.md"]);
+    assert.deepEqual(namesIn(await leaver.mine()), ["first.md", "on-first.md"]);
+    assert.deepEqual(namesIn(await stayer.mine()), ["first.md", "on-first.md", "on-second.md", "second.md"]);
+  });
+});
