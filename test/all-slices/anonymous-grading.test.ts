@@ -5,6 +5,7 @@
  * order, it links a person to a pseudonym. New operations are included automatically, with their input for the matrix.
  *
  * Everything else about the two differs in ways that graders know: one has more time, another attempt and a larger group.
+ * They also submit at different times, because graders can find out when someone was active.
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -64,7 +65,11 @@ async function openWorld(swapped: boolean): Promise<World> {
   const submit = async (author: BuiltPerson, assignmentId: string, text: string) => {
     const bytes = new TextEncoder().encode(text);
     const uploadId = await kernel.upload(`person:${author.id}`, `work of ${author.name}.txt`, bytes);
-    return make(author, "assignments.submitAssignment", "submissionId", { assignmentId, uploadId });
+    const delay = author === student ? 0 : minute / 2;
+    kernel.clock.advance(delay);
+    const id = await make(author, "assignments.submitAssignment", "submissionId", { assignmentId, uploadId });
+    kernel.clock.advance(minute / 2 - delay);
+    return id;
   };
   await kernel.must(teacher.token, "courses.enrolPerson", { courseId, email: friend.email, role: "student" });
 
@@ -101,6 +106,7 @@ async function openWorld(swapped: boolean): Promise<World> {
       // Both are late by the general date. Only the student with the extension is on time.
       kernel.clock.advance((at + 2) * minute);
       if (author === student) await submit(author, assignmentId, "A first try.");
+      else kernel.clock.advance(minute / 2);
       ids.push(await submit(author, assignmentId, `This is piece ${at}.`));
     }
     const [submissionId = "", otherId = ""] = ids;

@@ -1,4 +1,5 @@
 /** What is left to do in courses: submissions to grade, grades to release, and grades that someone hasn't seen yet. */
+import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import {
   type GraderQuestion,
@@ -11,12 +12,15 @@ import { workThatCounts } from "../submissions/belonging.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { pseudonymKeys } from "./pseudonyms.ts";
 
+const dayMs = 24 * 3_600_000;
+
 /** The assignments with something to do, longest waiting first. */
 export async function waitingWork(
   database: Database,
   { taught, managed, limit }: GraderQuestion,
 ): Promise<WaitingWork[]> {
-  const rows = await tablesOf<AssignmentsTables>(database)
+  const db = tablesOf<AssignmentsTables>(database);
+  const rows = await db
     .selectFrom("assignments")
     .innerJoin("submissions", "submissions.assignment_id", "assignments.id")
     .leftJoin("grades", (join) =>
@@ -44,15 +48,40 @@ export async function waitingWork(
       ]),
     )
     .groupBy(["assignments.id", "assignments.course_id", "assignments.title"])
-    .orderBy("waitingSince")
-    .limit(limit)
     .execute();
-  return rows.map(({ all, toRelease, waitingSince, ...row }) => ({
-    ...row,
-    toGrade: Number(all) - Number(toRelease),
-    toRelease: Number(toRelease),
-    waitingSince: Number(waitingSince),
-  }));
+  const hidden = await pseudonymKeys(
+    db,
+    rows.map(({ id }) => id),
+  );
+  const firstDays = await firstDaysOf(db, [...hidden.keys()]);
+  return rows
+    .map(({ all, toRelease, waitingSince, ...row }) => ({
+      ...row,
+      toGrade: Number(all) - Number(toRelease),
+      toRelease: Number(toRelease),
+      waitingSince: firstDays.get(row.id) ?? Number(waitingSince),
+    }))
+    .sort((one, other) => one.waitingSince - other.waitingSince)
+    .slice(0, limit);
+}
+
+/**
+ * The day (UTC) of the first submission to each assignment, which is since when anonymous work waits. The time of the
+ * oldest ungraded one would change with each grade, and so tell when that work came in.
+ */
+async function firstDaysOf(
+  db: Kysely<AssignmentsTables>,
+  assignmentIds: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
+  if (assignmentIds.length === 0) return new Map();
+  const rows = await db
+    .selectFrom("submissions")
+    .innerJoin("submission_attempts", "submission_attempts.submission_id", "submissions.id")
+    .select((each) => ["assignment_id", each.fn.min<number>("received_at").as("at")])
+    .where("assignment_id", "in", assignmentIds)
+    .groupBy("assignment_id")
+    .execute();
+  return new Map(rows.map(({ assignment_id, at }) => [assignment_id, Math.floor(at / dayMs) * dayMs]));
 }
 
 /** The person's grades released after `since` in these courses, latest first. */

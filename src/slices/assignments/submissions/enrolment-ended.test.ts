@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eachCourse } from "../../courses/testing.ts";
+import { buildSubmission } from "../fixtures.ts";
+import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import { deskOf, setting } from "../testing.ts";
 
@@ -28,6 +30,19 @@ eachCourse("an enrolment that ends in the middle of a submission", [assignmentsS
     assert.deepEqual(mine.draft, draft);
     assert.equal(mine.submission, null);
     assert.equal((await desk.submit(draft.version)).files.length, 1);
+  });
+
+  test("anonymous work is still counted, so that the counts don't tell whose work is graded", async () => {
+    const { test: kernel, people, studentEnrolment } = built();
+    const { enrolmentId } = studentEnrolment;
+    const assignment = await setting(built(), { isAnonymous: true });
+    await buildSubmission(built(), assignment);
+    await buildSubmission(built(), assignment, { as: "classmate" });
+    const teacher = people.instructor.token;
+    await kernel.must(teacher, "courses.endEnrolment", { enrolmentId });
+    const { counts } = await deskOf(built(), assignment, "instructor").must<Assignment>("getAssignment");
+    await kernel.must(teacher, "courses.restoreEnrolment", { enrolmentId });
+    assert.deepEqual(counts, { expected: 2, handedIn: 2, late: 0, toGrade: 2, missing: 0 });
   });
 
   test("whichever of the two comes first, what was acknowledged is there, and what was not has a draft", async () => {

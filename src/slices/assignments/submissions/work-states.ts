@@ -1,5 +1,5 @@
 /** The states of students in a course's assignments, and counts for instructors, in a fixed number of queries. */
-import type { Kysely } from "kysely";
+import type { ExpressionBuilder, Kysely } from "kysely";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -9,6 +9,7 @@ import {
   markKey,
   membersBySet,
   membersOfCourse,
+  studentsQuery,
   type WorkState,
 } from "#slices/courses/api.ts";
 import { type AssignmentDates, isExpectedOf, isLate, windowAt } from "../deadlines/dates.ts";
@@ -216,14 +217,17 @@ export async function countsOf(
   const ids = assignments.map(({ id }) => id);
   const students = await studentsOf(db, courseId);
   const groups = await groupsBySet(db, assignments);
-  const rows = await countRows(db, ids, students);
+  const rows = await countRows(db, courseId, ids);
   const waiting = await withTimeLeft(db, assignments, now);
   const spared = await joinedTooLate(db, courseId, assignments);
   return new Map(
     assignments.map((assignment) => {
       const { group_set_id, due_at, until_at } = assignment;
-      const expected = group_set_id === null ? students.length : (groups.get(group_set_id) ?? 0);
       const row = rows.get(assignment.id);
+      const expected =
+        group_set_id === null
+          ? students.length + Number(row?.departed ?? 0)
+          : (groups.get(group_set_id) ?? 0);
       const handedIn = Number(row?.handedIn ?? 0);
       const isOver = isLate(due_at, now) || (until_at !== null && now > until_at);
       const others = (waiting.get(assignment.id) ?? 0) + (spared.get(assignment.id) ?? 0);
@@ -271,8 +275,20 @@ async function groupsBySet(
   return counts;
 }
 
-/** Submissions of people who have left the course aren't counted. */
-async function countRows(db: Db, ids: readonly string[], students: readonly string[]) {
+/**
+ * Submissions of people who have left the course aren't counted, unless names are hidden. Then ending an enrollment
+ * would show whether that student's work is among the graded ones.
+ */
+async function countRows(db: Db, courseId: string, ids: readonly string[]) {
+  const students = db
+    .selectFrom(studentsQuery(db, courseId).as("students"))
+    .select("personId")
+    .where("isEnrolled", "=", 1);
+  const isCurrent = (each: ExpressionBuilder<AssignmentsTables, "submissions">) =>
+    each.or([
+      each("submissions.group_id", "is not", null),
+      each("submissions.student_id", "in", students),
+    ]);
   const rows = await db
     .selectFrom("submissions")
     .innerJoin("assignments", "assignments.id", "submissions.assignment_id")
@@ -316,15 +332,13 @@ async function countRows(db: Db, ids: readonly string[], students: readonly stri
         )
         .as("late"),
       each.fn.sum<number>(each.case().when("grades.attempt", "is", null).then(1).else(0).end()).as("toGrade"),
+      each.fn.sum<number>(each.case().when(isCurrent(each)).then(0).else(1).end()).as("departed"),
     ])
     .where("submissions.assignment_id", "in", ids)
     .where("submissions.withdrawn_at", "is", null)
-    .where((each) => {
-      const ofGroup = each("submissions.group_id", "is not", null);
-      return students.length === 0
-        ? ofGroup
-        : each.or([ofGroup, each("submissions.student_id", "in", students)]);
-    })
+    .where((each) =>
+      each.or([isCurrent(each), each("submissions.assignment_id", "in", hiddenAssignments(db, courseId))]),
+    )
     .groupBy("submissions.assignment_id")
     .execute();
   return new Map(rows.map((row) => [row.id, row]));

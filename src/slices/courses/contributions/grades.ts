@@ -59,7 +59,7 @@ export interface WaitingWork {
   readonly toGrade: number;
   /** Grades that students can't see yet. */
   readonly toRelease: number;
-  /** Since when the oldest of them has been waiting. */
+  /** Since when the oldest of them has been waiting. If names are hidden, it must not depend on which are graded. */
   readonly waitingSince: number;
 }
 
