@@ -102,9 +102,10 @@ export const getCaptions = operation({
   input: z.strictObject({ materialId: materialIdField, captionId: captionIdField }),
   output: FileReference,
   policy: opensMaterial,
-  async handle({ input, db }) {
+  async handle({ input, found, db }) {
     const [row] = await captionFiles.list(db, { id: input.captionId, material_id: input.materialId });
-    if (row === undefined) throw new Refusal("not_found", "These captions no longer exist.");
+    if (row === undefined || !isRecording(found.row.media_type))
+      throw new Refusal("not_found", "These captions no longer exist.");
     return { fileName: row.file_name, mediaType: "text/vtt", bytes: row.bytes, sha256: row.sha256 };
   },
 });

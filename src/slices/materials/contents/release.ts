@@ -62,6 +62,20 @@ export function locksOf(rules: ReleaseRules, reader: ReaderFacts): Lock[] {
   return locks;
 }
 
+/** The rules that open a material only to some students. */
+export interface Audience {
+  readonly requiredIds: readonly string[];
+  /** Empty for everyone. */
+  readonly groupIds: readonly string[];
+}
+
+/** Whether the new rules can let in a student whom the old ones kept out. */
+export function isWider(next: Audience, before: Audience): boolean {
+  if (before.requiredIds.some((id) => !next.requiredIds.includes(id))) return true;
+  if (before.groupIds.length === 0) return false;
+  return next.groupIds.length === 0 || next.groupIds.some((id) => !before.groupIds.includes(id));
+}
+
 /** Whether the dates allow a material to be open at a given time. */
 export function isReleasedAt(dates: Dates, now: number): boolean {
   const { availableFrom, availableUntil } = dates;

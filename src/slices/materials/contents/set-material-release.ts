@@ -7,7 +7,7 @@ import { materialUpdated } from "../events.ts";
 import { datesOf, requireThere } from "../material/materials.ts";
 import { changesMaterial, materialRows } from "../policy.ts";
 import { shownToStaff } from "../reading/viewing.ts";
-import { shownSoFar } from "../revisions/shown-revisions.ts";
+import { shownToAudience } from "../revisions/shown-revisions.ts";
 import { Material, materialIdField, Prerequisite, prerequisitesMax, releaseGroupsMax } from "../schema.ts";
 import { type MaterialsTable, type MaterialsTables, operation } from "../tables.ts";
 import { publicationOf, sayPublication } from "./publication.ts";
@@ -57,13 +57,15 @@ export const setMaterialRelease = operation({
       );
     const contradiction = contradictionIn({ publishAt, availableFrom, availableUntil });
     if (contradiction !== null) throw invalidField(contradiction.field, contradiction.message);
+    const audience = { requiredIds: request.after.map(({ id }) => id), groupIds: request.groupIds };
+    const shown = await shownToAudience(tx, row, audience, now);
     await setPrerequisites(tx, row, request.after);
     await setGroups(tx, row, request.groupIds);
     const dates = { ...datesOf(row), publishAt, availableFrom, availableUntil };
     const publication = publicationOf(row, dates, now);
     const updated = await materialRows.update({ tx, actor, now }, row, {
       ...publication.changes,
-      revision_shown: await shownSoFar(tx, row, now),
+      revision_shown: shown,
     });
     emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
     sayPublication(emit, row, publication);

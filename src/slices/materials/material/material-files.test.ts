@@ -42,6 +42,21 @@ eachCourse("the files of a material", [materialsSlice], (built) => {
     assert.equal(await countHeld(materialId), 1);
   });
 
+  test("captions are gone while the material isn't a recording", async () => {
+    const { materialId } = await buildMaterial(built(), { fileName: "a.webm", bytes: await readFile(video) });
+    const { captionId } = await must<Caption>("addCaptions", {
+      ...{ materialId, language: "en", label: "English" },
+      uploadId: await send("a.vtt", "WEBVTT\n\n00:01.000 --> 00:02.000\nThe solution.\n"),
+    });
+    const uploadId = await send("b.md", "# Exercise\n");
+    const text = await must<Material>("replaceMaterialFile", { materialId, version: 1, uploadId });
+    assert.deepEqual(text.captions, []);
+    await assert.rejects(must("getCaptions", { materialId, captionId }), { code: "not_found" });
+    const { version } = text;
+    const back = await must<Material>("restoreMaterialRevision", { materialId, version, revision: 1 });
+    assert.equal(back.captions.length, 1);
+  });
+
   test("a replaced file is released with the last revision that has it", async () => {
     let material = await buildMaterial(built());
     const { materialId } = material;
