@@ -73,7 +73,7 @@ export interface CoursePartSpec<Tables, Row> {
 export interface CourseBytes {
   /** Files from the people who teach. The course's limit applies to these. */
   readonly taught: number;
-  /** Files from students. They are counted and shown, but never refused. */
+  /** Files from students, and those in conversations. They are counted and shown, but never refused. */
   readonly handedIn: number;
 }
 

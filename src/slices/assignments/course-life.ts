@@ -6,6 +6,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { groupSetUses } from "#slices/courses/api.ts";
 import { dueKey } from "./assignment/settings.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
+import { feedbackBytes } from "./grading/feedback-files.ts";
 import { gradingRows, purgeGrading, rubricRows } from "./grading/grading-life.ts";
 import { purgeHandingIn } from "./submissions/submission-life.ts";
 import type { AssignmentsTables } from "./tables.ts";
@@ -86,10 +87,11 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
       .where("assignments.course_id", "in", courseIds)
       .groupBy("assignments.course_id")
       .execute();
-    const taught = await attachmentBytes(db, courseIds);
+    const attached = await attachmentBytes(db, courseIds);
+    const feedback = await feedbackBytes(db, courseIds);
     const handedIn = new Map(rows.map(({ courseId, bytes }) => [courseId, Number(bytes)]));
     return new Map(
-      courseIds.map((id) => [id, { taught: taught.get(id) ?? 0, handedIn: handedIn.get(id) ?? 0 }]),
+      courseIds.map((id) => [id, { taught: (attached.get(id) ?? 0) + (feedback.get(id) ?? 0), handedIn: handedIn.get(id) ?? 0 }]),
     );
   },
 });

@@ -150,8 +150,11 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
 
   test("every kind of file can use exactly the room that the storage page shows", async () => {
     const { courseId } = built().course;
-    const { assignmentId } = await buildAssignment(built());
+    const assignment = await buildAssignment(built());
+    const { assignmentId } = assignment;
+    const { submissionId } = await buildSubmission(built(), assignment);
     const kinds = {
+      "assignments.addFeedbackFile": { submissionId },
       "courses.addAnnouncementFile": { courseId },
       "assignments.addAssignmentAttachment": { assignmentId },
       "materials.courseMaterialUpload": { courseId, title: "Notes" },
@@ -166,6 +169,7 @@ eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built)
         });
       await assert.rejects(addBytes(11), { code: "course_storage_full" }, operation);
       await addBytes(10);
+      await assert.rejects(addBytes(1), { code: "course_storage_full" }, operation);
     }
     await must("admin", "courses.setStorageLimit", { courseId, bytesMax: null });
   });

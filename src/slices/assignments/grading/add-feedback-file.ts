@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { changedBy, idField } from "#slices/courses/api.ts";
+import { changedBy, idField, requireStorage } from "#slices/courses/api.ts";
 import { gradesSubmission } from "../policy.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
@@ -27,8 +27,9 @@ export const addFeedbackFile = operation({
     withdrawn: "failed_precondition",
     feedback_files_full: "failed_precondition",
     file_empty: "invalid_input",
+    course_storage_full: "too_large",
   },
-  async handle({ input, found: { row: work }, actor, tx, now, newId, blob, blobs }) {
+  async handle({ input, found: { row: work }, actor, tx, now, newId, blob, blobs, slices }) {
     const file = uploadOf({ blob });
     if (file.bytes === 0)
       throw new Refusal("file_empty", `${file.fileName} is empty. Save it again, then upload it.`, {
@@ -37,6 +38,7 @@ export const addFeedbackFile = operation({
       });
     const names = await nameView(tx, work.assignment_id, [work.student_id]);
     requireGradable(work, { studentId: input.studentId, names });
+    await requireStorage({ tx, slices }, work.course_id, file.bytes);
     const row = await feedbackFiles.add(
       { tx, blob, blobs },
       {

@@ -26,6 +26,22 @@ export async function loadFeedbackFiles(
     (bySubmission.get(submission_id) ?? []).filter((file) => ownsFeedback(student_id, file));
 }
 
+/** The bytes of feedback files in each course. Courses without any are missing. */
+export async function feedbackBytes(
+  db: Kysely<AssignmentsTables>,
+  courseIds: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
+  const rows = await db
+    .selectFrom("assignments")
+    .innerJoin("submissions", "submissions.assignment_id", "assignments.id")
+    .innerJoin("feedback_files", "feedback_files.submission_id", "submissions.id")
+    .select((each) => ["assignments.course_id as course_id", each.fn.sum<number>("bytes").as("bytes")])
+    .where("assignments.course_id", "in", courseIds)
+    .groupBy("assignments.course_id")
+    .execute();
+  return new Map(rows.map(({ course_id, bytes }) => [course_id, Number(bytes)]));
+}
+
 export function feedbackFileOf(row: FeedbackFilesTable): FeedbackFile {
   return { feedbackFileId: row.id, file: fileOf(row), addedAt: row.added_at };
 }

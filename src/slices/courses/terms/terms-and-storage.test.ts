@@ -80,6 +80,8 @@ eachCourse("terms and storage", [materialsSlice], (built) => {
   test("a course takes what its limit lets it, and says how much room is left", async () => {
     const { courseId } = built().course;
     const bytes = Buffer.alloc(600, "a line of text\n");
+    const { materialId } = await buildMaterial(built(), { bytes, fileName: "removed.txt" });
+    await must("instructor", "materials.removeMaterial", { materialId });
     await buildMaterial(built(), { bytes, fileName: "one.txt" });
     await must("admin", "courses.setStorageLimit", { courseId, bytesMax: 1_000 });
     const { instructor } = built().people;
@@ -90,6 +92,7 @@ eachCourse("terms and storage", [materialsSlice], (built) => {
       uploadId,
     });
     assert.deepEqual([full.code, full.kind], ["course_storage_full", "too_large"]);
+    assert.equal((await failure("instructor", "materials.restoreMaterial", { materialId })).code, full.code);
     const storage = await must<CourseStorage>("assistant", "courses.getCourseStorage", { courseId });
     assert.deepEqual([storage.bytes, storage.bytesLeft, storage.isOwnLimit], [600, 400, true]);
     assert.equal((await failure("student", "courses.getCourseStorage", { courseId })).code, "forbidden");

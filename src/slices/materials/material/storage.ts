@@ -1,11 +1,22 @@
 /** How much storage courses use: files, earlier revisions, images and captions. */
 import type { Kysely } from "kysely";
-import type { MaterialsTables } from "../tables.ts";
+import type { MaterialsTable, MaterialsTables } from "../tables.ts";
 
 type Db = Kysely<MaterialsTables>;
 
 /** What operations that add a file to a course declare. */
 export const storageRefusals = { course_storage_full: "too_large" } as const;
+
+const tablesWithFiles = ["material_revisions", "material_page_images", "material_captions"] as const;
+
+/** The bytes that one material uses, or would use again if it was restored. */
+export async function bytesOfMaterial(db: Db, row: MaterialsTable): Promise<number> {
+  let sum = row.bytes;
+  for (const table of tablesWithFiles)
+    for (const { bytes } of await db.selectFrom(table).select("bytes").where("material_id", "=", row.id).execute())
+      sum += bytes;
+  return sum;
+}
 
 /** Bytes used by each course, without removed materials. Courses without any may be missing. */
 export async function bytesByCourse(
@@ -26,7 +37,7 @@ export async function bytesByCourse(
       .groupBy("course_id")
       .execute(),
   );
-  for (const table of ["material_revisions", "material_page_images", "material_captions"] as const)
+  for (const table of tablesWithFiles)
     add(
       await db
         .selectFrom(table)
