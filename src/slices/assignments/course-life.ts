@@ -91,7 +91,10 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
     const feedback = await feedbackBytes(db, courseIds);
     const handedIn = new Map(rows.map(({ courseId, bytes }) => [courseId, Number(bytes)]));
     return new Map(
-      courseIds.map((id) => [id, { taught: (attached.get(id) ?? 0) + (feedback.get(id) ?? 0), handedIn: handedIn.get(id) ?? 0 }]),
+      courseIds.map((id) => [
+        id,
+        { taught: (attached.get(id) ?? 0) + (feedback.get(id) ?? 0), handedIn: handedIn.get(id) ?? 0 },
+      ]),
     );
   },
 });

@@ -1,6 +1,7 @@
 /** A student who leaves a group keeps what they took part in, and gets nothing of what the group does later. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { anonymous } from "#kernel/declare/actor.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { sendFile } from "../../materials/fixtures.ts";
 import { buildGrade } from "../fixtures.ts";
@@ -42,7 +43,7 @@ eachCourse("a student who has left a group", [assignmentsSlice], (built) => {
     await assert.rejects(download("downloadSubmission", { submissionId, attempt: 2 }), { code: "not_found" });
     await assert.rejects(download("downloadFeedbackFile", { feedbackFileId }), { code: "not_found" });
     const { value: exported } = await kernel.kernel.store.read(async (database) => {
-      const context = { db: database as never, personId: student.id };
+      const context = { db: database as never, personId: student.id, actor: anonymous, now: 0, slices: [] };
       const page = { limit: 10, offset: 0 };
       return [await submissionsSection.page(context, page), await gradesSection.page(context, page)];
     });

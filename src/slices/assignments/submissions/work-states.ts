@@ -285,10 +285,7 @@ async function countRows(db: Db, courseId: string, ids: readonly string[]) {
     .select("personId")
     .where("isEnrolled", "=", 1);
   const isCurrent = (each: ExpressionBuilder<AssignmentsTables, "submissions">) =>
-    each.or([
-      each("submissions.group_id", "is not", null),
-      each("submissions.student_id", "in", students),
-    ]);
+    each.or([each("submissions.group_id", "is not", null), each("submissions.student_id", "in", students)]);
   const rows = await db
     .selectFrom("submissions")
     .innerJoin("assignments", "assignments.id", "submissions.assignment_id")

@@ -13,7 +13,11 @@ const tablesWithFiles = ["material_revisions", "material_page_images", "material
 export async function bytesOfMaterial(db: Db, row: MaterialsTable): Promise<number> {
   let sum = row.bytes;
   for (const table of tablesWithFiles)
-    for (const { bytes } of await db.selectFrom(table).select("bytes").where("material_id", "=", row.id).execute())
+    for (const { bytes } of await db
+      .selectFrom(table)
+      .select("bytes")
+      .where("material_id", "=", row.id)
+      .execute())
       sum += bytes;
   return sum;
 }
