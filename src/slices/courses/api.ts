@@ -110,7 +110,7 @@ export {
   type StudentWork,
   WorkState,
 } from "./contributions/work.ts";
-export { courseCopied, courseDeleted } from "./events.ts";
+export { courseCopied, courseDeleted, modulesShown } from "./events.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {
   type GroupFacts,
@@ -153,7 +153,13 @@ export {
   studentsSince,
   studiesAtPresent,
 } from "./members/students.ts";
-export { type ModuleInOutline, moduleOf, outlineOf, studentsSeeModule } from "./outline/outline.ts";
+export {
+  type ModuleInOutline,
+  moduleOf,
+  outlineOf,
+  shownModuleIds,
+  studentsSeeModule,
+} from "./outline/outline.ts";
 export { belongsToCourse, managesCourse, teachesCourse } from "./policy.ts";
 export {
   CourseModule,

@@ -11,6 +11,8 @@ export const courseCopied = eventType<{ courseId: string; sourceId: string }>("c
 export const courseDeleted = eventType<{ courseId: string }>("course.deleted");
 /** Sections or modules were added, changed, moved, removed or restored. */
 export const outlineChanged = eventType<{ courseId: string }>("course.outline_changed");
+/** Students can now see these modules, which were drafts, in a draft section, or removed. */
+export const modulesShown = eventType<{ courseId: string; moduleIds: string[] }>("course.modules_shown");
 export const joinCodeRenewed = eventType<{ courseId: string }>("join_code.renewed");
 
 /** The join code was turned on or off. */

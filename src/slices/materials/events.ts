@@ -9,7 +9,7 @@ export const materialUpdated = eventType<MaterialFacts>("material.updated");
 export const materialPublished = eventType<MaterialFacts>("material.published");
 /** It is a draft again, so students no longer see it. */
 export const materialUnpublished = eventType<MaterialFacts>("material.unpublished");
-/** Sent each time that a material opens by date: it is published, and its first day has come. For notifications. */
+/** For notifications: it is published and its first day has come. Sent again when its module stops hiding it. */
 export const materialReleased = eventType<MaterialFacts>("material.released");
 export const materialRemoved = eventType<MaterialFacts>("material.removed");
 export const materialRestored = eventType<MaterialFacts>("material.restored");

@@ -108,7 +108,10 @@ function ofMaterial(
 }
 
 /** A draft module hides its contents. */
-async function isInSeenModule(database: Database, row: { readonly module_id: string }): Promise<boolean> {
+export async function isInSeenModule(
+  database: Database,
+  row: { readonly module_id: string },
+): Promise<boolean> {
   return row.module_id === "" || ((await moduleOf(database, row.module_id))?.isSeen ?? false);
 }
 

@@ -7,6 +7,7 @@ import { listActivities } from "./contents/list-activities.ts";
 import { listPlacedAssignments } from "./contents/list-placed-assignments.ts";
 import { moveMaterial } from "./contents/move-material.ts";
 import { onAssignments } from "./contents/on-assignments.ts";
+import { onModulesShown } from "./contents/on-modules-shown.ts";
 import { placeAssignment } from "./contents/place-assignment.ts";
 import { publishMaterials } from "./contents/publish-materials.ts";
 import { releaseDue } from "./contents/release-due.ts";
@@ -102,7 +103,7 @@ export const materialsSlice = {
   migrations: [materials, contents, documents, shownRevisions, hiddenNames],
   tables: materialsTables,
   things: materialsThings,
-  subscribers: [onAssignments],
+  subscribers: [onAssignments, onModulesShown],
   jobs: [readDocument],
   schedules: [releaseDue, keepDocuments],
   course: materialsLife,

@@ -97,7 +97,7 @@ export const tellOfEvents: ClusterSubscriber = {
   async take(step) {
     for (const { kind, when } of rulesOf(step.slices)) {
       const occasion = when.read(step.event);
-      if (occasion === null) continue;
+      if (occasion === null || (await occasion.onlyIf?.(step.database)) === false) continue;
       const { to } = occasion;
       const news = newsOf(kind, occasion);
       if ("personId" in to) await tell(step, news, [to.personId]);

@@ -18,6 +18,8 @@ export interface Occasion {
   /** The id of the subject. */
   readonly id: string;
   readonly to: Recipients;
+  /** No one is notified if this returns false, such as while students can't see the subject. */
+  readonly onlyIf?: (database: Database) => Promise<boolean>;
   /** People get one notification of a kind per subject. With this, they get one for each value. */
   readonly oncePer?: string | number;
 }

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { outlineChanged } from "../events.ts";
 import { CourseOutline, idField, moduleIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { outlineOf } from "./outline.ts";
+import { outlineOf, shownModuleIds } from "./outline.ts";
+import { emitOutlineChange } from "./outline-events.ts";
 import { placeModule, requirePresent, requireSection } from "./outline-order.ts";
 import { changesModule } from "./outline-policy.ts";
 
@@ -23,13 +23,14 @@ export const moveModule = operation({
     const { moduleId, sectionId, afterModuleId } = input;
     requirePresent(row);
     if (sectionId !== null) await requireSection(tx, courseId, sectionId);
+    const shown = await shownModuleIds(tx, courseId);
     await placeModule(tx, { courseId, moduleId, sectionId, after: afterModuleId });
     await tx
       .updateTable("course_modules")
       .set({ section_id: sectionId })
       .where("id", "=", moduleId)
       .execute();
-    emit(outlineChanged, { courseId });
+    await emitOutlineChange({ tx, emit }, courseId, shown);
     return outlineOf(tx, courseId, { drafts: true });
   },
 });

@@ -38,6 +38,12 @@ export async function outlineOf(
   };
 }
 
+/** The modules that students see in the outline. */
+export async function shownModuleIds(database: Database, courseId: string): Promise<string[]> {
+  const { modules, sections } = await outlineOf(database, courseId, { drafts: false });
+  return [...modules, ...sections.flatMap((section) => section.modules)].map(({ moduleId }) => moduleId);
+}
+
 /** The removed modules, latest first. */
 export async function removedModules(database: Database, courseId: string): Promise<CourseModule[]> {
   const rows = await tablesOf<CoursesTables>(database)

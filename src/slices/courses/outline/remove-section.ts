@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { outlineChanged } from "../events.ts";
 import { CourseOutline, sectionIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { outlineOf } from "./outline.ts";
+import { outlineOf, shownModuleIds } from "./outline.ts";
+import { emitOutlineChange } from "./outline-events.ts";
 import { liftModules } from "./outline-order.ts";
 import { changesSection } from "./outline-policy.ts";
 
@@ -32,9 +32,10 @@ export const removeSection = operation({
       .orderBy("id", "desc")
       .limit(1)
       .executeTakeFirst();
+    const shown = await shownModuleIds(tx, courseId);
     await liftModules(tx, row, before?.id ?? null);
     await tx.deleteFrom("course_sections").where("id", "=", row.id).execute();
-    emit(outlineChanged, { courseId });
+    await emitOutlineChange({ tx, emit }, courseId, shown);
     return outlineOf(tx, courseId, { drafts: true });
   },
 });

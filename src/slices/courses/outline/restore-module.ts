@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { outlineChanged } from "../events.ts";
 import { CourseModule, moduleIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { moduleOfRow } from "./outline.ts";
+import { moduleOfRow, shownModuleIds } from "./outline.ts";
+import { emitOutlineChange } from "./outline-events.ts";
 import { lastModulePosition } from "./outline-order.ts";
 import { changesModule, moduleRows } from "./outline-policy.ts";
 
@@ -16,11 +16,12 @@ export const restoreModule = operation({
   policy: changesModule,
   async handle({ found: { row }, actor, tx, now, emit }) {
     if (row.removed_at === null) return moduleOfRow(row);
+    const shown = await shownModuleIds(tx, row.course_id);
     const updated = await moduleRows.update({ tx, actor, now }, row, {
       position: (await lastModulePosition(tx, row.course_id, row.section_id)) + 1,
       removed_at: null,
     });
-    emit(outlineChanged, { courseId: row.course_id });
+    await emitOutlineChange({ tx, emit }, row.course_id, shown);
     return moduleOfRow(updated);
   },
 });

@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { outlineChanged } from "../events.ts";
 import {
   CourseModule,
   moduleIdField,
@@ -10,7 +9,8 @@ import {
   versionField,
 } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { moduleOfRow } from "./outline.ts";
+import { moduleOfRow, shownModuleIds } from "./outline.ts";
+import { emitOutlineChange } from "./outline-events.ts";
 import { requirePresent } from "./outline-order.ts";
 import { changesModule, moduleRows } from "./outline-policy.ts";
 
@@ -33,12 +33,13 @@ export const updateModule = operation({
     requirePresent(row);
     await moduleRows.requireVersion(tx, row, input.version);
     const isPublished = input.published ?? row.published === 1;
+    const shown = await shownModuleIds(tx, row.course_id);
     const updated = await moduleRows.update({ tx, actor, now }, row, {
       title: cleanLine(input.title ?? row.title),
       summary: input.summary ?? row.summary,
       published: isPublished ? 1 : 0,
     });
-    emit(outlineChanged, { courseId: row.course_id });
+    await emitOutlineChange({ tx, emit }, row.course_id, shown);
     return moduleOfRow(updated);
   },
 });

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { outlineChanged } from "../events.ts";
 import { CourseSection, publishedField, sectionIdField, sectionTitleField, versionField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { sectionOfRow } from "./outline.ts";
+import { sectionOfRow, shownModuleIds } from "./outline.ts";
+import { emitOutlineChange } from "./outline-events.ts";
 import { changesSection, sectionRows } from "./outline-policy.ts";
 
 /** Renames a section, publishes it, or hides it with its modules. */
@@ -23,11 +23,12 @@ export const updateSection = operation({
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     await sectionRows.requireVersion(tx, row, input.version);
     const isPublished = input.published ?? row.published === 1;
+    const shown = await shownModuleIds(tx, row.course_id);
     const updated = await sectionRows.update({ tx, actor, now }, row, {
       title: cleanLine(input.title ?? row.title),
       published: isPublished ? 1 : 0,
     });
-    emit(outlineChanged, { courseId: row.course_id });
+    await emitOutlineChange({ tx, emit }, row.course_id, shown);
     return sectionOfRow(updated);
   },
 });

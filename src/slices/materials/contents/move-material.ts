@@ -2,11 +2,12 @@ import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
 import { materialUpdated } from "../events.ts";
 import { requireThere } from "../material/materials.ts";
-import { changesMaterial } from "../policy.ts";
+import { changesMaterial, isInSeenModule } from "../policy.ts";
 import { shownToStaff } from "../reading/viewing.ts";
 import { Material, materialIdField, moduleIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { makeRoom, requireModule } from "./contents.ts";
+import { releaseAgain } from "./on-modules-shown.ts";
 
 /** Moves a material before another item of a module, or to its end. The last move wins, since nothing is lost. */
 export const moveMaterial = operation({
@@ -36,6 +37,8 @@ export const moveMaterial = operation({
       updated_at: now,
     };
     await tx.updateTable("materials").set(changes).where("id", "=", row.id).execute();
+    if (!(await isInSeenModule(tx, row)) && (await isInSeenModule(tx, changes)))
+      await releaseAgain(tx, now).where("id", "=", row.id).execute();
     emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
     return shownToStaff(tx, { ...row, ...changes }, now);
   },

@@ -13,7 +13,7 @@ import {
   groupNamesOf,
   groupsOfPerson,
   type MaterialLock,
-  outlineOf,
+  shownModuleIds,
   studies,
   teaches,
 } from "#slices/courses/api.ts";
@@ -304,7 +304,5 @@ function isShown(row: RuledRow, now: number): boolean {
 
 /** The modules of a course that students see, including the general contents. */
 export async function seenModuleIds(database: Database, courseId: string): Promise<string[]> {
-  const { modules, sections } = await outlineOf(database, courseId, { drafts: false });
-  const all = [...modules, ...sections.flatMap((section) => section.modules)];
-  return ["", ...all.map(({ moduleId }) => moduleId)];
+  return ["", ...(await shownModuleIds(database, courseId))];
 }

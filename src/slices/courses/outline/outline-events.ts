@@ -1,0 +1,15 @@
+import type { CommandContext } from "#kernel/declare/operation.ts";
+import { modulesShown, outlineChanged } from "../events.ts";
+import type { CoursesTables } from "../tables.ts";
+import { shownModuleIds } from "./outline.ts";
+
+/** Sends the events after a change that can reveal modules. `shownBefore` is `shownModuleIds` from before the change. */
+export async function emitOutlineChange(
+  { tx, emit }: Pick<CommandContext<CoursesTables, unknown, unknown>, "tx" | "emit">,
+  courseId: string,
+  shownBefore: readonly string[],
+): Promise<void> {
+  emit(outlineChanged, { courseId });
+  const moduleIds = (await shownModuleIds(tx, courseId)).filter((id) => !shownBefore.includes(id));
+  if (moduleIds.length > 0) emit(modulesShown, { courseId, moduleIds });
+}

@@ -1,0 +1,66 @@
+/** Students hear about something when they can see it, and not before. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
+import { eachCourse } from "../courses/testing.ts";
+import { itemsSlice } from "../items/slice.ts";
+import { materialsSlice } from "../materials/slice.ts";
+import { buildItem, buildQuiz } from "../quizzes/fixtures.ts";
+import { quizzesSlice } from "../quizzes/slice.ts";
+import type { Notice } from "./schema.ts";
+import { noticesSlice } from "./slice.ts";
+
+eachCourse(
+  "notifications about hidden things",
+  [materialsSlice, itemsSlice, quizzesSlice, noticesSlice],
+  (built) => {
+    const teach = (name: string, input: JsonObject) =>
+      built().test.must<Record<"sectionId" | "moduleId" | "materialId", string>>(
+        ...([built().people.instructor.token, name, input] as const),
+      );
+
+    async function titlesAbout(id: string) {
+      const { test: kernel, people } = built();
+      // Subscribers, the schedule for openings and jobs follow each other.
+      for (let round = 0; round < 3; round++) {
+        kernel.clock.advance(10_000);
+        await kernel.kernel.settle();
+      }
+      const { items } = await kernel.must<{ items: Notice[] }>(
+        people.student.token,
+        "notices.listNotices",
+        {},
+      );
+      return items.filter(({ subjectId }) => subjectId === id).map(({ title }) => title);
+    }
+
+    test("students hear nothing of a draft quiz, whatever its accommodations or results", async () => {
+      const { course, people } = built();
+      const { itemId } = await buildItem(built(), { type: "numeric", text: "n", numbers: [{ value: "4" }] });
+      const quizId = await buildQuiz(built(), [{ itemId }], { published: false, reviewGrade: "on_release" });
+      await teach("quizzes.setAccommodation", {
+        ...{ courseId: course.courseId, quizId, studentId: people.student.id, extraAttempts: 1 },
+      });
+      await teach("quizzes.releaseResults", { quizId });
+      assert.deepEqual(await titlesAbout(quizId), []);
+    });
+
+    test("a page in a draft module is announced when it's moved out, or when the module can be seen", async () => {
+      const { courseId } = built().course;
+      const draft = { courseId, title: "Later", published: false };
+      const { sectionId } = await teach("courses.createSection", draft);
+      const { moduleId } = await teach("courses.createModule", { ...draft, sectionId });
+      const createPage = async (title: string) =>
+        (await teach("materials.createPage", { courseId, moduleId, title, text: "x", published: true }))
+          .materialId;
+      const [moved, kept] = [await createPage("Moved"), await createPage("Kept")];
+      assert.deepEqual(await titlesAbout(moved), []);
+      await teach("materials.moveMaterial", { materialId: moved, moduleId: null });
+      await teach("courses.updateModule", { moduleId, version: 1, published: true });
+      assert.deepEqual(await titlesAbout(moved), ["Moved"]);
+      assert.deepEqual(await titlesAbout(kept), []);
+      await teach("courses.updateSection", { sectionId, version: 1, published: true });
+      assert.deepEqual(await titlesAbout(kept), ["Kept"]);
+    });
+  },
+);
