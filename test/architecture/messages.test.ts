@@ -1,4 +1,4 @@
-/** Every text of the web app is used by some page, so that translators get no leftovers. */
+/** Every text of the web app has its own key and is used by some page, so that translators get no leftovers. */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -27,4 +27,13 @@ test("every message is named by a page, whole or with a part that the page fills
       .filter((key) => !named.has(key) && !isBuilt(key)),
   );
   assert.deepEqual(unnamed, [], "Remove the message, or show it.");
+});
+
+test("no two messages have the same key, because the one that loads last would replace the other", () => {
+  const messages = filesUnder(web, /\.json$/).flatMap((file) =>
+    // Not parsed, because that would hide a key that is repeated in one file.
+    [...readFileSync(file, "utf8").matchAll(/^\s*"([^"]+)":/gm)].map(([, key]) => ({ key, file })),
+  );
+  const repeated = [...Map.groupBy(messages, ({ key }) => key).values()].filter(({ length }) => length > 1);
+  assert.deepEqual(repeated.flat(), [], "Rename one of them.");
 });

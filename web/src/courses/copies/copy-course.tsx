@@ -169,7 +169,7 @@ function Wizard({ course }: { readonly course: Course }) {
 function choiceText(choice: Choice, preview: Preview | undefined, text: ReturnType<typeof useText>): string {
   const label = labelOf(`copy.${choice}`);
   const count = preview?.counts.find((each) => each.choice === choice)?.items;
-  return count === undefined ? label : text("copy.items", { label, count });
+  return count === undefined ? label : text("copy.withCount", { label, count });
 }
 
 function Dates({ preview }: { readonly preview: Preview }) {
