@@ -61,6 +61,10 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
     0,
     "every date says which",
   );
+  // The error appears at the code, but changing the term fixes it too.
+  await page.getByLabel(say("terms.filter")).fill("Autumn 2026");
+  await page.getByRole("button", { name: say("copy.title") }).click();
+  await page.getByText("Choose another code or term.").waitFor();
   await page.getByLabel(say("terms.filter")).fill("Autumn 2027");
   await page.getByRole("button", { name: say("copy.title") }).click();
   await page.getByText(say("copy.doneTitle")).waitFor();

@@ -1,6 +1,7 @@
 /** A form that runs one command, and shows the server's errors next to the fields. */
-import { type FormEvent, type ReactNode, useMemo, useRef, useState } from "react";
+import { type FormEvent, type MouseEvent, type ReactNode, useMemo, useRef, useState } from "react";
 import { Form as AriaForm } from "react-aria-components/Form";
+import { flushSync } from "react-dom";
 import { CallError } from "../../client.ts";
 import { ErrorNotice } from "../notice.tsx";
 
@@ -34,6 +35,13 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
     else if (target.ariaInvalid === "true") target.dispatchEvent(new Event("change"));
   }
 
+  // Browsers don't submit while a field shows an error, but people may have fixed it in another field. Pressing Enter
+  // also clicks the button.
+  function dropErrorOnSubmit({ target }: MouseEvent<HTMLFormElement>) {
+    if (target instanceof Element && target.closest("[type=submit]") !== null)
+      flushSync(() => setError(null));
+  }
+
   async function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault();
     if (isPending) return;
@@ -61,7 +69,7 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
     <AriaForm
       className="stack"
       onSubmit={(event) => void submit(event)}
-      render={(props) => <form {...props} onInput={noteEdit} />}
+      render={(props) => <form {...props} onInput={noteEdit} onClickCapture={dropErrorOnSubmit} />}
       validationErrors={validationErrors}
     >
       {error !== null && (
