@@ -108,9 +108,13 @@ test("a place is found between any two, and order holds however narrow it is", (
 test("captions are read as browsers read them", () => {
   const cue = "00:01.000 --> 00:02.500 line:0\nHello\n";
   assert.deepEqual(readWebVtt(`\uFEFFWEBVTT - title\r\n\r\n${cue}`), { cues: 1 });
+  const timesAsText = `WEBVTT\n\nNOTE\n00:01.000 to 00:02.000\n\n${cue}00:01.000 to 00:02.000\n`;
+  assert.deepEqual(readWebVtt(timesAsText), { cues: 1 });
   for (const [text, line] of [
     [cue, 1],
-    ["WEBVTT\n", 2],
+    ["WEBVTT\n", null],
+    ["WEBVTT\n\n00:01.000 -> 00:02.000\nHello\n", 3],
+    [`WEBVTT\n\n${cue}\n2\n00:03.000 – 00:04.000\nAgain\n`, 7],
     ["WEBVTT\n\n00:01,000 --> 00:02,000\n", 3],
     ["WEBVTT\n\n00:03.000 --> 00:02.000\n", 3],
   ] as const) {

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { CallError } from "../client.ts";
 import { Button } from "./button.tsx";
+import { problemText } from "./forms/field-errors.ts";
 import { Icon } from "./icon.tsx";
 import { type MessageKey, useText } from "./text.ts";
 
@@ -37,16 +38,17 @@ export function ErrorNotice({ error, shownFields = [], onRetry }: ErrorNoticePro
   if (error === null || error === undefined) return null;
   const failure = error instanceof CallError ? error : null;
   const problems = failure?.problems ?? [];
-  const unshown = problems.filter(({ field }) => !shownFields.includes(field));
+  const unshown = [...new Set(problems.filter(({ field }) => !shownFields.includes(field)).map(problemText))];
   if (problems.length > 0 && unshown.length === 0)
     return <Notice tone="danger" title={text("error.fields", { count: problems.length })} />;
   return (
     <Notice tone="danger" title={text(titleOf(failure))}>
       {failure !== null && failure.message !== "" && unshown.length === 0 && <p>{failure.message}</p>}
-      {unshown.length > 0 && (
+      {unshown.length === 1 && <p>{unshown[0]}</p>}
+      {unshown.length > 1 && (
         <ul>
-          {unshown.map(({ field, message }) => (
-            <li key={`${field} ${message}`}>{field === "" ? message : `${field}: ${message}`}</li>
+          {unshown.map((problem) => (
+            <li key={problem}>{problem}</li>
           ))}
         </ul>
       )}

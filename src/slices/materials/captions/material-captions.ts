@@ -26,7 +26,7 @@ export const addCaptions = operation({
     materialId: materialIdField,
     language: z
       .string()
-      .regex(/^[a-zA-Z]{2,3}(-[a-zA-Z0-9]{2,8}){0,3}$/, "Use a BCP 47 language tag, such as en or pt-BR.")
+      .regex(/^[a-zA-Z]{2,3}(-[a-zA-Z0-9]{2,8}){0,3}$/, "Enter the language as a code, such as en or pt-BR.")
       .meta({ description: "The language of the captions as a BCP 47 tag, such as en or pt-BR." }),
     label: lineField(60, "The name in the list of captions, such as English or Português."),
     uploadId: uploadIdField,
@@ -48,7 +48,8 @@ export const addCaptions = operation({
     const bytes = await readFile(await services.blobs.localPath(file.sha256));
     const verdict = readWebVtt(decode(bytes));
     if ("cues" in verdict) return;
-    const message = `This isn't a valid WebVTT file. Line ${verdict.line}: ${verdict.message}`;
+    const { line, message: reason } = verdict;
+    const message = line === null ? reason : `This isn't a valid WebVTT file. Line ${line}: ${reason}`;
     throw new Refusal("not_webvtt", message, { problems: [{ field: "uploadId", message }] });
   },
   async handle(context) {

@@ -1,5 +1,5 @@
 /** Shows errors next to the field that people filled in, also if the server names a part of what was sent. */
-import { CallError } from "../../client.ts";
+import { CallError, type FieldProblem } from "../../client.ts";
 
 /** For example, an error of `cells.0.points` belongs to the field `points`. */
 export function besideFields(error: unknown, names: readonly string[]): unknown {
@@ -12,4 +12,15 @@ export function besideFields(error: unknown, names: readonly string[]): unknown 
   }));
   const { status, code, message, requestId, retryAfterMs } = error;
   return new CallError({ status, code, message, requestId, retryAfterMs, problems });
+}
+
+/**
+ * An error whose field isn't on the screen. Most explain themselves. One like "Must be a number." doesn't, so it
+ * gets the name of its field in plain words.
+ */
+export function problemText({ field, message }: FieldProblem): string {
+  const name = field.split(".").findLast((part) => /^[a-z]/i.test(part));
+  if (name === undefined || !/^(Must|Required)\b/.test(message)) return message;
+  const words = name.replaceAll(/(?=[A-Z])/g, " ").toLowerCase();
+  return `${words.charAt(0).toUpperCase()}${words.slice(1)}: ${message}`;
 }
