@@ -94,7 +94,7 @@ export interface CommandContext<Tables, Input, Facts, Found = unknown>
   readonly slices: readonly Slice[];
   /** Tells the audit trail who is asking, if only the command itself finds that out. */
   readonly identified: (who: Identified) => void;
-  /** For autosaves that follow a recorded one: leaves this call out of the audit trail, unless it's refused. */
+  /** Leaves this call out of the audit trail, unless it's refused. For what pages send automatically, such as autosaves. */
   readonly skipAudit: () => void;
 }
 

@@ -15,16 +15,19 @@ export const countNotices = operation({
     unread: z
       .int()
       .meta({ description: `The number of unread notifications. ${countMax} means ${countMax} or more.` }),
+    subjectIds: z.array(z.string()).meta({
+      description: `The ids of what they're about. With ${countMax} or more notifications, some can be missing.`,
+    }),
   }),
   policy: signedIn,
   async handle({ actor, db }) {
     const rows = await db
       .selectFrom("notices")
-      .select("id")
+      .select("subject_id")
       .where("person_id", "=", personOf(actor).personId)
       .where("read_at", "is", null)
       .limit(countMax)
       .execute();
-    return { unread: rows.length };
+    return { unread: rows.length, subjectIds: [...new Set(rows.map((row) => row.subject_id))].sort() };
   },
 });

@@ -32,10 +32,15 @@ export const markNoticesRead = operation({
     remaining: z.boolean().meta({ description: "Whether there are more to mark with another request." }),
   }),
   policy: signedIn,
-  async handle({ input, actor, tx, now }) {
+  async handle({ input, actor, tx, now, skipAudit }) {
     const { personId } = personOf(actor);
     const { noticeIds, subjectIds, courseId, kinds } = input;
-    if (noticeIds?.length === 0 || subjectIds?.length === 0) return { marked: 0, remaining: false };
+    // Pages send this automatically, so calls that change nothing would crowd the audit trail.
+    const markNone = () => {
+      skipAudit();
+      return { marked: 0, remaining: false };
+    };
+    if (noticeIds?.length === 0 || subjectIds?.length === 0) return markNone();
     let select = tx
       .selectFrom("notices")
       .select("id")
@@ -48,14 +53,14 @@ export const markNoticesRead = operation({
     if (courseId !== undefined) select = select.where("course_id", "=", courseId);
     if (kinds !== undefined) select = select.where("kind", "in", kinds);
     const unread = (await select.execute()).map(({ id }) => id);
+    if (unread.length === 0) return markNone();
     const marked = unread.slice(0, markMax);
-    if (marked.length > 0)
-      await tx
-        .updateTable("notices")
-        // What you have read doesn't need to be emailed.
-        .set({ read_at: now, mail_at: null })
-        .where("id", "in", marked)
-        .execute();
+    await tx
+      .updateTable("notices")
+      // What you have read doesn't need to be emailed.
+      .set({ read_at: now, mail_at: null })
+      .where("id", "in", marked)
+      .execute();
     return { marked: marked.length, remaining: unread.length > markMax };
   },
 });

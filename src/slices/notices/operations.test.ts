@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { MailRefused } from "#engines/mail/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import type { AuditTables } from "#kernel/audit/audit.ts";
 import { buildAssignment, buildSubmission } from "../assignments/fixtures.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -291,18 +293,30 @@ eachCourse("notices", slices, (built) => {
 
   test("reading is one's own: others' ids change nothing, all are marked in one go", async () => {
     await quieten(built());
-    await announce(built(), "One");
-    await announce(built(), "Two");
+    const one = (await announce(built(), "One")).announcementId;
+    const two = (await announce(built(), "Two")).announcementId;
     const [mine] = await listed(built(), "student");
+    const count = (who: Persona) => call(built(), who, "notices.countNotices");
+    const audited = async () => {
+      const { value } = await built().test.kernel.store.read((database) =>
+        tablesOf<AuditTables>(database).selectFrom("audit_entries").select("id").execute(),
+      );
+      return value.length;
+    };
+    const auditedBefore = await audited();
     const noticeIds = [mine?.noticeId ?? ""];
     const mark = (who: Persona, input: object) => call(built(), who, "notices.markNoticesRead", input);
     assert.deepEqual(await mark("classmate", { noticeIds }), { marked: 0, remaining: false });
     assert.deepEqual(await mark("student", { noticeIds }), { marked: 1, remaining: false });
     assert.deepEqual(await mark("student", { noticeIds }), { marked: 0, remaining: false });
-    assert.deepEqual(await call(built(), "student", "notices.countNotices"), { unread: 1 });
+    assert.equal(await audited(), auditedBefore + 1, "only the call that marked something is recorded");
+    assert.deepEqual(await count("student"), {
+      unread: 1,
+      subjectIds: [mine?.subjectId === one ? two : one],
+    });
     assert.deepEqual(await mark("student", {}), { marked: 1, remaining: false });
-    assert.deepEqual(await call(built(), "student", "notices.countNotices"), { unread: 0 });
-    assert.deepEqual(await call(built(), "classmate", "notices.countNotices"), { unread: 2 });
+    assert.deepEqual(await count("student"), { unread: 0, subjectIds: [] });
+    assert.deepEqual(await count("classmate"), { unread: 2, subjectIds: [one, two].sort() });
     const { items } = await call<{ items: Notice[] }>(built(), "student", "notices.listNotices", {
       unread: true,
     });

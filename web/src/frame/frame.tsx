@@ -8,7 +8,7 @@ import { hueOf } from "../courses/course/spine.tsx";
 import { ArchivedBanner } from "../courses/if-open.tsx";
 import { usePages, useRead } from "../data.ts";
 import { openDraftsOf } from "../drafts.ts";
-import { useReadNotices } from "../notices/use-read-notices.ts";
+import { countMax, useReadNotices } from "../notices/use-read-notices.ts";
 import { SearchBox } from "../search/search-box.tsx";
 import { renewInMs } from "../session.ts";
 import { TutorDock } from "../tutor/chat/dock.tsx";
@@ -28,8 +28,6 @@ import { ViewBanner } from "./view-banner.tsx";
 const courseLinksMax = 12;
 const otherNodesMax = 4;
 const phonePlacesMax = 6;
-/** The server stops counting here. */
-const countMax = 100;
 /** Browsers fire timers with a longer delay immediately. */
 const timerMsMax = 2 ** 31 - 1;
 

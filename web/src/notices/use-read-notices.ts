@@ -5,19 +5,26 @@ import { useEffect } from "react";
 import { command } from "../client.ts";
 import { useRead } from "../data.ts";
 
+/** The server stops counting here. */
+export const countMax = 100;
+
 /** Used once, in the frame. It looks at the address, so pages don't need to do anything. */
 export function useReadNotices(isLooking: boolean): void {
   const params = useParams({ strict: false });
   const { submission } = useSearch({ strict: false });
   // Notifications are about a course or something in it.
-  const subjectIds = (params.courseId === undefined ? [] : [...Object.values(params), submission])
-    .filter((id) => id !== undefined)
-    .join();
+  const opened = params.courseId === undefined ? [] : [...Object.values(params), submission];
   const queries = useQueryClient();
-  const unread = useRead("notices.countNotices", {}).data?.unread ?? 0;
+  const count = useRead("notices.countNotices", {}).data;
+  const unread = count?.unread ?? 0;
+  const withUnread = new Set(count?.subjectIds);
+  // Beyond the limit, the server doesn't say what all of them are about.
+  const subjectIds = opened
+    .filter((id) => id !== undefined && (withUnread.has(id) || unread >= countMax))
+    .join();
   // Runs again if a notification about the open page arrives.
   useEffect(() => {
-    if (subjectIds === "" || unread === 0 || isLooking) return;
+    if (subjectIds === "" || isLooking) return;
     markNoticesRead(subjectIds.split(",")).then(
       (marked) => {
         if (marked > 0) void queries.invalidateQueries({ predicate: isOfNotices });
