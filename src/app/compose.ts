@@ -30,7 +30,7 @@ import { backUp } from "./backup/back-up.ts";
 import { aboutAlone } from "./cluster/about.ts";
 import { createAnnouncer } from "./cluster/announce.ts";
 import { createCheckup } from "./cluster/checkup.ts";
-import { clusterFigures } from "./cluster/figures.ts";
+import { clusterFigures, unlessUnavailable } from "./cluster/figures.ts";
 import { departureFrom, leaveCluster, untilRemoved } from "./cluster/leave.ts";
 import { openMembership } from "./cluster/membership.ts";
 import { handOver, logLeadership, openGroup } from "./cluster/open-group.ts";
@@ -262,13 +262,15 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           // Many schools never use gRPC. But in a cluster, a pause at the first call could cause an election.
           isGrpcLazy: membership === null,
           async figures() {
-            const { waiting, running, parked } = (await store.read(countOpenJobs)).value;
+            const jobs = (await unlessUnavailable(store.read(countOpenJobs)))?.value;
             return {
-              jobs_waiting: waiting,
-              jobs_running: running,
-              jobs_parked: parked,
+              ...(jobs && {
+                jobs_waiting: jobs.waiting,
+                jobs_running: jobs.running,
+                jobs_parked: jobs.parked,
+              }),
               ...helpers?.figures(),
-              ...(cluster === null ? {} : await clusterFigures(kernel)),
+              ...(cluster === null ? {} : await clusterFigures(kernel, await diskSpaceOf(paths.data))),
               ...(certificate === null
                 ? {}
                 : { tls_certificate_days_left: daysLeft(certificate.expiresAt(), clock.now()) }),

@@ -108,8 +108,12 @@ const sick: readonly { readonly of: ClusterState; readonly says: readonly RegExp
     says: [/^2 \(000000000002\) says: The disk is full\./],
   },
   {
-    of: state([node("1", { isLeader: true, diskFreeBytes: 5_000 }), node("2"), node("3")]),
-    says: [/^1 has only 4\.9 KiB of disk space left/],
+    of: state([node("1", { isLeader: true, diskFreeBytes: 5_000 }), node("2"), node("3")], {
+      concerns: [{ kind: "disk_low", nodeId: "000000000001", durationMs: 0 }],
+    }),
+    says: [
+      /^1 has 4\.9 KiB of disk space left\. Free up space: a node with a full disk can't accept changes/,
+    ],
   },
   {
     of: state([...sound.nodes], {

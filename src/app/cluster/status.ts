@@ -10,8 +10,6 @@ export type NodeState = z.output<typeof ClusterNode>;
 
 /** More than a normal delay. */
 const lagEntriesMax = 10_000;
-/** With less space, a node will soon be read-only. */
-const diskFreeBytesMin = 1024 ** 3;
 
 /** Problems for the admin, one sentence each. Empty if all is well. */
 export function healthOf(state: ClusterState): readonly string[] {
@@ -43,6 +41,8 @@ export function concernText({ kind, nodeId, durationMs }: Concern, state: Cluste
     return `The TLS certificate of ${name} expires in ${duration}. Renew it. The node uses the new files automatically.`;
   if (kind === "certificate_expired")
     return `The TLS certificate of ${name} expired ${duration} ago, so browsers reject this node. Renew it. The node uses the new files automatically.`;
+  if (kind === "disk_low")
+    return `${name} has ${bytesText(node?.diskFreeBytes ?? 0)} of disk space left. Free up space: a node with a full disk can't accept changes.`;
   if (kind === "clocks_differ")
     return `The nodes' clocks are ${duration} apart, and there is no majority to say which are right. Check each clock, and keep them all correct with NTP. ${lateWork}`;
   const off = `The clock of ${name} is ${duration} ${kind === "clock_ahead" ? "ahead of" : "behind"} the others`;
@@ -56,7 +56,7 @@ const lateWork = "Submissions could be marked as late or on time by mistake.";
 
 /** What is wrong with one node, one sentence each. */
 export function troubleOf(node: NodeState, mayRemove: boolean): string[] {
-  const { id, name, isReachable, lagEntries, trouble, diskFreeBytes } = node;
+  const { id, name, isReachable, lagEntries, trouble } = node;
   // A node with a full disk says so, but no longer confirms changes, so the leader counts it as unreachable.
   if (!isReachable && trouble === null) {
     const orRemove = mayRemove ? `, or remove it with lyceum cluster remove ${name}` : "";
@@ -66,11 +66,6 @@ export function troubleOf(node: NodeState, mayRemove: boolean): string[] {
     ...(trouble === null ? [] : [`${name} (${id}) says: ${trouble}`]),
     ...(lagEntries !== null && lagEntries > lagEntriesMax
       ? [`${name} is ${lagEntries} entries behind.`]
-      : []),
-    ...(diskFreeBytes !== null && diskFreeBytes < diskFreeBytesMin
-      ? [
-          `${name} has only ${bytesText(diskFreeBytes)} of disk space left. Free up space before it stops accepting changes.`,
-        ]
       : []),
   ];
 }

@@ -9,6 +9,7 @@ import { archiveFinding, verifyDataFolder } from "#engines/store/sqlite/verify.t
 import { checkMasterKey, MasterKeyWrong } from "#kernel/access/keyring.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
 import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
+import { diskFreeBytesMin } from "#slices/cluster/api.ts";
 import { clusterFindings } from "../cluster/folder-findings.ts";
 import { askRunningNode, isNodeRunning } from "../control-socket.ts";
 import type { Finding } from "../finding.ts";
@@ -22,8 +23,6 @@ import { dataPathsOf } from "../settings/data-paths.ts";
 import { chatModelFindings } from "./model-findings.ts";
 import { sizeText } from "./progress.ts";
 
-/** The minimum free disk space. Without any, the database rejects changes. */
-const freeBytesMin = 1024 ** 3;
 const blobSample = 50;
 /** Lyceum didn't exist before this, so the clock must be wrong. */
 const earliestMs = Date.UTC(2026, 0, 1);
@@ -201,7 +200,7 @@ async function folderFindings(folder: string): Promise<Finding[]> {
   const disk = await statfs(folder);
   const free = disk.bavail * disk.bsize;
   findings.push(
-    free >= freeBytesMin
+    free >= diskFreeBytesMin
       ? { level: "ok", message: `${sizeText(free)} of disk space left.` }
       : {
           level: "error",

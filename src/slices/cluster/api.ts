@@ -5,7 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { ClusterTables } from "./tables.ts";
 
-export { certificateMsMin } from "./concerns.ts";
+export { certificateMsMin, diskFreeBytesMin } from "./concerns.ts";
 
 const actor = { kind: "system", name: "cluster" } as const;
 

@@ -6,7 +6,14 @@ const dayMs = 24 * 3_600_000;
 const now = 1_800_000_000_000;
 const clocks = { offMs: new Map<string, number>(), apartMs: 0 };
 const node = (id: string, certificateExpiresAt: number | null) =>
-  ({ id, role: "voter", isReachable: true, behindMs: null, certificateExpiresAt }) as const;
+  ({
+    id,
+    role: "voter",
+    isReachable: true,
+    behindMs: null,
+    diskFreeBytes: null,
+    certificateExpiresAt,
+  }) as const;
 
 test("a certificate that was not renewed is a concern two weeks ahead, and once it has expired", () => {
   const nodes = [
@@ -18,5 +25,16 @@ test("a certificate that was not renewed is a concern two weeks ahead, and once 
   assert.deepEqual(concernsOf(nodes, clocks, now), [
     { kind: "certificate_expires", nodeId: "forgotten", durationMs: 5 * dayMs },
     { kind: "certificate_expired", nodeId: "expired", durationMs: dayMs },
+  ]);
+});
+
+test("a disk with less than 1 GiB free is a concern", () => {
+  const nodes = [1024 ** 3, 5_000, 0].map((diskFreeBytes) => ({
+    ...node(`${diskFreeBytes}`, null),
+    diskFreeBytes,
+  }));
+  assert.deepEqual(concernsOf(nodes, clocks, now), [
+    { kind: "disk_low", nodeId: "5000", durationMs: 0 },
+    { kind: "disk_low", nodeId: "0", durationMs: 0 },
   ]);
 });

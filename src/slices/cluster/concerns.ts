@@ -9,7 +9,7 @@ import type { ClusterConcern, ClusterNode } from "./schema.ts";
 type Concern = z.output<typeof ClusterConcern>;
 type Node = Pick<
   z.output<typeof ClusterNode>,
-  "id" | "role" | "isReachable" | "behindMs" | "certificateExpiresAt"
+  "id" | "role" | "isReachable" | "behindMs" | "diskFreeBytes" | "certificateExpiresAt"
 >;
 
 /** After this time, a voter that is behind isn't just busy. */
@@ -18,8 +18,16 @@ const behindMsMax = 10_000;
 /** Most tools renew a month early. Two weeks before the end, a certificate was probably forgotten. */
 export const certificateMsMin = 14 * 24 * 3_600_000;
 
+/** With less space, a node will soon be read-only. */
+export const diskFreeBytesMin = 1024 ** 3;
+
 export function concernsOf(nodes: readonly Node[], clocks: ClockVerdict, now: number): Concern[] {
-  return [...lagConcerns(nodes), ...clockConcerns(clocks), ...certificateConcerns(nodes, now)];
+  return [
+    ...lagConcerns(nodes),
+    ...clockConcerns(clocks),
+    ...certificateConcerns(nodes, now),
+    ...diskConcerns(nodes),
+  ];
 }
 
 function lagConcerns(nodes: readonly Node[]): Concern[] {
@@ -47,4 +55,12 @@ function certificateConcerns(nodes: readonly Node[], now: number): Concern[] {
     const kind = leftMs < 0 ? "certificate_expired" : "certificate_expires";
     return [{ kind, nodeId: id, durationMs: Math.abs(leftMs) }];
   });
+}
+
+function diskConcerns(nodes: readonly Node[]): Concern[] {
+  return nodes.flatMap(({ id, diskFreeBytes }): Concern[] =>
+    diskFreeBytes !== null && diskFreeBytes < diskFreeBytesMin
+      ? [{ kind: "disk_low", nodeId: id, durationMs: 0 }]
+      : [],
+  );
 }

@@ -99,16 +99,17 @@ export const ClusterConcern = z
         "clocks_differ",
         "certificate_expires",
         "certificate_expired",
+        "disk_low",
       ])
       .meta({
         id: "ClusterConcernKind",
         description:
-          "behind: a voter can't keep up with the leader. clock_ahead, clock_behind: a node's clock differs from most others. clocks_differ: the clocks differ, and there is no majority. certificate_expires, certificate_expired: a node's TLS certificate must be renewed.",
+          "behind: a voter can't keep up with the leader. clock_ahead, clock_behind: a node's clock differs from most others. clocks_differ: the clocks differ, and there is no majority. certificate_expires, certificate_expired: a node's TLS certificate must be renewed. disk_low: a node has less than 1 GiB of free disk space.",
       }),
     nodeId: z.string().nullable().meta({ description: "The node. Null if it affects all nodes." }),
     durationMs: z.int().nonnegative().meta({
       description:
-        "How long the node has been behind, how much the clocks differ, or the time until the certificate expires.",
+        "How long the node has been behind, how much the clocks differ, or the time until the certificate expires. Otherwise 0.",
     }),
   })
   .meta({ id: "ClusterConcern" });

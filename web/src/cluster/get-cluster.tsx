@@ -131,7 +131,11 @@ function ConcernNotice({
 }) {
   const text = useText();
   const node = state.nodes.find(({ id }) => id === nodeId);
-  const words = { name: node?.name ?? "", duration: durationText(text, durationMs) };
+  const words = {
+    name: node?.name ?? "",
+    duration: durationText(text, durationMs),
+    free: bytesText(node?.diskFreeBytes ?? 0),
+  };
   const leadsByWrongClock = (kind === "clock_ahead" || kind === "clock_behind") && node?.isLeader === true;
   const isUrgent = leadsByWrongClock || kind === "clocks_differ" || kind === "certificate_expired";
   const advice = leadsByWrongClock ? "clock_leader" : kind;
