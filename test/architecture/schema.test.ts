@@ -5,10 +5,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
-import { slices } from "#app/slices.ts";
+import { slices as product } from "#app/slices.ts";
 import { ManualClock } from "#base/clock.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { kernelMigrations, kernelTables } from "#kernel/tables.ts";
+import { talksSlice } from "../all-slices/talks/slice.ts";
+
+/** People copy the example from CONTRIBUTING.md, so it must pass too. */
+const slices = [...product, talksSlice];
 
 /** Columns that sound personal. If one is not marked as personal, it needs a reason here. */
 const soundsPersonal =

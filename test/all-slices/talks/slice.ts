@@ -13,7 +13,7 @@ export const talksSlice = {
   summary: "Talks that students give to the class.",
   operations: [addTalk, listTalks],
   migrations: [createTalks],
-  tables: { talks: { personal: ["student_id", "points"] } },
+  tables: { talks: { personal: ["student_id", "title", "points"] } },
   course: courseLifeFor<TalksTables>()({ purge: ({ tx }, id) => dropRowsOfCourse(tx, ["talks"], id) }),
   person: personLifeFor<TalksTables>()({
     tables: { talks: { key: ["id"], theirs: ["student_id"], shown: "Talks" } },
