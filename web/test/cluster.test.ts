@@ -76,6 +76,9 @@ test("work in a browser goes on at another node when its own is killed, and happ
   await teacher.getByRole("heading", { level: 1, name: "Weather" }).waitFor();
   // The course's page was not loaded yet; it comes from the node that has the course.
   assert.notEqual(new URL(teacher.url()).origin, first.child.url);
+  // Back leads to the address of the dead node.
+  await teacher.goBack();
+  await teacher.getByRole("main").getByRole("link", { name: "Weather" }).waitFor();
 
   // A page that needs nothing new stays, and says where to reload.
   await stayer.getByRole("button", { name: say("system.refresh") }).click();
