@@ -171,7 +171,7 @@ export async function* stream<Name extends StreamName>(
     if (event === "error") throw await problemOf(new Response(JSON.stringify(data), { status: data.status }));
     yield data;
   }
-  throw offline();
+  throw new CallError({ status: 0, code: "cut_off", message: "" });
 }
 
 function post(input: unknown, key: string | null, accept: string): RequestInit {

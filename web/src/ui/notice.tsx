@@ -66,7 +66,7 @@ export function ErrorNotice({ error, shownFields = [], onRetry }: ErrorNoticePro
 
 function titleOf(failure: CallError | null): MessageKey {
   if (failure === null) return "error.bug";
-  if (failure.status === 0) return "error.offline";
+  if (failure.status === 0) return failure.code === "cut_off" ? "error.cutOff" : "error.offline";
   if (failure.isPassing) return "error.busy";
   switch (failure.status) {
     case 401:
