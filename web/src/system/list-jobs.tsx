@@ -1,5 +1,5 @@
 /** Background jobs, for admins. They can retry or dismiss those that failed. */
-import { useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand, usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
@@ -36,10 +36,18 @@ export function JobsPage() {
   const jobs = usePages("system.listJobs", filter === "all" ? {} : { state: filter });
   const retry = useCommand("system.retryJob");
   const cancel = useCommand("system.cancelJob");
+  // The button that had the focus can disappear, in a filtered list with its whole row.
+  const list = useRef<HTMLDivElement>(null);
+  const [stepsTaken, setStepsTaken] = useState(0);
+  useEffect(() => {
+    if (stepsTaken > 0) list.current?.focus({ preventScroll: true });
+  }, [stepsTaken]);
 
   async function take({ kind, job }: Step, key: string) {
     await (kind === "retry" ? retry : cancel).run({ jobId: job.id }, key);
     toast(text(`jobs.${kind}Done`));
+    setStep(null);
+    setStepsTaken(stepsTaken + 1);
   }
 
   return (
@@ -62,15 +70,17 @@ export function JobsPage() {
           onChange={setFilter}
         />
       </div>
-      <Paged of={jobs}>
-        {(items) =>
-          items.length === 0 ? (
-            <EmptyState icon="clock" title={text(filter === "parked" ? "jobs.noneParked" : "jobs.none")} />
-          ) : (
-            <JobsTable jobs={items} onStep={setStep} />
-          )
-        }
-      </Paged>
+      <div ref={list} tabIndex={-1}>
+        <Paged of={jobs}>
+          {(items) =>
+            items.length === 0 ? (
+              <EmptyState icon="clock" title={text(filter === "parked" ? "jobs.noneParked" : "jobs.none")} />
+            ) : (
+              <JobsTable jobs={items} onStep={setStep} />
+            )
+          }
+        </Paged>
+      </div>
       {step !== null && (
         <ConfirmDialog
           title={text(`jobs.${step.kind}Title`)}
