@@ -91,6 +91,28 @@ test("coming back from another tab doesn't let an open form overwrite a change",
   await page.getByRole("heading", { name: "Theirs" }).waitFor();
 });
 
+test("a load that is under way doesn't land in a form that has just opened", async () => {
+  const { moduleId, version } = await demo.call<{ moduleId: string; version: number }>(
+    "ines",
+    "courses.createModule",
+    { courseId, title: "Meteors" },
+  );
+  const page = await demo.tabOf("ines");
+  await openSettled(page, `/courses/${courseId}`);
+  const opened = Promise.withResolvers<void>();
+  await page.route("**/api/v1/*/*?*", (route) => opened.promise.then(() => route.continue()));
+  const loading = page.waitForRequest("**/api/v1/*/*?*");
+  await demo.call("ines", "courses.updateModule", { moduleId, version, title: "Fireballs" });
+  await loading;
+  await page.getByRole("button", { name: say("actionsFor", { name: "Meteors" }) }).click();
+  await page.getByRole("menuitem", { name: say("rename") }).click();
+  await page.getByRole("dialog").getByRole("textbox").fill("Mine");
+  opened.resolve();
+  await assert.rejects(page.getByText("Fireballs").waitFor({ timeout: 1_000 }));
+  await page.keyboard.press("Escape");
+  await page.getByRole("heading", { name: "Fireballs" }).waitFor();
+});
+
 test("an open material disappears when it is hidden, and comes back when it is published", async () => {
   const { items } = await demo.call<{ items: { materialId: string; title: string; version: number }[] }>(
     "ines",

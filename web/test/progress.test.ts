@@ -4,8 +4,11 @@ import { readFile } from "node:fs/promises";
 import { after, afterEach, before, test } from "node:test";
 import { parse } from "csv-parse/sync";
 import type { Page } from "playwright-core";
+import type { ReadOutput } from "../src/contract.ts";
 import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+
+type Enrolment = ReadOutput<"courses.listEnrolments">["items"][number];
 
 let demo: Demo;
 let at = "";
@@ -187,4 +190,30 @@ test("on a phone the gradebook shows one student at a time", async () => {
   await points.fill("6");
   await save.click();
   await page.getByRole("button", { name: /^Jonas Weber, Taking part: 6/ }).waitFor();
+});
+
+test("an edit stays with its student and its version when the table changes under it", async () => {
+  const { columnId } = await demo.call<{ columnId: string }>("ines", "grades.addGradeColumn", {
+    ...{ courseId, title: "Oral exam", pointsMax: 20 },
+  });
+  const { items } = await demo.call<{ items: Enrolment[] }>("ines", "courses.listEnrolments", { courseId });
+  const named = (name: string) => items.find((each) => each.name === name) ?? assert.fail(name);
+  const page = await demo.openAs("ines", `${at}/grades`);
+  await cell(page, /^Jonas Weber, Oral exam/).click();
+  await page.keyboard.type("17");
+  await demo.call("ines", "courses.endEnrolment", { enrolmentId: named("Amina Haddad").enrolmentId });
+  await demo.call("tomas", "grades.setGradeCells", {
+    courseId,
+    cells: [{ columnId, studentId: named("Lena Fischer").personId, version: 1, points: 19, excused: false }],
+  });
+  const typing = Promise.withResolvers<void>();
+  await page.route("**/list-gradebook-rows?*", (route) => typing.promise.then(() => route.continue()));
+  await page.keyboard.press("Enter");
+  await page.keyboard.type("5");
+  typing.resolve();
+  await cell(page, /^Amina Haddad, Oral exam/).waitFor({ state: "detached" });
+  assert.match((await page.locator(":focus").getAttribute("aria-label")) ?? "", /Lena Fischer/);
+  await page.keyboard.press("Enter");
+  await page.getByText(say("grid.conflict")).waitFor();
+  await cell(page, /^Lena Fischer, Oral exam: 19/).waitFor();
 });

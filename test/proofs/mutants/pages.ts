@@ -14,7 +14,7 @@ export const pageMutants: readonly Mutant[] = [
   {
     name: "held-change-never-shown",
     file: "web/src/live/editing.ts",
-    right: "if (--editors === 0) ended();",
+    right: "if (--editors === 0) listener.ended();",
     wrong: "editors--;",
     outcome: live,
   },

@@ -4,16 +4,16 @@
  * whose grade it is.
  */
 
-import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
-import { useEditing } from "../live/editing.ts";
 import { type Text, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { beginsTyping, moveBy, readPasted, type Spot } from "./cell-text.ts";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
 import { percentText, pointsText } from "./numbers.ts";
-import { changeFor, readPaste, skippedText } from "./paste.ts";
+import { changeFor, readPaste, skippedText, type Table } from "./paste.ts";
 import type { CellChange, CellSaver } from "./use-cells.ts";
+import { cellIdAt, spotOf, useSpot } from "./use-spot.ts";
 
 /** Tells screen readers that the arrow keys move between cells. The rows and cells need no role of their own. */
 const asGrid = { role: "grid" } as const;
@@ -31,13 +31,13 @@ export interface GridProps {
 
 export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails }: GridProps) {
   const text = useText();
-  const [spot, setSpot] = useState<Spot>({ row: 0, column: 0 });
-  const [typed, setTyped] = useState<string | null>(null);
-  useEditing(typed !== null);
+  const shown: Table = { columns: book.columns, rows };
+  const { spot, cellId, edit, moveTo, beginEdit, retype } = useSpot(shown);
+  const typed = edit?.typed ?? null;
   const table = useRef<HTMLTableElement>(null);
   const moved = useRef(false);
-  /** The cell that's being edited. Null after a key has saved it, so that leaving the field doesn't save it again. */
-  const open = useRef<Spot | null>(null);
+  /** False after a key has saved the edit, so that leaving the field doesn't save it again. */
+  const isUnsaved = useRef(false);
   const size = { rows: rows.length, columns: book.columns.length };
 
   useEffect(() => {
@@ -45,25 +45,23 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
     if (!moved.current || typed !== null) return;
     moved.current = false;
     table.current?.querySelector<HTMLElement>(`[data-spot="${spot.row} ${spot.column}"]`)?.focus();
-  }, [spot, typed]);
+  });
 
   function type(at: Spot, value: string) {
     if (onColumn === undefined) return;
-    open.current = at;
-    setSpot(at);
-    setTyped(value);
+    isUnsaved.current = true;
+    beginEdit(at, value);
   }
 
   function go(to: Spot) {
     moved.current = true;
-    open.current = null;
-    setTyped(null);
-    setSpot(to);
+    isUnsaved.current = false;
+    moveTo(to);
   }
 
-  function save(at: Spot, value: string): boolean {
+  function save(seen: Table, at: Spot, value: string): boolean {
     if (onColumn === undefined) return false;
-    const cellChange = changeFor({ columns: book.columns, rows }, at, value);
+    const cellChange = changeFor(seen, at, value);
     if (typeof cellChange === "string") {
       toast(text(`grid.problem.${cellChange}`));
       return false;
@@ -72,12 +70,17 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
     return true;
   }
 
+  function saveEdit(): boolean {
+    const at = edit && spotOf(edit.seen, cellId);
+    return edit !== null && at !== null && save(saver.withOwnChanges(edit.seen), at, edit.typed);
+  }
+
   function onKey(event: KeyboardEvent, at: Spot) {
     if (event.metaKey || event.altKey || (event.ctrlKey && !["Home", "End"].includes(event.key))) return;
     const to = moveBy(event.key, at, size, event.ctrlKey);
     if (to !== null) go(to);
     else if (event.key === "Enter" || event.key === "F2") type(at, valueAt(at));
-    else if (event.key === "Delete" || event.key === "Backspace") save(at, "");
+    else if (event.key === "Delete" || event.key === "Backspace") save(shown, at, "");
     else if (event.key === " ") details(at);
     else if (beginsTyping(event.key)) type(at, event.key);
     else return;
@@ -94,7 +97,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
     };
     const key = next[event.key];
     if (event.key === "Escape") go(at);
-    else if (key === undefined || !save(at, typed ?? "")) return;
+    else if (key === undefined || !saveEdit()) return;
     else go(moveBy(key, at, size) ?? at);
     event.preventDefault();
   }
@@ -104,8 +107,10 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
     event.preventDefault();
     const lines = readPasted(event.clipboardData.getData("text/plain"));
     const reached = await loadRows(at.row + lines.length).catch(() => null);
-    if (reached === null) return toast(text("grid.notPasted"), undefined, { stays: true });
-    const { cellChanges, skipped } = readPaste({ columns: book.columns, rows: reached }, at, lines);
+    const loaded = { ...shown, rows: reached ?? [] };
+    const from = spotOf(loaded, cellIdAt(shown, at));
+    if (from === null) return toast(text("grid.notPasted"), undefined, { stays: true });
+    const { cellChanges, skipped } = readPaste(loaded, from, lines);
     const left = skippedText(skipped, text);
     if (cellChanges.length > 0) void saver.save(cellChanges, left);
     else toast(left === "" ? text("grid.same") : left, undefined, { stays: left !== "" });
@@ -168,7 +173,7 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
                     onKeyDown={(event) => onKey(event, at)}
                     onPaste={(event) => void onPaste(event, at)}
                     onClick={() => !(isHere && typed !== null) && go(at)}
-                    onDoubleClick={() => type(at, valueAt(at))}
+                    onDoubleClick={() => !(isHere && typed !== null) && type(at, valueAt(at))}
                   >
                     {isHere && typed !== null ? (
                       <input
@@ -177,13 +182,13 @@ export function GradebookGrid({ book, rows, loadRows, saver, onColumn, onDetails
                         value={typed}
                         inputMode="decimal"
                         ref={(input) => input?.focus()}
-                        onChange={(event) => setTyped(event.target.value)}
+                        onChange={(event) => retype(event.target.value)}
                         onKeyDown={(event) => onInputKey(event, at)}
                         onBlur={() => {
                           // Clicking elsewhere saves the value.
-                          if (open.current === null || !save(at, typed)) return;
-                          open.current = null;
-                          setTyped(null);
+                          if (!isUnsaved.current || !saveEdit()) return;
+                          isUnsaved.current = false;
+                          moveTo(at);
                         }}
                       />
                     ) : (

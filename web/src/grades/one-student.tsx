@@ -16,8 +16,13 @@ export function OneStudent({
   readonly onDetails: (row: Row, column: Column) => void;
 }) {
   const text = useText();
-  const [wanted, setWanted] = useState(0);
-  const at = Math.min(wanted, rows.length - 1);
+  const idAt = (at: number) => rows[at]?.student.personId;
+  // By id, because students can join or leave at any time.
+  const [wantedId, setWantedId] = useState(idAt(0));
+  const at = Math.max(
+    0,
+    rows.findIndex(({ student }) => student.personId === wantedId),
+  );
   const row = rows[at];
   if (row === undefined) return null;
   return (
@@ -27,7 +32,7 @@ export function OneStudent({
           icon="back"
           label={text("grid.previous")}
           isDisabled={at === 0}
-          onPress={() => setWanted(at - 1)}
+          onPress={() => setWantedId(idAt(at - 1))}
         />
         <div className="one-student">
           <h3>{row.student.name}</h3>
@@ -39,7 +44,7 @@ export function OneStudent({
           icon="next"
           label={text("grid.next")}
           isDisabled={at === rows.length - 1}
-          onPress={() => setWanted(at + 1)}
+          onPress={() => setWantedId(idAt(at + 1))}
         />
       </div>
       <ul className="list">

@@ -3,13 +3,13 @@
  * grade without knowing. New values appear immediately, can be undone, and wait for a decision if there's a conflict.
  */
 import { useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { CallError } from "../client.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
-import { ownPoints } from "./paste.ts";
+import { ownPoints, type Table } from "./paste.ts";
 
 type Column = ReadOutput<"grades.getGradebook">["columns"][number];
 type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
@@ -34,6 +34,8 @@ export interface CellSaver {
   readonly save: (cellChanges: readonly CellChange[], left?: string) => Promise<void>;
   /** The value that's being saved, or undefined. */
   readonly pendingOf: (columnId: string, studentId: string) => CellChange | undefined;
+  /** An earlier table with what was saved here since, so that people are never in conflict with themselves. */
+  readonly withOwnChanges: (table: Table) => Table;
   readonly conflict: Conflict | null;
   readonly drop: () => void;
   readonly error: unknown;
@@ -49,6 +51,13 @@ export function useCellSaver(courseId: string): CellSaver {
   const [pending, setPending] = useState<ReadonlyMap<string, CellChange>>(new Map());
   const [conflict, setConflict] = useState<Conflict | null>(null);
   const [error, setError] = useState<unknown>(null);
+  /** The last cell that was saved in each place, and the version that it replaced. */
+  const saved = useRef(new Map<string, { readonly replaced: number; readonly cell: Cell }>());
+
+  function withOwnChange(cell: Cell, { personId }: Row["student"]): Cell {
+    const own = saved.current.get(keyOf(cell.columnId, personId));
+    return own?.replaced === cell.version ? own.cell : cell;
+  }
 
   async function save(cellChanges: readonly CellChange[], left = ""): Promise<void> {
     setError(null);
@@ -77,13 +86,15 @@ export function useCellSaver(courseId: string): CellSaver {
         });
         for (const [at, cellChange] of some.entries()) {
           const now = cells[at];
-          if (now !== undefined)
-            undone.push({
-              ...cellChange,
-              cell: now,
-              points: ownPoints(cellChange.cell, cellChange.column),
-              excused: cellChange.cell.isExcused,
-            });
+          if (now === undefined) continue;
+          const key = keyOf(now.columnId, cellChange.student.personId);
+          saved.current.set(key, { replaced: cellChange.cell.version, cell: now });
+          undone.push({
+            ...cellChange,
+            cell: now,
+            points: ownPoints(cellChange.cell, cellChange.column),
+            excused: cellChange.cell.isExcused,
+          });
         }
       }
       const [only] = cellChanges;
@@ -109,6 +120,10 @@ export function useCellSaver(courseId: string): CellSaver {
   return {
     save,
     pendingOf: (columnId, studentId) => pending.get(keyOf(columnId, studentId)),
+    withOwnChanges: ({ columns, rows }) => ({
+      columns,
+      rows: rows.map((row) => ({ ...row, cells: row.cells.map((cell) => withOwnChange(cell, row.student)) })),
+    }),
     conflict,
     drop: () => setConflict(null),
     error,

@@ -5,15 +5,15 @@
 import { useEffect } from "react";
 
 let editors = 0;
-let ended = () => {};
+let listener = { began() {}, ended() {} };
 
 /** Dialogs and forms with a version already use this. */
 export function useEditing(isEditing: boolean): void {
   useEffect(() => {
     if (!isEditing) return;
-    editors++;
+    if (editors++ === 0) listener.began();
     return () => {
-      if (--editors === 0) ended();
+      if (--editors === 0) listener.ended();
     };
   }, [isEditing]);
 }
@@ -23,6 +23,6 @@ export function isHeld(data: unknown): boolean {
   return editors > 0 && JSON.stringify(data ?? null).includes('"version":');
 }
 
-export function whenEditingEnds(action: () => void): void {
-  ended = action;
+export function followEditing(follower: typeof listener): void {
+  listener = follower;
 }

@@ -8,7 +8,7 @@ import type {
 } from "@tanstack/react-query";
 import { readFrom } from "../client.ts";
 import type { LiveMessage } from "../contract.ts";
-import { isHeld, whenEditingEnds } from "./editing.ts";
+import { followEditing, isHeld } from "./editing.ts";
 import { Link } from "./link.ts";
 
 /** Reads that arrive together are reported together, after the page has been drawn. */
@@ -38,6 +38,10 @@ export class LiveQueries {
   readonly #arriving = new WeakMap<Query, Map<unknown, Answer>>();
   readonly #answers = new WeakMap<Query, Map<unknown, Answer>>();
   readonly #waiting = new Map<Query, Promise<void>>();
+  /** Waiting loads that `refresh` needs. Editing doesn't hold them. */
+  readonly #needed = new Set<Query>();
+  /** The other loads, once they have begun. Editing stops them. */
+  readonly #stoppable = new WeakSet<Promise<unknown>>();
   #watches: readonly Watch[] = [];
   #link: Link | null = null;
   #gathering: ReturnType<typeof setTimeout> | undefined;
@@ -46,8 +50,13 @@ export class LiveQueries {
   constructor(client: QueryClient) {
     this.#client = client;
     client.getQueryCache().subscribe((event) => this.#noticed(event));
-    whenEditingEnds(() => {
-      for (const { query } of this.#watches) this.#loadUnlessHeld(query);
+    followEditing({
+      began: () => {
+        for (const { query } of this.#watches) this.#stopIfHeld(query);
+      },
+      ended: () => {
+        for (const { query } of this.#watches) void this.#load(query);
+      },
     });
   }
 
@@ -68,8 +77,10 @@ export class LiveQueries {
     };
     const reads = this.#client.getQueryCache().findAll({ predicate: ({ meta }) => meta?.live !== undefined });
     const others = reads.filter((query) => !isVouchedFor(query));
+    const vouched = reads.filter(isVouchedFor);
+    for (const query of vouched) this.#needed.add(query);
     await Promise.all([
-      ...reads.filter(isVouchedFor).map((query) => this.#load(query)),
+      ...vouched.map((query) => this.#load(query)),
       this.#client.invalidateQueries({ predicate: (query) => others.includes(query) }),
     ]);
   }
@@ -130,11 +141,12 @@ export class LiveQueries {
     if (message.type !== "changed") return;
     watch.digest = message.digest;
     readFrom(message.position);
-    this.#loadUnlessHeld(watch.query);
+    void this.#load(watch.query);
   }
 
-  #loadUnlessHeld(query: Query): void {
-    if (!isHeld(query.state.data)) void this.#load(query);
+  #stopIfHeld(query: Query): void {
+    if (query.promise !== undefined && this.#stoppable.has(query.promise) && isHeld(query.state.data))
+      void query.cancel({ revert: true });
   }
 
   /** Loads an outdated or failed query. A load that has begun ends first, or frequent changes would starve it. */
@@ -142,16 +154,23 @@ export class LiveQueries {
     const load = async () => {
       await query.promise?.catch(() => undefined);
       this.#waiting.delete(query);
-      const isOutdated = this.#watchesOf(query).some(({ answer, digest, isRefused }) => {
-        const shown = this.#answers.get(query)?.get(answer.input.cursor);
-        return !isRefused && shown !== undefined && shown.digest !== digest;
-      });
-      if (isOutdated || query.state.status === "error")
-        await this.#client.invalidateQueries({ predicate: (each) => each === query });
+      const isNeeded = this.#needed.delete(query);
+      if (!this.#isOutdated(query) || (!isNeeded && isHeld(query.state.data))) return;
+      const loading = this.#client.invalidateQueries({ predicate: (each) => each === query });
+      if (!isNeeded && query.promise !== undefined) this.#stoppable.add(query.promise);
+      await loading;
     };
     const waiting = this.#waiting.get(query) ?? load();
     this.#waiting.set(query, waiting);
     return waiting;
+  }
+
+  #isOutdated(query: Query): boolean {
+    if (query.state.status === "error") return true;
+    return this.#watchesOf(query).some(({ answer, digest, isRefused }) => {
+      const shown = this.#answers.get(query)?.get(answer.input.cursor);
+      return !isRefused && shown !== undefined && shown.digest !== digest;
+    });
   }
 
   /** Also after a failed load: the page keeps its last answer, and what was hidden can come back. */
