@@ -54,6 +54,12 @@ export class CallError extends Error {
   }
 }
 
+/** Whether the school has said that something doesn't exist, or isn't for this person. */
+export function isDenied(error: unknown): boolean {
+  // A proxy's own error page has no code.
+  return error instanceof CallError && [403, 404].includes(error.status) && error.code !== "unknown";
+}
+
 /** Proves that the request comes from our own page, because other sites can't set this header. */
 export const sessionHeaders = { "lyceum-session": "cookie" } as const;
 

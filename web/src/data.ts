@@ -10,7 +10,7 @@ import {
   useQuery,
 } from "@tanstack/react-query";
 import { useRef, useState } from "react";
-import { CallError, command, readAnswer } from "./client.ts";
+import { CallError, command, isDenied, readAnswer } from "./client.ts";
 import type {
   CommandInput,
   CommandName,
@@ -23,7 +23,7 @@ import type {
 import type { Reader } from "./head-start/head-start.ts";
 import { takeAnswer } from "./head-start/run.ts";
 import { isHeld } from "./live/editing.ts";
-import { LiveQueries } from "./live/live-queries.ts";
+import { LiveQueries, unknownDigest } from "./live/live-queries.ts";
 import { askIfSignedOut } from "./session.ts";
 
 const freshMs = 15_000;
@@ -73,6 +73,8 @@ async function load<Name extends ReadName>(
     if (digest !== null && !signal.aborted) liveQueries.answered(queryKey, { read: name, input, digest });
     return output;
   } catch (error) {
+    if (isDenied(error) && !signal.aborted)
+      liveQueries.answered(queryKey, { read: name, input, digest: unknownDigest });
     askIfSignedOut(error);
     throw error;
   }

@@ -113,6 +113,27 @@ test("a load that is under way doesn't land in a form that has just opened", asy
   await page.getByRole("heading", { name: "Fireballs" }).waitFor();
 });
 
+test("a page follows whether people can see it, and keeps what they typed", async () => {
+  const { assignmentId, version } = await demo.call<{ assignmentId: string; version: number }>(
+    "ines",
+    "assignments.createAssignment",
+    { courseId, title: "Sundial", pointsMax: 10, acceptsText: true, published: false },
+  );
+  const publish = (published: boolean, after: number) =>
+    demo.call("ines", "assignments.updateAssignment", { assignmentId, version: version + after, published });
+  const page = await demo.openAs("mira", `/courses/${courseId}/assignments/${assignmentId}`);
+  const notFound = page.getByText(say("error.notFound"), { exact: true });
+  const answer = page.getByLabel(say("submit.answer"));
+  await notFound.waitFor();
+  await publish(true, 0);
+  await answer.fill("Half a thought");
+  await publish(false, 1);
+  await page.getByRole("heading", { name: "Sundial" }).waitFor({ state: "detached" });
+  await notFound.waitFor();
+  await publish(true, 2);
+  assert.equal(await answer.inputValue(), "Half a thought");
+});
+
 test("an open material disappears when it is hidden, and comes back when it is published", async () => {
   const { items } = await demo.call<{ items: { materialId: string; title: string; version: number }[] }>(
     "ines",

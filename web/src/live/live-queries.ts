@@ -6,7 +6,7 @@ import type {
   QueryClient,
   QueryKey,
 } from "@tanstack/react-query";
-import { readFrom } from "../client.ts";
+import { isDenied, readFrom } from "../client.ts";
 import type { LiveMessage } from "../contract.ts";
 import { followEditing, isHeld } from "./editing.ts";
 import { Link } from "./link.ts";
@@ -15,6 +15,8 @@ import { Link } from "./link.ts";
 const gatherMs = 150;
 /** As many as a node accepts. */
 const watchesMax = 200;
+/** For an answer without a digest. No answer has this one, so the node replies with what it has. */
+export const unknownDigest = "unknown";
 
 /** What we know about an answer. A list has one for each page. */
 export interface Answer {
@@ -27,7 +29,7 @@ interface Watch {
   readonly id: string;
   readonly query: Query;
   answer: Answer;
-  /** The digest that the node knows: the one we sent, or the one it sent since. */
+  /** The digest that the node knows: the one we sent, or the one it sent since. Null if it denies the read. */
   digest: string | null;
   isRefused: boolean;
 }
@@ -99,7 +101,16 @@ export class LiveQueries {
         if (cursors?.includes(cursor ?? null) === false) answers.delete(cursor);
       this.#answers.set(query, answers);
     }
+    if (event.type === "updated" && event.action.type === "error" && isDenied(event.action.error))
+      this.#forget(query);
     this.#gathering ??= setTimeout(() => this.#report(), gatherMs);
+  }
+
+  /** The last answer outlives a lost connection, but not lost access. The read stays watched, so it can come back. */
+  #forget(query: Query): void {
+    if (query.meta?.live !== true) return;
+    this.#answers.set(query, this.#arriving.get(query) ?? new Map());
+    query.setState({ data: undefined });
   }
 
   /** Tells the node how the page differs from what it knows. */
@@ -145,8 +156,13 @@ export class LiveQueries {
   }
 
   #stopIfHeld(query: Query): void {
-    if (query.promise !== undefined && this.#stoppable.has(query.promise) && isHeld(query.state.data))
+    if (query.promise !== undefined && this.#stoppable.has(query.promise) && this.#isHeld(query))
       void query.cancel({ revert: true });
+  }
+
+  /** A refusal brings no new version, so it doesn't wait. */
+  #isHeld(query: Query): boolean {
+    return isHeld(query.state.data) && this.#watchesOf(query).every(({ digest }) => digest !== null);
   }
 
   /** Loads an outdated or failed query. A load that has begun ends first, or frequent changes would starve it. */
@@ -155,7 +171,7 @@ export class LiveQueries {
       await query.promise?.catch(() => undefined);
       this.#waiting.delete(query);
       const isNeeded = this.#needed.delete(query);
-      if (!this.#isOutdated(query) || (!isNeeded && isHeld(query.state.data))) return;
+      if (!this.#isOutdated(query) || (!isNeeded && this.#isHeld(query))) return;
       const loading = this.#client.invalidateQueries({ predicate: (each) => each === query });
       if (!isNeeded && query.promise !== undefined) this.#stoppable.add(query.promise);
       await loading;
@@ -166,14 +182,16 @@ export class LiveQueries {
   }
 
   #isOutdated(query: Query): boolean {
-    if (query.state.status === "error") return true;
+    const wasDenied = isDenied(query.state.error);
+    if (query.state.status === "error" && !wasDenied) return true;
     return this.#watchesOf(query).some(({ answer, digest, isRefused }) => {
+      if (wasDenied && digest === null) return false;
       const shown = this.#answers.get(query)?.get(answer.input.cursor);
       return !isRefused && shown !== undefined && shown.digest !== digest;
     });
   }
 
-  /** Also after a failed load: the page keeps its last answer, and what was hidden can come back. */
+  /** Also after a failed load: the page keeps its last answer, or waits for access. */
   #shownBy(query: Query): Answer[] {
     const isLive = query.meta?.live === true && query.isActive();
     return isLive ? [...(this.#answers.get(query)?.values() ?? [])] : [];

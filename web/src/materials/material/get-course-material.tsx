@@ -41,13 +41,12 @@ export function MaterialPage() {
   const material = useRead("materials.getMaterial", { materialId, ...asked });
   const isGone = isNotFound(material.error) && revision !== null;
   const current = useRead("materials.getMaterial", { materialId }, { enabled: isGone });
-  const { data, error, refetch } = isGone ? current : material;
-  // The last answer outlives a lost connection, but not the material.
-  const shown = isNotFound(error) ? undefined : data;
+  const found = isGone ? current : material;
+  const shown = found.data;
   if (shown === undefined)
     return (
       <div className="page">
-        <Loaded of={{ data: shown, error, refetch }}>{() => null}</Loaded>
+        <Loaded of={found}>{() => null}</Loaded>
       </div>
     );
   return <Reader key={`${materialId} ${shown.revision}`} material={shown} isRevisionGone={isGone} />;
