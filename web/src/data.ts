@@ -68,13 +68,16 @@ async function load<Name extends ReadName>(
   input: ReadInput<Name>,
   { queryKey, signal }: { readonly queryKey: QueryKey; readonly signal: AbortSignal },
 ): Promise<ReadOutput<Name>> {
+  function answered(digest: string): void {
+    if (!signal.aborted) liveQueries.answered(queryKey, { read: name, input, digest });
+  }
   try {
     const { output, digest } = await (takeAnswer(name, input) ?? readAnswer(name, input, signal));
-    if (digest !== null && !signal.aborted) liveQueries.answered(queryKey, { read: name, input, digest });
+    // During an update, an older node sends no digest. Neither do heavy reads, which the node then refuses to watch.
+    answered(digest ?? unknownDigest);
     return output;
   } catch (error) {
-    if (isDenied(error) && !signal.aborted)
-      liveQueries.answered(queryKey, { read: name, input, digest: unknownDigest });
+    if (isDenied(error)) answered(unknownDigest);
     askIfSignedOut(error);
     throw error;
   }

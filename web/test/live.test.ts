@@ -134,6 +134,19 @@ test("a page follows whether people can see it, and keeps what they typed", asyn
   assert.equal(await answer.inputValue(), "Half a thought");
 });
 
+test("a page catches up after a node from before live updates has answered it", async () => {
+  const page = await demo.tabOf("ines");
+  await page.route("**/list-announcements?*", async (route) => {
+    const response = await route.fetch();
+    const { "lyceum-digest": _, ...headers } = response.headers();
+    await route.fulfill({ response, headers });
+  });
+  await openSettled(page, `/courses/${courseId}/announcements`);
+  await announce("During an update");
+  await linkTo(page, "During an update").waitFor();
+  await page.unrouteAll({ behavior: "wait" });
+});
+
 test("an open material disappears when it is hidden, and comes back when it is published", async () => {
   const { items } = await demo.call<{ items: { materialId: string; title: string; version: number }[] }>(
     "ines",
