@@ -147,7 +147,7 @@ export interface ReadSpec<
   /** For which inputs the answer must include everything that any node has confirmed. See `CallRequest.strong`. */
   strong?(input: z.output<Input>): boolean;
   /** For an answer that can soon change without a commit: when to look again for open pages. Null if it can't. */
-  recheckMs?(output: z.output<Output>): number | null;
+  recheckMs?(output: z.output<Output>, now: number): number | null;
   /** Output fields that follow the clock, such as `now`. For open pages, they don't count as a change. */
   readonly clockFields?: readonly string[];
   /**
@@ -225,7 +225,7 @@ export interface Operation {
   readonly toolResult: ((output: never) => object) | null;
   readonly strong: (input: never) => boolean;
   readonly clockFields: readonly string[];
-  readonly recheckMs: (output: never) => number | null;
+  readonly recheckMs: (output: never, now: number) => number | null;
   readonly accepts: "blob" | null;
   readonly returns: Returns | null;
   /** What a command does before its transaction. */

@@ -9,10 +9,15 @@ import { positionOf } from "../run/position.ts";
 import { Check } from "./checks.ts";
 import type { Dependency } from "./dependencies.ts";
 import { type LiveMessage, LiveRequest, subscriptionsMax } from "./protocol.ts";
-import { type Hub, type Subscriber, type Subscription, TopicListener, Watch } from "./subscriptions.ts";
+import {
+  type Hub,
+  recheckMsMax,
+  type Subscriber,
+  type Subscription,
+  TopicListener,
+  Watch,
+} from "./subscriptions.ts";
 
-/** Time alone can change answers and rights, so everything is checked at least this often. */
-export const recheckMsMax = 5 * 60_000;
 const requestsWaitingMax = 32;
 /** One person's connections, watches and topics together, in all of their sessions. */
 export const personChecksMax = 5_000;

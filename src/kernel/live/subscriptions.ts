@@ -17,6 +17,8 @@ import type { Dependency, Tracer } from "./dependencies.ts";
 import { canBeWatched, digestOf, type LiveMessage, watchInputLengthMax } from "./protocol.ts";
 import type { Listener, Rooms } from "./rooms.ts";
 
+/** Time alone can change answers and rights, so everything is checked at least this often. */
+export const recheckMsMax = 5 * 60_000;
 /** If the client has another answer than we expect, a commit is usually on its way. If not, we look after this time. */
 const disagreeMs = 2_000;
 
@@ -128,15 +130,14 @@ export class Watch extends Subscription {
 
   async read(found: Dependency[]): Promise<void> {
     const { parts, checks } = this.subscriber.hub;
-    const answer = await answerRead(this.tracing(found), this.operation, this.planned()).catch(
-      (error: unknown) => {
-        const refusal = asRefusal(error);
-        if (refusal === null || refusal.kind === "unauthenticated") throw error;
-        return null;
-      },
-    );
-    const recheckMs = answer && this.operation.recheckMs(answer.output as never);
-    if (recheckMs !== null) checks.touchAfter(this, recheckMs);
+    const planned = this.planned();
+    const answer = await answerRead(this.tracing(found), this.operation, planned).catch((error: unknown) => {
+      const refusal = asRefusal(error);
+      if (refusal === null || refusal.kind === "unauthenticated") throw error;
+      return null;
+    });
+    const recheckMs = answer && this.operation.recheckMs(answer.output as never, planned.now);
+    if (recheckMs !== null) checks.touchAfter(this, Math.min(recheckMs, recheckMsMax));
     const digest = answer && digestOf(this.operation, answer.output);
     if (digest === this.digest || this.isEnded) return;
     this.digest = digest;

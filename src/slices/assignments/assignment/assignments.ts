@@ -1,7 +1,8 @@
 /** Reads the rows of assignments and submissions for the operations of this slice. */
 import type { Kysely } from "kysely";
+import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
-import { isLate } from "../deadlines/dates.ts";
+import { isLate, windowStarts } from "../deadlines/dates.ts";
 import { feedbackFileOf, loadFeedbackFiles } from "../grading/feedback-files.ts";
 import type { ChosenLevel } from "../grading/grading-schema.ts";
 import type { FeedbackFilesTable } from "../grading/grading-tables.ts";
@@ -45,6 +46,12 @@ export function assignmentOf(
 }
 
 /** What we need to show grades: the names of graders, the chosen levels and the feedback files. */
+/** The time until one of these assignments opens, is due or closes, for everyone or for the reader. */
+export function msUntilNextWindow(assignments: readonly Assignment[], now: number): number | null {
+  const dates = assignments.flatMap((each) => [each, { ...each, ...each.mine }]);
+  return msUntilNext(dates.flatMap(windowStarts), now);
+}
+
 export interface GradeParts {
   readonly people: ReadonlyMap<string, Person>;
   readonly levels: (row: GradesTable) => ChosenLevel[];

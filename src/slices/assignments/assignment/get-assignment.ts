@@ -5,7 +5,7 @@ import { seesAssignment } from "../policy.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
 import { countsOf, ownStatesOf } from "../submissions/work-states.ts";
 import { operation } from "../tables.ts";
-import { assignmentOf } from "./assignments.ts";
+import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
 import { sightOfRow } from "./seen-assignments.ts";
 
 /** Returns an assignment with its instructions. */
@@ -15,6 +15,7 @@ export const getAssignment = operation({
   kind: "read",
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: Assignment,
+  recheckMs: (assignment, now) => msUntilNextWindow([assignment], now),
   policy: seesAssignment,
   async handle({ found: { row, access }, actor, db, now }) {
     const timeZone = await courseTimeZone(db, row.course_id);

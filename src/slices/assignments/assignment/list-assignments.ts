@@ -6,7 +6,7 @@ import { takesPartInCourse } from "../policy.ts";
 import { Assignment, AssignmentFilter, AssignmentSort } from "../schema.ts";
 import { type AssignmentFacts, countsOf, factColumns, ownStatesOf } from "../submissions/work-states.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
-import { assignmentOf } from "./assignments.ts";
+import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
 import { sightOfRow } from "./seen-assignments.ts";
 
 /**
@@ -25,6 +25,7 @@ export const listAssignments = operation({
     ...pageFields,
   }),
   output: pageOf(Assignment),
+  recheckMs: ({ items }, now) => msUntilNextWindow(items, now),
   policy: takesPartInCourse,
   async handle({ input, found: { access }, actor, db, now }) {
     const { courseId, filter } = input;

@@ -63,6 +63,15 @@ export function windowAt(dates: AssignmentDates, now: number): Window {
   return isLate(dates.dueAt, now) ? "late" : "open";
 }
 
+/** The first moment of each window after `upcoming`. */
+export function windowStarts({
+  availableFrom,
+  dueAt,
+  untilAt,
+}: Omit<AssignmentDates, "attemptsMax">): (number | null)[] {
+  return [availableFrom, ...[dueAt, untilAt].map((at) => (at === null ? null : at + 1))];
+}
+
 /** Whether a submission received at `receivedAt` is late. The exact millisecond of the due date is on time. */
 export function isLate(dueAt: number | null, receivedAt: number): boolean {
   return dueAt !== null && receivedAt > dueAt;

@@ -1,11 +1,12 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
+import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { markKey } from "#slices/courses/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { appealsForStudent, mayAppeal } from "../appeals/appeal.ts";
 import { gradeOf, gradeParts } from "../assignment/assignments.ts";
-import { isLate, windowAt } from "../deadlines/dates.ts";
+import { isLate, windowAt, windowStarts } from "../deadlines/dates.ts";
 import { datesOfWork } from "../deadlines/extensions.ts";
 import { latePercentAt } from "../deadlines/late-now.ts";
 import { draftOf } from "../drafts/drafts.ts";
@@ -51,7 +52,7 @@ export const getMySubmission = operation({
     })
     .meta({ id: "MySubmissionAnswer" }),
   // The late deduction grows with time.
-  recheckMs: () => 60_000,
+  recheckMs: ({ terms }, now) => msUntilNext([...windowStarts(terms), now + 60_000], now),
   policy: handsInAssignment,
   async handle({ input, found, actor, db, now }) {
     const { personId } = personOf(actor);

@@ -1,8 +1,10 @@
 /** Reads the rows of materials for the operations of this slice. */
+
 import type { Kysely } from "kysely";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { msUntilNext } from "#kernel/declare/recheck.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { accessOf, stateAt } from "../contents/release.ts";
 import type { Material } from "../schema.ts";
@@ -108,4 +110,12 @@ export function requireFile(row: MaterialsTable): FileReference {
 export function requireThere(row: MaterialsTable): void {
   if (row.removed_at !== null)
     throw new Refusal("material_removed", "This material was removed. Restore it first.");
+}
+
+/** The time until a date unlocks one of these materials for the reader. */
+export function msUntilUnlocked(materials: readonly Material[], now: number): number | null {
+  return msUntilNext(
+    materials.flatMap(({ locks }) => locks.map(({ at }) => at)),
+    now,
+  );
 }

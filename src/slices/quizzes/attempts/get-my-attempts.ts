@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
+import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { loadRules, QuizRules } from "../accommodations/rules.ts";
 import { takesQuiz } from "../policy.ts";
 import { loadReview } from "../quiz/review.ts";
@@ -25,10 +26,7 @@ export const getMyAttempts = operation({
   }),
   clockFields: ["now"],
   // A class that waits for an exam gets the button on time.
-  recheckMs({ rules, now }) {
-    const next = [rules.opensAt, rules.closesAt].find((at) => at !== null && at > now);
-    return next == null ? null : Math.min(next - now, 3_600_000);
-  },
+  recheckMs: ({ rules, now }) => msUntilNext([rules.opensAt, rules.closesAt], now),
   policy: takesQuiz,
   async handle({ found: { row: quiz }, actor, db, now }) {
     const { personId } = personOf(actor);

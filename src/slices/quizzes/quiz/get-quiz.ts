@@ -31,7 +31,7 @@ export const getQuiz = operation({
   output: Quiz,
   policy: seesQuiz,
   clockFields: ["opensInMs"],
-  recheckMs: ({ opensInMs }) => (opensInMs === null ? null : Math.min(opensInMs, 300_000)),
+  recheckMs: ({ opensInMs }) => opensInMs,
   async handle(context) {
     const { db, now, found } = context;
     const { row } = found;

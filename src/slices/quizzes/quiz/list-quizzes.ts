@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
+import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { knowsOf, takesPartInCourse } from "../policy.ts";
 import { operation } from "../tables.ts";
@@ -13,6 +14,11 @@ export const listQuizzes = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(QuizSummary),
+  recheckMs: ({ items }, now) =>
+    msUntilNext(
+      items.flatMap(({ rules }) => [rules.opensAt, rules.closesAt]),
+      now,
+    ),
   policy: takesPartInCourse,
   async handle(context) {
     const { db, input, found } = context;

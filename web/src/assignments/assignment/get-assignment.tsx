@@ -142,18 +142,18 @@ interface InstructionsProps {
 
 function Instructions({ assignment, mayChange, mayAsk }: InstructionsProps) {
   const text = useText();
+  const isUpcoming = assignment.mine?.state === "upcoming";
   return (
     <section className="section" aria-labelledby="instructions">
       <h2 id="instructions">{text("assignments.instructions")}</h2>
       {assignment.instructions.trim() === "" ? (
-        <p className="soft">
-          {text(assignment.mine?.state === "upcoming" ? "assignments.notOpen" : "assignments.noInstructions")}
-        </p>
+        <p className="soft">{text(isUpcoming ? "assignments.notOpen" : "assignments.noInstructions")}</p>
       ) : (
         <Markdown source={assignment.instructions} />
       )}
       <Attachments assignment={assignment} mayChange={mayChange} />
-      <RubricView assignmentId={assignment.assignmentId} />
+      {/* The rubric's read has no dates, so it wouldn't notice the opening by itself. */}
+      {!isUpcoming && <RubricView assignmentId={assignment.assignmentId} />}
       {mayAsk && (
         <div>
           <PlaceLink
