@@ -186,3 +186,22 @@ test("an answer that arrives doesn't move the field that someone types in", asyn
   assert.ok(Math.abs((await top()) - begun) < 2);
   assert.equal(await page.locator(":focus").inputValue(), "Half a thought");
 });
+
+test("the dialog that releases grades counts those that a colleague adds meanwhile", async () => {
+  const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
+    ...{ courseId, title: "Tides", pointsMax: 10, acceptsText: true, published: true },
+  });
+  async function addGrade(who: "lena" | "mira"): Promise<void> {
+    await demo.call(who, "assignments.saveDraft", { assignmentId, text: "The Moon.", version: 0 });
+    const { submissionId } = await demo.call<{ submissionId: string }>(who, "assignments.submitDraft", {
+      ...{ assignmentId, version: 1 },
+    });
+    await demo.call("tomas", "assignments.gradeSubmission", { submissionId, version: 1, points: 8 });
+  }
+  await addGrade("lena");
+  const page = await demo.openAs("ines", `/courses/${courseId}/assignments/${assignmentId}/submissions`);
+  await page.getByRole("button", { name: say("grading.release") }).click();
+  await page.getByText(say("grading.releaseText", { count: 1 })).waitFor();
+  await addGrade("mira");
+  await page.getByText(say("grading.releaseText", { count: 2 })).waitFor();
+});

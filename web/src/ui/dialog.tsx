@@ -16,10 +16,12 @@ export interface DialogProps {
   readonly children: ReactNode;
   /** Use `alertdialog` for things that can't be undone. */
   readonly role?: "dialog" | "alertdialog";
+  /** Lets other people's changes appear while it's open. Only for a dialog that sends no version. */
+  readonly isLive?: boolean | undefined;
 }
 
-export function Dialog({ title, isOpen, onClose, children, role = "dialog" }: DialogProps) {
-  useEditing(isOpen);
+export function Dialog({ title, isOpen, onClose, children, role = "dialog", isLive = false }: DialogProps) {
+  useEditing(isOpen && !isLive);
   return (
     <ModalOverlay
       className="veil"
@@ -40,7 +42,7 @@ export function Dialog({ title, isOpen, onClose, children, role = "dialog" }: Di
   );
 }
 
-export interface ConfirmDialogProps {
+export interface ConfirmDialogProps extends Pick<DialogProps, "isLive"> {
   readonly title: string;
   readonly isOpen: boolean;
   readonly onClose: () => void;
@@ -56,7 +58,13 @@ export interface ConfirmDialogProps {
 /** Asks before something happens. Cancel comes first. */
 export function ConfirmDialog(props: ConfirmDialogProps) {
   return (
-    <Dialog title={props.title} isOpen={props.isOpen} onClose={props.onClose} role="alertdialog">
+    <Dialog
+      title={props.title}
+      isOpen={props.isOpen}
+      onClose={props.onClose}
+      role="alertdialog"
+      isLive={props.isLive}
+    >
       <Confirmation {...props} />
     </Dialog>
   );

@@ -19,6 +19,7 @@ export function ReleaseGradesDialog({ assignmentId, counts, onClose }: ReleaseGr
     <ConfirmDialog
       title={text("grading.releaseTitle")}
       isOpen
+      isLive
       onClose={onClose}
       confirmLabel={text("grading.releaseConfirm")}
       cancelLabel={text("cancel")}
