@@ -81,7 +81,7 @@ test("work in a browser goes on at another node when its own is killed, and happ
   await teacher.getByRole("main").getByRole("link", { name: "Weather" }).waitFor();
 
   // A page that needs nothing new stays, and says where to reload.
-  await stayer.getByRole("button", { name: say("system.refresh") }).click();
+  await stayer.getByRole("button", { name: say("refresh") }).click();
   await stayer.getByText(say("connection.moved")).waitFor();
   await stayer
     .getByRole("link", { name: beginningOf("connection.goOn") })

@@ -5,6 +5,7 @@ import { usePages, useRead } from "../data.ts";
 import { things } from "../features.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
 import { useMe } from "../frame/me.ts";
+import { RefreshButton } from "../frame/refresh-button.tsx";
 import { FindPerson } from "../identity/people/find-person.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Badge, EmptyState, PageHead } from "../ui/pieces.tsx";
@@ -103,7 +104,10 @@ function Everybody({ kind, id }: Asked) {
   const people = usePages("access.listAccess", { kind, id });
   return (
     <section className="section">
-      <h2>{text("access.people")}</h2>
+      <div className="row row-apart">
+        <h2>{text("access.people")}</h2>
+        <RefreshButton of={people} />
+      </div>
       <ThingTitle kind={kind} id={id} person={me.person.id} />
       <p className="soft">{text("access.peopleLead")}</p>
       <Paged of={people}>

@@ -4,6 +4,7 @@ import { useDeferredValue, useState } from "react";
 import type { ReadInput, ReadOutput } from "../contract.ts";
 import { usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
+import { RefreshButton } from "../frame/refresh-button.tsx";
 import { percentText } from "../grades/numbers.ts";
 import { Select } from "../ui/forms/choices.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
@@ -35,7 +36,10 @@ export function StudentsProgress({ courseId }: { readonly courseId: string }) {
   const first = rows.data?.pages[0];
   return (
     <section className="stack">
-      <h2>{text("progress.title")}</h2>
+      <div className="row row-apart">
+        <h2>{text("progress.title")}</h2>
+        <RefreshButton of={rows} />
+      </div>
       <div className="progress-filters">
         <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
         <Select

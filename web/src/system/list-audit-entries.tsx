@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import { read } from "../client.ts";
 import { usePages, useRead } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
+import { RefreshButton } from "../frame/refresh-button.tsx";
 import { FindPerson } from "../identity/people/find-person.tsx";
 import { Button } from "../ui/button.tsx";
 import { Select } from "../ui/forms/choices.tsx";
@@ -42,9 +43,7 @@ export function AuditPage() {
         actions={
           <>
             <ExportButton filter={filter} />
-            <Button isPending={entries.isRefetching} onPress={() => void entries.refetch()}>
-              {text("system.refresh")}
-            </Button>
+            <RefreshButton of={entries} />
           </>
         }
       />

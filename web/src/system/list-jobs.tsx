@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand, usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
+import { RefreshButton } from "../frame/refresh-button.tsx";
 import { JobProgress } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
@@ -56,11 +57,7 @@ export function JobsPage() {
         title={text("jobs.title")}
         path={<SystemPath />}
         lead={<p className="soft prose">{text("jobs.lead")}</p>}
-        actions={
-          <Button isPending={jobs.isRefetching} onPress={() => void jobs.refetch()}>
-            {text("system.refresh")}
-          </Button>
-        }
+        actions={<RefreshButton of={jobs} />}
       />
       <div className="system-filter">
         <Select

@@ -4,6 +4,7 @@ import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { RefreshButton } from "../../frame/refresh-button.tsx";
 import { SystemPath } from "../../system/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -39,9 +40,12 @@ export function StoragePage() {
         }
         actions={
           schoolMax === undefined ? undefined : (
-            <Button onPress={() => setChanged({ entry: null, bytesMax: schoolMax })}>
-              {text("storage.change")}
-            </Button>
+            <>
+              <Button onPress={() => setChanged({ entry: null, bytesMax: schoolMax })}>
+                {text("storage.change")}
+              </Button>
+              <RefreshButton of={list} />
+            </>
           )
         }
       />
