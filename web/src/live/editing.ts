@@ -5,7 +5,8 @@
 import { useEffect } from "react";
 
 let editors = 0;
-let listener = { began() {}, ended() {} };
+let dialogs = 0;
+let listener = { began() {}, ended() {}, dialogsClosed() {} };
 
 /** Dialogs and forms with a version already use this. */
 export function useEditing(isEditing: boolean): void {
@@ -16,6 +17,21 @@ export function useEditing(isEditing: boolean): void {
       if (--editors === 0) listener.ended();
     };
   }, [isEditing]);
+}
+
+/** Keeps the page under an open dialog, which may be reporting that it has deleted what the page shows. */
+export function useOpenDialog(isOpen: boolean): void {
+  useEffect(() => {
+    if (!isOpen) return;
+    dialogs++;
+    return () => {
+      if (--dialogs === 0) listener.dialogsClosed();
+    };
+  }, [isOpen]);
+}
+
+export function isDialogOpen(): boolean {
+  return dialogs > 0;
 }
 
 /** Whether `data` must stay as it is for now. */

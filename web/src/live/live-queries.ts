@@ -8,7 +8,7 @@ import type {
 } from "@tanstack/react-query";
 import { isDenied, readFrom } from "../client.ts";
 import type { LiveMessage } from "../contract.ts";
-import { followEditing, isHeld } from "./editing.ts";
+import { followEditing, isDialogOpen, isHeld } from "./editing.ts";
 import { Link } from "./link.ts";
 
 /** Reads that arrive together are reported together, after the page has been drawn. */
@@ -59,6 +59,7 @@ export class LiveQueries {
       ended: () => {
         for (const { query } of this.#watches) void this.#load(query);
       },
+      dialogsClosed: () => this.#forgetDenied(),
     });
   }
 
@@ -101,16 +102,20 @@ export class LiveQueries {
         if (cursors?.includes(cursor ?? null) === false) answers.delete(cursor);
       this.#answers.set(query, answers);
     }
-    if (event.type === "updated" && event.action.type === "error" && isDenied(event.action.error))
-      this.#forget(query);
+    if (event.type === "updated" && event.action.type === "error" && isDenied(event.action.error)) {
+      // The read stays watched, so that the page can come back.
+      this.#answers.set(query, this.#arriving.get(query) ?? new Map());
+      this.#forgetDenied();
+    }
     this.#gathering ??= setTimeout(() => this.#report(), gatherMs);
   }
 
-  /** The last answer outlives a lost connection, but not lost access. The read stays watched, so it can come back. */
-  #forget(query: Query): void {
-    if (query.meta?.live !== true) return;
-    this.#answers.set(query, this.#arriving.get(query) ?? new Map());
-    query.setState({ data: undefined });
+  /** The last answer outlives a lost connection, but not lost access. */
+  #forgetDenied(): void {
+    if (isDialogOpen()) return;
+    for (const query of this.#client.getQueryCache().getAll())
+      if (query.meta?.live === true && isDenied(query.state.error) && query.state.data !== undefined)
+        query.setState({ data: undefined });
   }
 
   /** Tells the node how the page differs from what it knows. */

@@ -5,7 +5,7 @@ import { Dialog as AriaDialog } from "react-aria-components/Dialog";
 import { Heading } from "react-aria-components/Heading";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { CallError } from "../client.ts";
-import { useEditing } from "../live/editing.ts";
+import { useEditing, useOpenDialog } from "../live/editing.ts";
 import { Button } from "./button.tsx";
 import { ErrorNotice } from "./notice.tsx";
 
@@ -22,6 +22,7 @@ export interface DialogProps {
 
 export function Dialog({ title, isOpen, onClose, children, role = "dialog", isLive = false }: DialogProps) {
   useEditing(isOpen && !isLive);
+  useOpenDialog(isOpen);
   return (
     <ModalOverlay
       className="veil"
