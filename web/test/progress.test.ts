@@ -216,4 +216,8 @@ test("an edit stays with its student and its version when the table changes unde
   await page.keyboard.press("Enter");
   await page.getByText(say("grid.conflict")).waitFor();
   await cell(page, /^Lena Fischer, Oral exam: 19/).waitFor();
+  await page.keyboard.type("8");
+  await page.keyboard.press("Enter");
+  await cell(page, /Oral exam: 8/).waitFor();
+  assert.equal(await page.getByText(say("grid.conflict")).count(), 1, "the next grade doesn't hide it");
 });

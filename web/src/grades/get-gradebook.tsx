@@ -22,7 +22,7 @@ import { OneStudent } from "./one-student.tsx";
 import { rowsUpTo } from "./paste.ts";
 import { type OpenCell, SetGradeCellDialog } from "./set-grade-cells.tsx";
 import { GradeColumnDialog } from "./update-grade-column.tsx";
-import { type Cell, type CellSaver, type Conflict, useCellSaver } from "./use-cells.ts";
+import { type Cell, type CellSaver, type Conflict, placeOf, useCellSaver } from "./use-cells.ts";
 
 export type Book = ReadOutput<"grades.getGradebook">;
 export type Column = Book["columns"][number];
@@ -113,7 +113,14 @@ function Lines({ book }: { readonly book: Book }) {
         <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
         <GroupFilter courseId={courseId} value={group} onChange={setGroup} />
       </div>
-      {saver.conflict !== null && <ConflictNotice conflict={saver.conflict} saver={saver} rows={all} />}
+      {saver.conflicts.map((conflict) => (
+        <ConflictNotice
+          key={conflict.cellChanges.map(placeOf).join()}
+          conflict={conflict}
+          saver={saver}
+          rows={all}
+        />
+      ))}
       <ErrorNotice error={saver.error} />
       <Paged of={rows}>
         {(items: readonly Row[]) =>
@@ -164,7 +171,7 @@ function ConflictNotice({
     void saver.save(
       conflict.cellChanges.map((cellChange) => ({
         ...cellChange,
-        cell: seen.get(`${cellChange.column.columnId} ${cellChange.student.personId}`) ?? cellChange.cell,
+        cell: seen.get(placeOf(cellChange)) ?? cellChange.cell,
       })),
     );
   }
@@ -172,7 +179,7 @@ function ConflictNotice({
     <Notice tone="danger" title={text("grid.conflict")}>
       <p>{conflict.message}</p>
       <div className="row">
-        <Button onPress={saver.drop}>{text("grid.keepTheirs")}</Button>
+        <Button onPress={() => saver.drop(conflict)}>{text("grid.keepTheirs")}</Button>
         <Button onPress={again}>{text("grid.setMine")}</Button>
       </div>
     </Notice>

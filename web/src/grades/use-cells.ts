@@ -36,8 +36,9 @@ export interface CellSaver {
   readonly pendingOf: (columnId: string, studentId: string) => CellChange | undefined;
   /** An earlier table with what was saved here since, so that people are never in conflict with themselves. */
   readonly withOwnChanges: (table: Table) => Table;
-  readonly conflict: Conflict | null;
-  readonly drop: () => void;
+  /** Each stays until people decide or save its cells again, because they may be typing in the next cell already. */
+  readonly conflicts: readonly Conflict[];
+  readonly drop: (conflict: Conflict) => void;
   readonly error: unknown;
 }
 
@@ -49,7 +50,7 @@ export function useCellSaver(courseId: string): CellSaver {
   const client = useQueryClient();
   const { run } = useCommand("grades.setGradeCells");
   const [pending, setPending] = useState<ReadonlyMap<string, CellChange>>(new Map());
-  const [conflict, setConflict] = useState<Conflict | null>(null);
+  const [conflicts, setConflicts] = useState<readonly Conflict[]>([]);
   const [error, setError] = useState<unknown>(null);
   /** The last cell that was saved in each place, and the version that it replaced. */
   const saved = useRef(new Map<string, { readonly replaced: number; readonly cell: Cell }>());
@@ -61,15 +62,14 @@ export function useCellSaver(courseId: string): CellSaver {
 
   async function save(cellChanges: readonly CellChange[], left = ""): Promise<void> {
     setError(null);
-    setConflict(null);
-    setPending(
-      new Map(
-        cellChanges.map((cellChange) => [
-          keyOf(cellChange.column.columnId, cellChange.student.personId),
-          cellChange,
-        ]),
-      ),
+    const saving = new Map(cellChanges.map((cellChange) => [placeOf(cellChange), cellChange]));
+    setConflicts((all) =>
+      all.flatMap((conflict) => {
+        const open = conflict.cellChanges.filter((cellChange) => !saving.has(placeOf(cellChange)));
+        return open.length === 0 ? [] : { ...conflict, cellChanges: open };
+      }),
     );
+    setPending(saving);
     const undone: CellChange[] = [];
     const say = (said: string) =>
       toast(`${said}${left === "" ? "" : `. ${left}`}`, () => void save(undone), { stays: left !== "" });
@@ -108,7 +108,8 @@ export function useCellSaver(courseId: string): CellSaver {
       if (undone.length > 0) say(text("grid.saved", { count: undone.length }));
       else if (left !== "") toast(left, undefined, { stays: true });
       if (failure instanceof CallError && failure.code === "stale_version") {
-        setConflict({ cellChanges: cellChanges.slice(undone.length), message: failure.message });
+        const conflict = { cellChanges: cellChanges.slice(undone.length), message: failure.message };
+        setConflicts((all) => [...all, conflict]);
         // Load the other person's value and version before people decide.
         await client.invalidateQueries({ queryKey: ["grades.listGradebookRows"] });
       } else setError(failure);
@@ -124,10 +125,15 @@ export function useCellSaver(courseId: string): CellSaver {
       columns,
       rows: rows.map((row) => ({ ...row, cells: row.cells.map((cell) => withOwnChange(cell, row.student)) })),
     }),
-    conflict,
-    drop: () => setConflict(null),
+    conflicts,
+    drop: (conflict) => setConflicts((all) => all.filter((each) => each !== conflict)),
     error,
   };
+}
+
+/** A key for the cell that a change is for. */
+export function placeOf({ column, student }: CellChange): string {
+  return keyOf(column.columnId, student.personId);
 }
 
 function keyOf(columnId: string, studentId: string): string {
