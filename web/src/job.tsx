@@ -21,10 +21,15 @@ export function useJob<Name extends JobReadName>(
   return useRead(name, input, options);
 }
 
+/** Whether a job won't go on by itself. */
+export function hasStopped(job: Job | null): job is Job & { state: "parked" | "cancelled" } {
+  return job?.state === "parked" || job?.state === "cancelled";
+}
+
 /** How far a job is, or that it has stopped. `label` says what it does. */
 export function JobProgress({ job, label }: { readonly job: Job | null; readonly label: string }) {
   const text = useText();
-  if (job?.state === "parked" || job?.state === "cancelled")
+  if (hasStopped(job))
     return (
       <Notice tone="danger" title={text(`job.${job.state}`)}>
         <p>{text("job.askAdmin")}</p>

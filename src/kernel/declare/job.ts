@@ -92,8 +92,11 @@ interface Spec<Tables, Input, Result> {
   readonly everyMs?: number;
   /** Saves the result, exactly once, in the transaction that completes the job. */
   readonly finish?: Hook<Tables, { input: Input; result: Result }>;
-  /** Runs in the transaction that parks the job, even if the last attempt ended with its node. */
-  readonly fail?: Hook<Tables, { input: Input; reason: string }>;
+  /**
+   * Runs in the transaction that parks the job, even if the last attempt ended with its node, or in which an admin
+   * cancels it. End here whatever waits for the job. `run` can still follow, after "Run again".
+   */
+  readonly fail?: Hook<Tables, { input: Input; reason: string; isCanceled: boolean }>;
   /**
    * For jobs that reach people outside, such as emails: they wait while a restored school is closed. This is called
    * instead of `run` if the admin decides not to do them.

@@ -7,7 +7,8 @@ import { present } from "#base/assert.ts";
 import type { Contributors } from "../contributions/point.ts";
 import { jobFor, lanes } from "../declare/job.ts";
 import type { Step } from "../declare/step.ts";
-import type { CountColumns, ImporterSpec, LineQuery } from "./spec.ts";
+import { endingOf } from "./ending.ts";
+import type { CountColumns, ImporterSpec } from "./spec.ts";
 import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 
 /** The job that applies an importer's previews. */
@@ -15,6 +16,7 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
   spec: ImporterSpec<Tables, Row, Line, CountColumns<Row, Line>, unknown>,
 ) {
   const tables = importTables<Tables, Row, Line>(spec);
+  const ending = endingOf<Tables, Row, Line>(spec);
   const { applier } = spec;
 
   /** Applies the next lines. Returns how many are done so far, or null at the end. */
@@ -28,11 +30,10 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
     if (row?.state !== "applying") return null;
     const problem = (await applier.problem?.(tx, row)) ?? null;
     if (problem !== null) {
-      await tables.update(tx, importId, { state: "failed", problem, ended_at: now });
+      await ending.fail(step, row, problem);
       return null;
     }
-    const all = tables.selectLines(tx, importId) as unknown as LineQuery<Line>;
-    const lines: Line[] = await applier.pending(all, row).execute();
+    const lines = await ending.pendingLines(tx, row);
     if (lines.length === 0) {
       await tables.update(tx, importId, { state: "done", ended_at: now });
       applier.finish?.(step, row);
@@ -57,10 +58,7 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
     lane: lanes.bulk,
     attemptsMax: 20,
     async run({ input: { importId }, read, write, progress, services, signal }) {
-      const [last] = await read((db) =>
-        tables.selectLines(db, importId).clearOrderBy().orderBy("position", "desc").limit(1).execute(),
-      );
-      const total = (last?.position ?? 0) + 1;
+      const total = await read((db) => tables.countLines(db, importId));
       for (;;) {
         signal.throwIfAborted();
         const done = await write((step) => applyNext(step, importId, services.slices));
@@ -68,5 +66,6 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
         progress(done / total, `${done} of ${total}`);
       }
     },
+    fail: (step) => ending.failIfAbandoned(step, step.input.importId),
   });
 }

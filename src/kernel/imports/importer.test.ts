@@ -7,11 +7,13 @@ import type { CreateTableBuilder } from "kysely";
 import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { FinalFailure } from "../declare/job.ts";
 import { operationFor } from "../declare/operation.ts";
 import { holdsNobody } from "../declare/person-life.ts";
 import { signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { BlobTables } from "../files/blob-holds.ts";
+import { jobPage, requeueJob, withdrawJob } from "../jobs/job-admin.ts";
 import { migrationsOf } from "../tables.ts";
 import { openTestKernel, personToken } from "../testing.ts";
 import { importer } from "./importer.ts";
@@ -131,6 +133,12 @@ async function setUp(t: TestContext, engine: TestEngine, meet: Parameters<typeof
       const file = Buffer.from(JSON.stringify(Array.from({ length }, (_, index) => `w${index}`)));
       return (await call("upload", { uploadId: await school.upload("person:ada", "words.json", file) })).id;
     },
+    /** Changes the row of the newest job, and nothing else. */
+    changeJob: (change: typeof withdrawJob) =>
+      store.write(async ({ database }) => {
+        const { items } = await jobPage(database, { limit: 1 });
+        await change(database, items[0]?.id ?? "", school.clock.now());
+      }),
     /** What is stored when the background has worked for this long. */
     async after(hours: number) {
       await school.kernel.settle();
@@ -140,9 +148,14 @@ async function setUp(t: TestContext, engine: TestEngine, meet: Parameters<typeof
         const db = tablesOf<Tables & BlobTables>(database);
         const count = async (table: "word_lines" | "words" | "blob_holders") =>
           (await db.selectFrom(table).selectAll().execute()).length;
-        const row = await db.selectFrom("word_imports").select(["state", "adds"]).executeTakeFirst();
+        const [{ problem = null, ...row } = {}] = await db
+          .selectFrom("word_imports")
+          .select(["state", "adds", "problem"])
+          .orderBy("id")
+          .execute();
         return {
           ...row,
+          ...(problem === null ? {} : { problem }),
           lines: await count("word_lines"),
           words: await count("words"),
           holds: await count("blob_holders"),
@@ -171,6 +184,36 @@ eachEngine("an importer", (engine) => {
     });
     await upload(300);
     assert.deepEqual(await after(1), { state: "cancelled", adds: 250, lines: 250, words: 0, holds: 0 });
+  });
+
+  test("when its job fails for good, it says how far it got, stays ended and blocks no other", async (t) => {
+    const faults = new Set(["apply w150"]);
+    const { upload, call, after, changeJob } = await setUp(t, engine, async (event) => {
+      if (faults.delete(event)) throw new FinalFailure("broken");
+    });
+    const importId = await upload(300);
+    await after(0);
+    await call("apply", { importId });
+    const failed = await after(0);
+    assert.partialDeepStrictEqual(failed, { state: "failed", words: 100 });
+    assert.match(failed.problem ?? "", /went wrong.*100 of 300 words/);
+    await changeJob(requeueJob);
+    await call("cancel", { importId });
+    assert.deepEqual(await after(0), failed);
+    const next = await upload(1);
+    await after(0);
+    await call("apply", { importId: next });
+    assert.equal((await after(0)).words, 101);
+  });
+
+  test("if an older version canceled its job, it ends and releases its file", async (t) => {
+    const { upload, after, changeJob } = await setUp(t, engine, async () => assert.fail("not now"));
+    await upload(1);
+    await after(0);
+    await changeJob(withdrawJob);
+    const failed = await after(1);
+    assert.partialDeepStrictEqual(failed, { state: "failed", holds: 0 });
+    assert.match(failed.problem ?? "", /An admin stopped.*Nothing was imported/);
   });
 
   test("one entry too many fails the import", async (t) => {

@@ -10,11 +10,12 @@ import { Refusal } from "../declare/errors.ts";
 import type { CommandContext } from "../declare/operation.ts";
 import { cutPage, decodeCursor, pageById } from "../declare/paging.ts";
 import { denyNotFound, refusalOfDecision } from "../declare/policy.ts";
-import { scheduleFor } from "../declare/slice-schedule.ts";
 import type { Step } from "../declare/step.ts";
 import { uploadOf } from "../files/held-blobs.ts";
-import { type JobProgress, jobAbout } from "../jobs/progress.ts";
+import type { JobProgress } from "../jobs/progress.ts";
 import { applyJobOf } from "./apply-job.ts";
+import { cleanUpOf } from "./clean-up.ts";
+import { endingOf } from "./ending.ts";
 import { readJobOf } from "./read-job.ts";
 import { type CountColumns, type ImporterSpec, type OwnColumns, zeroCounts } from "./spec.ts";
 import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
@@ -49,6 +50,7 @@ export function importer<
   type Command<Input> = Step<Tables> &
     Pick<CommandContext<Tables, Input, unknown>, "actor" | "input" | "blob">;
   const tables = importTables<Tables, Row, Line>(spec);
+  const ending = endingOf<Tables, Row, Line>(spec);
   const readJob = readJobOf<Tables, Row, Line>(spec);
   const applyJob = applyJobOf<Tables, Row, Line>(spec);
 
@@ -62,9 +64,8 @@ export function importer<
   async function showAll(db: Db, rows: readonly Row[], actor: Actor): Promise<Shown[]> {
     const shown: Shown[] = [];
     for (const output of await spec.show(db, rows, actor)) {
-      const { id, state } = present(rows[shown.length], "one row makes one import");
-      const type = state === "reading" ? readJob : state === "applying" ? applyJob : null;
-      shown.push({ ...output, job: type && (await jobAbout(db, [type], id)) });
+      const row = present(rows[shown.length], "one row makes one import");
+      shown.push({ ...output, job: await ending.jobOf(db, row) });
     }
     return shown;
   }
@@ -162,13 +163,14 @@ export function importer<
       return show(tx, actor, importId);
     },
 
-    /** Cancels an import. One that is being applied can't be canceled, so that nothing is half done. */
+    /** Cancels an import. One that is being applied can't be canceled, so that nothing is half done. A failed one stays failed. */
     async cancel(context: Command<OfImport>): Promise<Shown> {
       const { tx, actor, input, now } = context;
       const row = await find(tx, input.importId);
       if (row.state === "applying" || row.state === "done")
         throw new Refusal("already_applied", "This import was already applied, or is being applied now.");
-      if (row.state !== "cancelled") await tables.update(tx, row.id, { state: "cancelled", ended_at: now });
+      if (row.state === "reading" || row.state === "ready")
+        await tables.update(tx, row.id, { state: "cancelled", ended_at: now });
       await tables.releaseFile(context, row);
       return show(tx, actor, row.id);
     },
@@ -180,31 +182,7 @@ export function importer<
       return row !== undefined;
     },
 
-    /** Deletes old imports. */
-    forget: scheduleFor<Tables>()({
-      name: spec.names.forget,
-      everyMs: 6 * 3_600_000,
-      async run({ now, read, write }) {
-        const oldest = (db: Db) =>
-          tables
-            .select(db, null)
-            .where("made_at", "<", now - spec.retentionMs)
-            .where("state", "!=", "applying")
-            .orderBy("made_at")
-            .limit(1)
-            .execute();
-        if ((await read(oldest)).length === 0) return false;
-        await write(async (step) => {
-          for (const row of await oldest(step.tx)) {
-            // No one may apply a preview that has lost some of its lines.
-            if (row.state === "ready")
-              await tables.update(step.tx, row.id, { state: "cancelled", ended_at: now });
-            await tables.dropNext(step, row);
-          }
-        });
-        return true;
-      },
-    }),
+    forget: cleanUpOf<Tables, Row, Line>(spec),
   };
 }
 

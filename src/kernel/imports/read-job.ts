@@ -1,6 +1,7 @@
 /** Reads the file of an import into its preview. Starts over if interrupted, because no one has seen the result yet. */
 import { z } from "zod";
 import { type JobRun, jobFor, lanes } from "../declare/job.ts";
+import { endingOf } from "./ending.ts";
 import { type CountColumns, type ImporterSpec, type NewLine, UnreadableImport, zeroCounts } from "./spec.ts";
 import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 
@@ -16,6 +17,7 @@ export function readJobOf<Tables, Row extends ImportColumns, Line extends Import
   spec: ImporterSpec<Tables, Row, Line, CountColumns<Row, Line>, unknown>,
 ) {
   const tables = importTables<Tables, Row, Line>(spec);
+  const ending = endingOf<Tables, Row, Line>(spec);
 
   async function readFile(run: JobRun<Tables, unknown>, row: Row): Promise<readonly string[]> {
     const counts = zeroCounts(spec.counts);
@@ -98,5 +100,6 @@ export function readJobOf<Tables, Row extends ImportColumns, Line extends Import
       }
       return {};
     },
+    fail: (step) => ending.failIfAbandoned(step, step.input.importId),
   });
 }

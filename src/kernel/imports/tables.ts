@@ -88,6 +88,14 @@ export function importTables<Tables, Row extends ImportColumns, Line extends Imp
       const [row] = await select(db, null).where("id", "=", importId).execute();
       return row;
     },
+    async countLines(db: Db, importId: string): Promise<number> {
+      const [last] = await selectLines(db, importId)
+        .clearOrderBy()
+        .orderBy("position", "desc")
+        .limit(1)
+        .execute();
+      return (last?.position ?? -1) + 1;
+    },
     async insert({ tx, blobs }: Step<Tables>, file: FileReference, row: ImportColumns) {
       await blobs.hold(file, holderOf(row.id));
       await imports(tx).insertInto(table).values(row).execute();

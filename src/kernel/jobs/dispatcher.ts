@@ -70,7 +70,7 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
     await endLease(tx.database, row.id, { state: "parked", reason, finished_at: clock.now() });
     // One broken job must not block the claims of all others.
     await tx
-      .attempt(() => runHook(tx, row, "fail", { reason }))
+      .attempt(() => runHook(tx, row, "fail", { reason, isCanceled: false }))
       .catch((err: unknown) => log("error", "a job couldn't record its failure", { jobId: row.id, err }));
   }
 

@@ -1,7 +1,9 @@
 /** Jobs as admins see them: a list, and what they can do. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Job } from "../declare/job.ts";
 import { cutPage, decodeCursor } from "../declare/paging.ts";
 import type { Slice } from "../declare/slice.ts";
+import type { Step } from "../declare/step.ts";
 import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
 import { type JobProgress, progressOf } from "./progress.ts";
 
@@ -103,6 +105,29 @@ export async function withdrawJob(database: Database, id: string, now: number): 
     .where("id", "=", id)
     .where("state", "in", ["waiting", "running", "parked"])
     .execute();
+}
+
+/** Cancels a job for an admin, and tells its slice. A parked job has told it already. */
+export async function abortJob<Tables>(
+  step: Step<Tables>,
+  slices: readonly Slice[],
+  id: string,
+): Promise<void> {
+  const row = await tablesOf<EventLogTables>(step.tx)
+    .selectFrom("jobs")
+    .select(["name", "input"])
+    .where("id", "=", id)
+    .where("state", "in", ["waiting", "running"])
+    .executeTakeFirst();
+  await withdrawJob(step.tx, id, step.now);
+  if (row === undefined) return;
+  const given = { input: JSON.parse(row.input), reason: "Canceled by an admin.", isCanceled: true };
+  await jobNamed(slices, row.name)?.fail?.({ ...step, ...given } as never);
+}
+
+/** The declaration of a job, if this version knows it. */
+export function jobNamed(slices: readonly Slice[], name: string): Job | undefined {
+  return slices.flatMap((slice) => slice.jobs ?? []).find((job) => job.name === name);
 }
 
 function entryOf(row: JobsTable): JobEntry {

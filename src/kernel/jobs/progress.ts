@@ -28,6 +28,11 @@ export function progressOf({ id, state, fraction = null, sentence = null }: Jobs
   return state === "done" ? { id, state, fraction: 1, sentence: null } : { id, state, fraction, sentence };
 }
 
+/** Whether the job that `jobAbout` found won't go on by itself. Null means that its row is gone. */
+export function hasStopped(job: JobProgress | null): boolean {
+  return job === null || job.state === "parked" || job.state === "cancelled";
+}
+
 /** The newest job of these types that isn't done and has `id` in its input, or null. */
 export async function jobAbout(
   database: Database,

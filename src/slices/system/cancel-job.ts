@@ -2,7 +2,7 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { findJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
+import { abortJob, findJob } from "#kernel/jobs/job-admin.ts";
 import { idField, Job, operation, withTitle } from "./schema.ts";
 
 /** Cancels a job. If it is running, it is told to stop and its result is discarded. */
@@ -15,11 +15,12 @@ export const cancelJob = operation({
   policy: hasRole("admin"),
   refusals: { job_done: "failed_precondition" },
   prepare: async ({ services }) => services.slices,
-  async handle({ input, tx, now, facts: slices }) {
+  async handle(context) {
+    const { input, tx, facts: slices } = context;
     const job = await findJob(tx, input.jobId);
     if (job === null) throw refusalOfDecision(denyNotFound("job"));
     if (job.state === "done") throw new Refusal("job_done", "This job is already done.");
-    await withdrawJob(tx, input.jobId, now);
+    await abortJob(context, slices, input.jobId);
     return withTitle(slices, present(await findJob(tx, input.jobId), "the job still exists"));
   },
 });

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import type { JobEntry } from "#kernel/jobs/job-admin.ts";
+import { type JobEntry, jobNamed } from "#kernel/jobs/job-admin.ts";
 import { JobProgress, jobStateField } from "#kernel/jobs/progress.ts";
 
 /** Operations without tables of their own. Jobs and audit entries belong to the kernel. */
@@ -30,6 +30,5 @@ export const Job = z
 
 /** Adds the job's title. A job from a newer version only has its name. */
 export function withTitle(slices: readonly Slice[], entry: JobEntry): z.output<typeof Job> {
-  const job = slices.flatMap((slice) => slice.jobs ?? []).find(({ name }) => name === entry.name);
-  return { ...entry, title: job?.title ?? entry.name };
+  return { ...entry, title: jobNamed(slices, entry.name)?.title ?? entry.name };
 }

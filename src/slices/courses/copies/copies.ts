@@ -10,17 +10,24 @@ import type { CourseCopiesTable, CoursesTables } from "../tables.ts";
 
 export const makeCopyType: JobType<{ copyId: string }> = { name: "courses.makeCopy" };
 
-/** Ends a copy that can't be completed, with a reason for people to read. */
+/**
+ * Ends a copy that can't be completed, with a reason for people to read. Its code is free immediately, and `emptyTrash`
+ * deletes what was copied so far.
+ */
 export async function endCopy(
   { tx, now }: Pick<Step<CoursesTables>, "tx" | "now">,
   copyId: string,
   reason: string,
 ): Promise<void> {
-  await tx
+  const ended = await tx
     .updateTable("course_copies")
     .set({ state: "failed", reason, ended_at: now })
     .where("id", "=", copyId)
+    .where("ended_at", "is", null)
+    .returning("course_id")
     .execute();
+  for (const { course_id } of ended)
+    await tx.updateTable("courses").set({ code_key: course_id }).where("id", "=", course_id).execute();
 }
 
 export function choicesOf({ choices }: Pick<CourseCopiesTable, "choices">): readonly string[] {
@@ -48,7 +55,7 @@ export async function copiesOf(
   return rows.map((row) => ({
     copyId: row.id,
     source: names.get(row.source_id) ?? null,
-    course: names.get(row.course_id) ?? null,
+    course: row.state === "failed" ? null : (names.get(row.course_id) ?? null),
     choices: [...choicesOf(row)],
     shiftDays: row.shift_days,
     state: row.state,

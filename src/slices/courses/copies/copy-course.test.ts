@@ -9,12 +9,12 @@ import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { blobGraceMs } from "#kernel/files/blob-holds.ts";
-import { requeueJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
 import { buildMaterial } from "../../materials/fixtures.ts";
 import type { Material } from "../../materials/schema.ts";
 import { materialsSlice } from "../../materials/slice.ts";
 import { queriesSlice } from "../../queries/slice.ts";
+import { systemSlice } from "../../system/slice.ts";
 import { buildBareCourse, type Persona } from "../fixtures.ts";
 import type { Course, CourseCopy, CourseModule, CourseOutline, CourseSection } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -47,7 +47,9 @@ const troublesome: Slice = {
   },
 };
 
-eachCourse("copying a course", [materialsSlice, assignmentsSlice, queriesSlice, troublesome], (built) => {
+const slices = [materialsSlice, assignmentsSlice, queriesSlice, systemSlice, troublesome];
+
+eachCourse("copying a course", slices, (built) => {
   const call = async <Output = JsonObject>(persona: Persona, operation: string, input: object) =>
     built().test.must<Output>(built().people[persona].token, operation, input as never);
   const code = async (persona: Persona, operation: string, input: object) => {
@@ -255,20 +257,17 @@ eachCourse("copying a course", [materialsSlice, assignmentsSlice, queriesSlice, 
     assert.equal((await settled(again)).state, "done");
   });
 
-  onSqlite().test("a copy shows that its job was canceled, and has nothing twice when that runs again", async () => {
-    const { store } = built().test.kernel;
+  onSqlite().test("a copy whose job is canceled ends, frees its code and stays ended", async () => {
     trouble.times = 1;
     const begun = await copy();
     const jobId = (await settled(begun)).job?.id ?? "";
-    await store.write(({ database }) => withdrawJob(database, jobId, built().test.clock.now()));
-    assert.equal((await settled(begun)).job?.state, "cancelled");
-    await store.write(({ database }) => requeueJob(database, jobId, 0));
-    const { state, job, course } = await settled(begun);
-    assert.deepEqual([state, job], ["done", null]);
-    const outline = await call<CourseOutline>("instructor", "courses.getOutline", {
-      courseId: course?.courseId ?? "",
-    });
-    assert.equal(outline.sections.length, 1);
+    await call("admin", "system.cancelJob", { jobId });
+    const again = await copy({ term: begun.course?.term });
+    await call("admin", "system.retryJob", { jobId });
+    const { state, job, course, reason } = await settled(begun);
+    assert.deepEqual([state, job, course], ["failed", null, null]);
+    assert.match(reason ?? "", /An admin stopped/);
+    assert.equal((await settled(again)).state, "done");
   });
 
   test("who may copy, and what is refused", async () => {

@@ -7,7 +7,6 @@ import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { type JobRun, jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { withTimeZone } from "../course/courses.ts";
-import { purgeStep } from "../course/purge.ts";
 import { courseCopied, courseCreated } from "../events.ts";
 import { enrol } from "../members/enrolments.ts";
 import { copyNotesMax } from "../schema.ts";
@@ -16,7 +15,6 @@ import { choicesOf, endCopy, makeCopyType } from "./copies.ts";
 import { idsOf, notesOf, type PlannedPart, planCopy, relinked } from "./copy-plan.ts";
 import { shiftedBy } from "./shifted-dates.ts";
 
-const attemptsMax = 3;
 type Run = JobRun<CoursesTables, { readonly copyId: string }>;
 
 /** Copies what was chosen into the prepared course. A failed attempt is cleaned up and started over. */
@@ -25,25 +23,23 @@ export const makeCopy = jobFor<CoursesTables>()({
   title: "Copy a course",
   lane: lanes.bulk,
   inputSchema: z.object({ copyId: z.string() }),
-  attemptsMax,
+  attemptsMax: 3,
   async run(run): Promise<{ items: number }> {
     const { copyId } = run.input;
     const copy = await run.read((db) =>
       db.selectFrom("course_copies").selectAll().where("id", "=", copyId).executeTakeFirst(),
     );
     if (copy === undefined || copy.ended_at !== null) return { items: 0 };
-    try {
-      return { items: await copyOnce(run, copy) };
-    } catch (error) {
-      if (run.signal.aborted || run.attempt < attemptsMax) throw error;
-      await giveUp(
-        run,
-        copy,
-        "The course couldn't be copied. Try again. An admin can find the cause in the log.",
-      );
-      throw error;
-    }
+    return { items: await copyOnce(run, copy) };
   },
+  fail: (step) =>
+    endCopy(
+      step,
+      step.input.copyId,
+      step.isCanceled
+        ? "An admin stopped the copy."
+        : "The course couldn't be copied. Try again. An admin can find the cause in the log.",
+    ),
 });
 
 async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
@@ -60,7 +56,7 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
     return { source, plan: await planCopy(db, { slices, courseId: row.id, choices: choicesOf(copy) }) };
   });
   if (source === null) {
-    await giveUp(run, copy, "The course was deleted before it could be copied.");
+    await run.write((step) => endCopy(step, copy.id, "The course was deleted before it could be copied."));
     return 0;
   }
   const total = plan.reduce((sum, { rows }) => sum + rows.length, 0);
@@ -102,11 +98,6 @@ async function clearStaged(run: Run, copy: CourseCopiesTable): Promise<void> {
   for (const { course } of slices.toReversed())
     while (course !== undefined && (await run.write((step) => course.purge(step as never, copy.course_id))))
       run.signal.throwIfAborted();
-}
-
-async function giveUp(run: Run, copy: CourseCopiesTable, reason: string): Promise<void> {
-  while (await purgeStep(run, copy.course_id)) run.signal.throwIfAborted();
-  await run.write((step) => endCopy(step, copy.id, reason));
 }
 
 /** Makes the copy visible in one step: as a draft, taught by the person who requested it. */

@@ -25,13 +25,21 @@ export const emptyTrash = scheduleFor<CoursesTables>()({
         .where("asked_at", "<", now - copyMsMax)
         .limit(1)
         .executeTakeFirst();
+      const failed = await db
+        .selectFrom("course_copies")
+        .innerJoin("courses", "courses.id", "course_copies.course_id")
+        .select("courses.id")
+        .where("course_copies.state", "=", "failed")
+        .where("courses.staged", "=", 1)
+        .limit(1)
+        .executeTakeFirst();
       const old = await db
         .selectFrom("course_copies")
         .select("id")
         .where("ended_at", "<", now - copyRecordsMsMax)
         .limit(100)
         .execute();
-      return { trashed, stuck, old: old.map(({ id }) => id) };
+      return { doomed: failed ?? trashed, stuck, old: old.map(({ id }) => id) };
     });
     if (due.old.length > 0)
       await write(({ tx }) => tx.deleteFrom("course_copies").where("id", "in", due.old).execute());
@@ -41,8 +49,8 @@ export const emptyTrash = scheduleFor<CoursesTables>()({
         await write((step) => endCopy(step, id, "The copy wasn't finished within a day."));
       return true;
     }
-    if (due.trashed === undefined) return due.old.length > 0;
-    await purgeStep({ read, write, services }, due.trashed.id);
+    if (due.doomed === undefined) return due.old.length > 0;
+    await purgeStep({ read, write, services }, due.doomed.id);
     return true;
   },
 });

@@ -37,7 +37,7 @@ type ImportStep = Step<CoursesTables>;
 export const memberApplier: Applier<CoursesTables, MemberImportsTable, Line> = {
   problem: async (db, row) =>
     (await isClosed(db, row.course_id))
-      ? "The course was archived or moved to the trash in the meantime. The lines up to that point were applied."
+      ? "The course was archived or moved to the trash in the meantime."
       : null,
   pending: (lines, row) => lines.where("position", ">=", row.rows_applied).limit(linesPerStepMax),
   async apply(step, row, lines) {

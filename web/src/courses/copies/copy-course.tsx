@@ -6,7 +6,7 @@ import type { CommandInput, Course, ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { copyChoices } from "../../features.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { JobProgress, useJob } from "../../job.tsx";
+import { hasStopped, JobProgress, useJob } from "../../job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -286,7 +286,7 @@ function Progress({ copyId, courseId }: { readonly copyId: string; readonly cour
         return (
           <div className="stack prose">
             <JobProgress job={job} label={text("copy.under", { title: course?.title ?? "" })} />
-            <p className="soft">{text("copy.running")}</p>
+            {!hasStopped(job) && <p className="soft">{text("copy.running")}</p>}
           </div>
         );
       }}
