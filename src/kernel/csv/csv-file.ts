@@ -109,6 +109,7 @@ async function* recordsOf(
   for await (const chunk of (await open()) as AsyncIterable<Buffer>)
     for (let at = 0; at < chunk.length; at += pieceBytes) {
       const text = decoder.decode(chunk.subarray(at, at + pieceBytes), { stream: true });
+      if (text.includes("\0")) throw new UnreadableImport("This isn't a text file. Save the list as CSV.");
       const before = linesDone();
       requireValid(await new Promise((resolve) => parser.write(text, resolve)));
       // The parser's own limit doesn't count separators.
@@ -203,7 +204,6 @@ async function lookAt(
       if (head.length >= headLengthMax) break;
       continue;
     }
-    if (chunk.includes(0)) throw new UnreadableImport("This isn't a text file. Save the list as CSV.");
     try {
       strict.decode(chunk, { stream: true });
     } catch {

@@ -46,7 +46,7 @@ function formulaOf(node: Xml): Formula {
   const name = nameOf(node);
   // Properties, spelling marks, bookmarks and deleted text.
   if (/(Pr|Start|End|Err)$/.test(name) || name === "del" || name === "moveFrom") return nothing;
-  const write = constructs[name];
+  const write = Object.hasOwn(constructs, name) ? constructs[name] : undefined;
   if (write === undefined) throw new NotUnderstood(name);
   return write(node);
 }
@@ -201,7 +201,7 @@ const constructs: Readonly<Record<string, (node: Xml) => Formula>> = {
   acc: (node) => {
     const sign = property(node, "chr", "\u0302");
     const { mathml, text } = row(node, "e");
-    const accent = escaped(standingAccents[sign] ?? sign);
+    const accent = escaped(standingAccents.get(sign) ?? sign);
     return { mathml: `<mover accent="true">${mathml}<mo>${accent}</mo></mover>`, text };
   },
   bar: (node) => marked(node, property(node, "pos", "bot") === "top", "¯"),
@@ -209,21 +209,21 @@ const constructs: Readonly<Record<string, (node: Xml) => Formula>> = {
 };
 
 /** Accents as characters that stand alone. */
-const standingAccents: Readonly<Record<string, string>> = {
-  "\u0300": "`",
-  "\u0301": "´",
-  "\u0302": "^",
-  "\u0303": "~",
-  "\u0304": "¯",
-  "\u0305": "¯",
-  "\u0306": "˘",
-  "\u0307": "˙",
-  "\u0308": "¨",
-  "\u030c": "ˇ",
-  "\u20d6": "←",
-  "\u20d7": "→",
-  "\u20e1": "↔",
-};
+const standingAccents = new Map([
+  ["\u0300", "`"],
+  ["\u0301", "´"],
+  ["\u0302", "^"],
+  ["\u0303", "~"],
+  ["\u0304", "¯"],
+  ["\u0305", "¯"],
+  ["\u0306", "˘"],
+  ["\u0307", "˙"],
+  ["\u0308", "¨"],
+  ["\u030c", "ˇ"],
+  ["\u20d6", "←"],
+  ["\u20d7", "→"],
+  ["\u20e1", "↔"],
+]);
 
 function marked(node: Xml, isAbove: boolean, sign: string): Formula {
   const { mathml, text } = row(node, "e");

@@ -66,22 +66,11 @@ export interface Decision {
   readonly reason: string | null;
 }
 
-const roleNames: Readonly<Record<string, CourseRole>> = {
-  student: "student",
-  learner: "student",
-  pupil: "student",
-  participant: "student",
-  instructor: "instructor",
-  teacher: "instructor",
-  lecturer: "instructor",
-  editingteacher: "instructor",
-  teachingassistant: "teaching_assistant",
-  assistant: "teaching_assistant",
-  ta: "teaching_assistant",
-  tutor: "teaching_assistant",
-  observer: "observer",
-  guest: "observer",
-  auditor: "observer",
+const roleNames = new Map([
+  ...named("student", "student learner pupil participant"),
+  ...named("instructor", "instructor teacher lecturer editingteacher"),
+  ...named("teaching_assistant", "teachingassistant assistant ta tutor"),
+  ...named("observer", "observer guest auditor"),
   // The names that Moodle and Canvas use in German, French, Spanish and Portuguese.
   ...named("student", "teilnehmerin teilnehmer studentin studierende schuler schulerin etudiant etudiante"),
   ...named("student", "eleve estudiante alumno alumna estudante aluno aluna"),
@@ -92,10 +81,10 @@ const roleNames: Readonly<Record<string, CourseRole>> = {
   ...named("teaching_assistant", "lehrassistent lehrassistentin assistantdenseignement asistente monitor"),
   ...named("observer", "beobachter beobachterin gast observateur observatrice invite observador observadora"),
   ...named("observer", "invitado convidado visitante"),
-};
+]);
 
-function named(role: CourseRole, words: string): Readonly<Record<string, CourseRole>> {
-  return Object.fromEntries(words.split(" ").map((word) => [word, role]));
+function named(role: CourseRole, words: string): [string, CourseRole][] {
+  return words.split(" ").map((word) => [word, role]);
 }
 
 /** The meaning of a row, or what is wrong with it. People in invalid rows don't count as missing from the file. */
@@ -120,7 +109,7 @@ export function readMemberRow({
   const written = nameInCells(cells);
   const name = written === "" ? null : nameField.safeParse(written);
   if (name !== null && !name.success) return wrong("The name is too long, or contains control characters.");
-  const role = cells.role === "" ? null : roleNames[foldTitle(cells.role)];
+  const role = cells.role === "" ? null : roleNames.get(foldTitle(cells.role));
   if (role === undefined)
     return wrong(
       `"${cells.role.slice(0, 50)}" is not a role. Use student, teaching assistant, instructor or observer.`,

@@ -155,7 +155,7 @@ eachCourse("imports of a course's members", [], (built) => {
     const { people } = built();
     const { preview, apply } = await openMemberImport(built(), "ROSTER-4");
     await apply((await preview(`email\n${people.student.email}\n`)).importId);
-    const one = await preview(`email,role\n${people.student.email},wizard\n`, { removeMissing: true });
+    const one = await preview(`email,role\n${people.student.email},constructor\n`, { removeMissing: true });
     assert.deepEqual([one.invalid, one.removals], [1, 0]);
   });
 

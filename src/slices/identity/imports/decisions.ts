@@ -42,16 +42,16 @@ export interface Decision {
   readonly reason: string | null;
 }
 
-const roleNames: Readonly<Record<string, SchoolRole>> = {
-  student: "student",
-  learner: "student",
-  pupil: "student",
-  instructor: "instructor",
-  teacher: "instructor",
-  faculty: "instructor",
-  admin: "admin",
-  administrator: "admin",
-};
+const roleNames = new Map<string, SchoolRole>([
+  ["student", "student"],
+  ["learner", "student"],
+  ["pupil", "student"],
+  ["instructor", "instructor"],
+  ["teacher", "instructor"],
+  ["faculty", "instructor"],
+  ["admin", "admin"],
+  ["administrator", "admin"],
+]);
 
 /** The meaning of a row, or what is wrong with it. */
 export function readRow(row: FileRow): { readonly wanted: Wanted } | { readonly problem: string } {
@@ -71,10 +71,11 @@ export function readRow(row: FileRow): { readonly wanted: Wanted } | { readonly 
     .toLowerCase()
     .split(/[\s,;|/+]+/)
     .filter(Boolean);
-  const unknown = requests.find((input) => roleNames[input] === undefined);
+  const unknown = requests.find((input) => !roleNames.has(input));
   if (unknown !== undefined)
     return { problem: `"${unknown.slice(0, 50)}" is not a role. Use student, instructor or admin.` };
-  const roles = requests.length === 0 ? null : sorted(requests.map((input) => roleNames[input] ?? "student"));
+  const roles =
+    requests.length === 0 ? null : sorted(requests.map((input) => roleNames.get(input) ?? "student"));
   return { wanted: { name: cleanLine(name.data), email: foldEmail(email.data), roles } };
 }
 

@@ -98,6 +98,11 @@ const unreadable: readonly [string, Uint8Array, RegExp][] = [
   ["no header", Buffer.from("Ada,ada@x.example\n"), /first line is missing.*Ada, ada@x\.example/],
   ["a spreadsheet", Buffer.from("PK\x03\x04\0\0"), /isn't a text file/],
   [
+    "UTF-16 with a zero character",
+    Buffer.from("\uFEFFname,email\nA\0,a@x.example\n", "utf16le"),
+    /isn't a text file/,
+  ],
+  [
     "a quote without an end",
     Buffer.from(`name,email\n"A,a@x.example\n${"B,b@x.example\n".repeat(3_000)}`),
     /isn't valid CSV/,
@@ -126,6 +131,7 @@ const badRows: readonly [Partial<FileRow>, RegExp][] = [
   [{ name: "A\u0007da" }, /control characters/],
   [{ name: "x".repeat(201) }, /too long/],
   [{ roles: "student, wizard" }, /"wizard" is not a role/],
+  [{ roles: "constructor" }, /"constructor" is not a role/],
 ];
 for (const [change, says] of badRows)
   test(`a line is not taken: ${says.source}`, () => {
