@@ -48,6 +48,8 @@ export interface EnqueueOptions {
   readonly notBefore?: number;
   /** Courses take turns in each lane. Default: the input's `courseId`, if it has one. */
   readonly courseId?: string;
+  /** For many jobs with one cause: its id. They take turns as one, instead of with their course or their kind. */
+  readonly batchId?: string;
 }
 
 interface Run<Tables, Input> extends Pick<Steps<Tables>, "read"> {

@@ -40,7 +40,7 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
       return null;
     }
     const done: Line[] = [];
-    for (const changes of await applier.apply(step, row, lines, slices)) {
+    for (const changes of await applier.apply(inBatch(step, importId), row, lines, slices)) {
       const line = present(lines[done.length], "each result belongs to a line");
       if (Object.keys(changes).length > 0) await tables.updateLine(tx, line, changes);
       done.push({ ...line, ...changes });
@@ -68,4 +68,9 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
     },
     fail: (step) => ending.failIfAbandoned(step, step.input.importId),
   });
+}
+
+/** An import can start thousands of jobs, such as invitations. Other emails must not wait behind them. */
+function inBatch<Tables>(step: Step<Tables>, batchId: string): Step<Tables> {
+  return { ...step, enqueue: (type, input, options) => step.enqueue(type, input, { batchId, ...options }) };
 }

@@ -42,7 +42,7 @@ export async function enqueueJob<Input extends JsonObject>(
     input: JSON.stringify(input),
     dueAt: notBefore,
     now,
-    queue: typeof courseId === "string" ? courseId : type.name,
+    queue: job.batchId ?? (typeof courseId === "string" ? courseId : type.name),
   });
   return id;
 }

@@ -202,6 +202,27 @@ eachEngine("imports of people", (engine) => {
     });
   });
 
+  onSqlite().test("a single email doesn't wait behind the invitations of an import", async (t) => {
+    const school = await openSchool(t, engine);
+    const { mailer, clock } = school;
+    const { token } = school.school.admin;
+    const people = Array.from({ length: 20 }, (_, index) => `P ${index},p${index}@lindenhof.example`);
+    const { id } = await preview(school, ["name,email", ...people].join("\n"));
+    // The mail server is down at first, so all invitations are still waiting.
+    mailer.failures.push(...people.map(() => new Error("down")));
+    await apply(school, id, { byMail: true });
+    clock.advance(60_000);
+    await school.must(token, "identity.addPerson", {
+      name: "One",
+      email: "one@lindenhof.example",
+      roles: ["student"],
+    });
+    await school.kernel.settle();
+    const names = mailer.sent.map(({ toName }) => toName);
+    assert.equal(names.length, 21);
+    assert(names.indexOf("One") < 10, names.join());
+  });
+
   onSqlite().test("a cell that begins like a formula stays text in the report", async (t) => {
     const school = await openSchool(t, engine);
     const one = await preview(school, "name,email\n=1+1,f@lindenhof.example\n");
