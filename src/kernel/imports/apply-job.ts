@@ -28,7 +28,7 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
     const { tx, now } = step;
     const row = await tables.find(tx, importId);
     if (row?.state !== "applying") return null;
-    const problem = (await applier.problem?.(tx, row)) ?? null;
+    const problem = await applier.problem(tx, row, now);
     if (problem !== null) {
       await ending.fail(step, row, problem);
       return null;

@@ -72,6 +72,7 @@ function wordsSlice(meet: (event: string, importId: string) => Promise<unknown>)
       return [];
     },
     applier: {
+      problem: async () => null,
       pending: (lines, row) => lines.where("position", ">=", row.applied).limit(100),
       async apply({ tx, newId }, row, lines) {
         await tx

@@ -40,8 +40,8 @@ export type LineQuery<Line> = SelectQueryBuilder<{ line: Line }, "line", Line>;
 
 /** How a preview is applied. These functions run in one transaction per step, so no line is applied twice. */
 export interface Applier<Tables, Row, Line> {
-  /** Why the import can't go on, or null. Asked before each step. */
-  problem?(db: Kysely<Tables>, row: Row): Promise<string | null>;
+  /** Why the import can't go on, or null. Asked before each step. Make it with `unlessAllowed` of the identity slice. */
+  problem(db: Kysely<Tables>, row: Row, now: number): Promise<string | null>;
   /** Chooses the lines for the next step. The import is done when there are none. */
   pending(lines: LineQuery<Line>, row: Row): LineQuery<Line>;
   /**

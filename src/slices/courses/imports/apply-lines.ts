@@ -1,14 +1,14 @@
 /** Applies the lines of an import of members. A line that would now differ from the preview is skipped and reported. */
-import type { Kysely } from "kysely";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
-import { inviteNewcomer } from "#slices/identity/api.ts";
+import { inviteNewcomer, unlessAllowed } from "#slices/identity/api.ts";
 import { foldKey } from "../course/keys.ts";
 import { membersImported } from "../events.ts";
 import { membershipIn, placeInGroup } from "../groups/group-members.ts";
 import { groupMembersMax, groupsMax } from "../groups/group-schema.ts";
 import { insertGroups } from "../groups/groups.ts";
 import { endNow, enrol, findEnrolment, memberCount } from "../members/enrolments.ts";
+import { managesCourseOfImport } from "../members/member-policy.ts";
 import { enrolmentsMax } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { decideMember } from "./decisions.ts";
@@ -35,10 +35,7 @@ type Line = MemberImportRowsTable;
 type ImportStep = Step<CoursesTables>;
 
 export const memberApplier: Applier<CoursesTables, MemberImportsTable, Line> = {
-  problem: async (db, row) =>
-    (await isClosed(db, row.course_id))
-      ? "The course was archived or moved to the trash in the meantime."
-      : null,
+  problem: unlessAllowed(managesCourseOfImport),
   pending: (lines, row) => lines.where("position", ">=", row.rows_applied).limit(linesPerStepMax),
   async apply(step, row, lines) {
     const emails = lines.map(({ email }) => email);
@@ -59,15 +56,6 @@ export const memberApplier: Applier<CoursesTables, MemberImportsTable, Line> = {
   }),
   finish: ({ emit }, row) => emit(membersImported, { importId: row.id, courseId: row.course_id }),
 };
-
-async function isClosed(db: Kysely<CoursesTables>, courseId: string): Promise<boolean> {
-  const course = await db
-    .selectFrom("courses")
-    .select(["archived_at", "trashed_at"])
-    .where("id", "=", courseId)
-    .executeTakeFirst();
-  return course === undefined || course.archived_at !== null || course.trashed_at !== null;
-}
 
 type Applied = Partial<Line>;
 

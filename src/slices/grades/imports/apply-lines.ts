@@ -7,7 +7,9 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier, LineQuery } from "#kernel/imports/spec.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
+import { unlessAllowed } from "#slices/identity/api.ts";
 import { type Line, loadBook, loadLines } from "../gradebook.ts";
+import { keepsGradebookOfImport } from "../policy.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
 import { writeCell } from "../write-cell.ts";
 
@@ -17,6 +19,7 @@ const cellsPerStepMax = 60;
 type Cell = GradeImportCellsTable;
 
 export const gradeApplier: Applier<GradesTables, GradeImportsTable, Cell> = {
+  problem: unlessAllowed(keepsGradebookOfImport),
   pending: nextCells,
   apply: setCells,
   advance: (row, position, done) => ({

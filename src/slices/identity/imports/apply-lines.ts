@@ -1,5 +1,6 @@
 /** Applies the lines of an import of people. People who have changed since the preview are skipped and reported. */
 
+import { hasRole } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
 import { revokeAccessTokensOf } from "../access-tokens/access-tokens.ts";
@@ -12,6 +13,7 @@ import { closeLinks } from "../personal-data/close-account.ts";
 import { revokeSessionsOf } from "../sessions/sessions.ts";
 import type { IdentityTables, PeopleImportRowsTable, PeopleImportsTable } from "../tables.ts";
 import { rolesOfText } from "./schema.ts";
+import { unlessAllowed } from "./still-allowed.ts";
 
 /** A row of the file changes a dozen rows at most, or a few more for someone with many sessions. */
 const linesPerStepMax = 32;
@@ -21,6 +23,7 @@ type Line = PeopleImportRowsTable;
 type ImportStep = Step<IdentityTables>;
 
 export const peopleApplier: Applier<IdentityTables, PeopleImportsTable, Line> = {
+  problem: unlessAllowed(hasRole("admin")),
   pending: (lines, row) => lines.where("position", ">=", row.rows_applied).limit(linesPerStepMax),
   async apply(step, row, lines) {
     const results: Partial<Line>[] = [];

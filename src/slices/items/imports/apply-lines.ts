@@ -3,8 +3,10 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
+import { unlessAllowed } from "#slices/identity/api.ts";
 import { addItems } from "../bank/add-items.ts";
 import { fingerprintOf } from "../item/part-ids.ts";
+import { editsBankOfImport } from "../policy.ts";
 import type { NewItem } from "../schema.ts";
 import type { ItemsTables } from "../tables.ts";
 import { inBank } from "./preview.ts";
@@ -13,6 +15,7 @@ import type { ItemImportsTable, ItemImportLinesTable as Line } from "./tables.ts
 const stepItemsMax = 8;
 
 export const itemApplier: Applier<ItemsTables, ItemImportsTable, Line> = {
+  problem: unlessAllowed(editsBankOfImport),
   pending: (lines, row) =>
     lines.where("position", ">", row.applied_to).where("outcome", "!=", "refused").limit(stepItemsMax),
   async apply(step, row, lines) {

@@ -1,0 +1,28 @@
+/** An import acts for the person who applied it, so it stops when they could no longer apply it. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { type Actor, anonymous } from "#kernel/declare/actor.ts";
+import type { Policy } from "#kernel/declare/policy.ts";
+import type { ImportColumns } from "#kernel/imports/tables.ts";
+import { actorOfPerson } from "../sessions/authenticator.ts";
+import type { IdentityTables } from "../tables.ts";
+
+/** The `problem` of an applier, from the policy of the operation that applies the import. */
+export function unlessAllowed(policy: Policy<{ readonly importId: string }>) {
+  return async (database: Database, row: ImportColumns, now: number): Promise<string | null> => {
+    const actor = await activeActor(database, row.applied_by ?? row.made_by);
+    const decision = await policy.decide({ actor, input: { importId: row.id }, database, now });
+    if (!decision.allowed) return "The person who started the import lost access in the meantime.";
+    return decision.closed?.message ?? null;
+  };
+}
+
+/** `by` comes from `changedBy`. */
+async function activeActor(database: Database, by: string): Promise<Actor> {
+  if (by === "system") return { kind: "system", name: "import" };
+  const person = await tablesOf<IdentityTables>(database)
+    .selectFrom("people")
+    .select("active")
+    .where("id", "=", by)
+    .executeTakeFirst();
+  return (person?.active === 1 ? await actorOfPerson(database, by) : null) ?? anonymous;
+}
