@@ -6,7 +6,7 @@ import { endingOf, workingStates } from "./ending.ts";
 import type { CountColumns, ImporterSpec } from "./spec.ts";
 import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 
-/** The schedule that ends imports without a job and deletes old ones. */
+/** The schedule that ends imports without a job, and deletes old imports and the lines of discarded previews. */
 export function cleanUpOf<Tables, Row extends ImportColumns, Line extends ImportLineColumns>(
   spec: ImporterSpec<Tables, Row, Line, CountColumns<Row, Line>, unknown>,
 ) {
@@ -20,6 +20,8 @@ export function cleanUpOf<Tables, Row extends ImportColumns, Line extends Import
     for (const row of await tables.select(db, null).where("state", "in", workingStates).execute())
       if ((await ending.whyAbandoned(db, row)) !== null)
         return (step) => ending.failIfAbandoned(step, row.id);
+    const discarded = await tables.findDiscarded(db);
+    if (discarded !== undefined) return ({ tx }) => tables.dropLines(tx, discarded.id);
     const [old] = await tables
       .select(db, null)
       .where("made_at", "<", now - spec.retentionMs)
@@ -34,8 +36,7 @@ export function cleanUpOf<Tables, Row extends ImportColumns, Line extends Import
     const row = await tables.find(step.tx, importId);
     if (row === undefined || row.state === "applying") return;
     // No one may apply a preview that has lost some of its lines.
-    if (row.state === "ready")
-      await tables.update(step.tx, row.id, { state: "cancelled", ended_at: step.now });
+    if (row.state === "ready") await ending.cancel(step, row);
     await tables.dropNext(step, row);
   }
 

@@ -1,4 +1,4 @@
-/** How an import ends early: it fails, or its job stops. */
+/** How an import ends early: it's canceled, it fails, or its job stops. */
 import type { Kysely } from "kysely";
 import type { Step } from "../declare/step.ts";
 import { hasStopped, type JobProgress, jobAbout } from "../jobs/progress.ts";
@@ -52,6 +52,12 @@ export function endingOf<Tables, Row extends ImportColumns, Line extends ImportL
     jobOf,
     fail,
     whyAbandoned,
+    /** Cancels an import if it's still open. The schedule deletes its lines. */
+    async cancel(step: Step<Tables>, row: Row, problem: string | null = null): Promise<void> {
+      if (!openStates.includes(row.state)) return;
+      await tables.update(step.tx, row.id, { state: "cancelled", problem, ended_at: step.now });
+      await tables.releaseFile(step, row);
+    },
     /** Ends an import if its job has stopped. Running that job again then does nothing. */
     async failIfAbandoned(step: Step<Tables>, importId: string): Promise<void> {
       const row = await tables.find(step.tx, importId);
@@ -61,6 +67,9 @@ export function endingOf<Tables, Row extends ImportColumns, Line extends ImportL
     },
   };
 }
+
+/** The states in which an import can still be applied or canceled. */
+export const openStates: readonly ImportColumns["state"][] = ["reading", "ready"];
 
 /** The states in which an import has a job. */
 export const workingStates: readonly ImportColumns["state"][] = ["reading", "applying"];

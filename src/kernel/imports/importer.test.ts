@@ -16,7 +16,7 @@ import type { BlobTables } from "../files/blob-holds.ts";
 import { jobPage, requeueJob, withdrawJob } from "../jobs/job-admin.ts";
 import { migrationsOf } from "../tables.ts";
 import { openTestKernel, personToken } from "../testing.ts";
-import { importer } from "./importer.ts";
+import { importer, openPreviewsMax } from "./importer.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
 
 type Row = ImportColumns & { entries: number; adds: number; applied: number };
@@ -179,12 +179,12 @@ eachEngine("an importer", (engine) => {
     assert.deepEqual(await after(30), { lines: 0, words: 300, holds: 0 });
   });
 
-  test("canceled while it's being read, it stops and releases its file", async (t) => {
+  test("canceled while it's being read, it stops, and its lines and file are deleted", async (t) => {
     const { upload, call, after } = await setUp(t, engine, async (event, importId): Promise<void> => {
       if (event === "read w260") await call("cancel", { importId });
     });
     await upload(300);
-    assert.deepEqual(await after(1), { state: "cancelled", adds: 250, lines: 250, words: 0, holds: 0 });
+    assert.deepEqual(await after(1), { state: "cancelled", adds: 250, lines: 0, words: 0, holds: 0 });
   });
 
   test("when its job fails for good, it says how far it got, stays ended and blocks no other", async (t) => {
@@ -220,6 +220,16 @@ eachEngine("an importer", (engine) => {
   test("one entry too many fails the import", async (t) => {
     const { upload, after } = await setUp(t, engine, async () => {});
     await upload(301);
-    assert.partialDeepStrictEqual(await after(1), { state: "failed", words: 0, holds: 0 });
+    assert.partialDeepStrictEqual(await after(1), { state: "failed", lines: 0, words: 0, holds: 0 });
+  });
+
+  test("one preview too many cancels the person's oldest", async (t) => {
+    const { upload, after } = await setUp(t, engine, async () => {});
+    await upload(300);
+    await after(0);
+    for (let count = 0; count < openPreviewsMax; count++) await upload(1);
+    const oldest = await after(1);
+    assert.partialDeepStrictEqual(oldest, { state: "cancelled", lines: openPreviewsMax, holds: 0 });
+    assert.match(oldest.problem ?? "", /newer files/);
   });
 });

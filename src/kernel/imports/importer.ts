@@ -15,7 +15,7 @@ import { uploadOf } from "../files/held-blobs.ts";
 import type { JobProgress } from "../jobs/progress.ts";
 import { applyJobOf } from "./apply-job.ts";
 import { cleanUpOf } from "./clean-up.ts";
-import { endingOf } from "./ending.ts";
+import { endingOf, openStates } from "./ending.ts";
 import { readJobOf } from "./read-job.ts";
 import { type CountColumns, type ImporterSpec, type OwnColumns, zeroCounts } from "./spec.ts";
 import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
@@ -26,6 +26,9 @@ export const applyRefusals = {
 } as const;
 
 export const cancelRefusals = { already_applied: "failed_precondition" } as const;
+
+/** For each person and importer. A preview can be a hundred times larger than its file. */
+export const openPreviewsMax = 5;
 
 interface PageInput {
   readonly limit: number;
@@ -76,6 +79,20 @@ export function importer<
     return present(shown, "one row makes one import");
   }
 
+  /** Refusing the new file wouldn't do: no one can cancel a preview in a course that is archived, or that they have left. */
+  async function cancelOldestPreviews(step: Step<Tables>, by: string): Promise<void> {
+    const open = await tables
+      .select(step.tx, null)
+      .where("made_by", "=", by)
+      .where("state", "in", openStates)
+      .orderBy("id", "desc")
+      // Older versions had no limit, and a step must stay small.
+      .limit(10 * openPreviewsMax)
+      .execute();
+    const why = `This preview was replaced by newer files. Each person can have ${openPreviewsMax} open at a time. Upload the file again if you still need it.`;
+    for (const row of open.slice(openPreviewsMax)) await ending.cancel(step, row, why);
+  }
+
   return {
     jobs: [readJob, applyJob],
     find,
@@ -104,6 +121,7 @@ export function importer<
         applied_by: null,
         ended_at: null,
       });
+      await cancelOldestPreviews(context, changedBy(actor));
       await context.enqueue(readJob, { importId: id }, courseOf(columns));
       return show(tx, actor, id);
     },
@@ -165,13 +183,11 @@ export function importer<
 
     /** Cancels an import. One that is being applied can't be canceled, so that nothing is half done. A failed one stays failed. */
     async cancel(context: Command<OfImport>): Promise<Shown> {
-      const { tx, actor, input, now } = context;
+      const { tx, actor, input } = context;
       const row = await find(tx, input.importId);
       if (row.state === "applying" || row.state === "done")
         throw new Refusal("already_applied", "This import was already applied, or is being applied now.");
-      if (row.state === "reading" || row.state === "ready")
-        await tables.update(tx, row.id, { state: "cancelled", ended_at: now });
-      await tables.releaseFile(context, row);
+      await ending.cancel(context, row);
       return show(tx, actor, row.id);
     },
 

@@ -1,5 +1,5 @@
 /** The columns that every importer's two tables have. The tables belong to its slice, which adds its own columns. */
-import type { Kysely } from "kysely";
+import { type Kysely, sql } from "kysely";
 import type { Step } from "../declare/step.ts";
 import type { FileReference } from "../files/held-blobs.ts";
 
@@ -11,7 +11,7 @@ export interface ImportColumns {
   file_name: string;
   sha256: string;
   state: (typeof importStates)[number];
-  /** Why the file couldn't be read, or why applying stopped. */
+  /** Why the file couldn't be read, why applying stopped, or why Lyceum canceled the import. */
   problem: string | null;
   /** A JSON list of the parts of the file that aren't used. */
   ignored_columns: string;
@@ -86,6 +86,20 @@ export function importTables<Tables, Row extends ImportColumns, Line extends Imp
     releaseFile,
     async find(db: Db, importId: string): Promise<Row | undefined> {
       const [row] = await select(db, null).where("id", "=", importId).execute();
+      return row;
+    },
+    /** An import that ended without being applied, and still has lines. */
+    async findDiscarded(db: Db): Promise<Row | undefined> {
+      const itsLines = lines(db)
+        .selectFrom(lineTable)
+        .select("position")
+        .where("import_id", "=", sql.ref<string>(`${table}.id`));
+      const [row] = await select(db, null)
+        .where("state", "in", ["cancelled", "failed"])
+        .where("applied_by", "is", null)
+        .where(({ exists }) => exists(itsLines))
+        .limit(1)
+        .execute();
       return row;
     },
     async countLines(db: Db, importId: string): Promise<number> {

@@ -44,7 +44,10 @@ export function ImportView({ one, linesRead, preview, result, downloads }: Impor
         job && <JobProgress job={job} label={text(`import.state.${state}`)} />
       )}
       {problem !== null && (
-        <Notice tone="danger" title={text("import.failedTitle")}>
+        <Notice
+          tone="danger"
+          title={text(state === "cancelled" ? "import.state.cancelled" : "import.failedTitle")}
+        >
           <p>{problem}</p>
         </Notice>
       )}

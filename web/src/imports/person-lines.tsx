@@ -3,6 +3,7 @@ import { Paged, type PagedProps } from "../frame/loaded.tsx";
 import { Select } from "../ui/forms/choices.tsx";
 import { Badge, EmptyState } from "../ui/pieces.tsx";
 import { type Column, Table } from "../ui/table.tsx";
+import type { AnyImport } from "./import-view.tsx";
 import "./imports.css";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
@@ -36,6 +37,14 @@ export interface PersonLinesProps<Row extends PersonLine> {
   readonly onOutcome: (outcome: Row["outcome"] | "all") => void;
   /** The columns that only this kind of import has. */
   readonly more: readonly Column<Row>[];
+}
+
+/** Whether there are lines to show. They're deleted if an import ends without being applied. */
+export function hasLines({
+  state,
+  rowsApplied,
+}: Pick<AnyImport, "state"> & { readonly rowsApplied: number }): boolean {
+  return state === "ready" || state === "applying" || state === "done" || rowsApplied > 0;
 }
 
 export function PersonLines<Row extends PersonLine>({

@@ -7,7 +7,7 @@ import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ImportPreview } from "../../imports/import-preview.tsx";
 import { type ImportDownload, ImportState, ImportView, inPieces } from "../../imports/import-view.tsx";
-import { PersonLines } from "../../imports/person-lines.tsx";
+import { hasLines, PersonLines } from "../../imports/person-lines.tsx";
 import { useJob } from "../../job.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -77,7 +77,7 @@ function View({ one }: { readonly one: MemberImport }) {
           </Notice>
         }
       />
-      {one.state !== "reading" && <Rows one={one} />}
+      {hasLines(one) && <Rows one={one} />}
     </div>
   );
 }
