@@ -21,7 +21,7 @@ export function useJob<Name extends JobReadName>(
   return useRead(name, input, options);
 }
 
-/** Whether a job won't go on by itself. */
+/** Whether a job won't continue automatically. */
 export function hasStopped(job: Job | null): job is Job & { state: "parked" | "cancelled" } {
   return job?.state === "parked" || job?.state === "cancelled";
 }

@@ -28,7 +28,7 @@ export function progressOf({ id, state, fraction = null, sentence = null }: Jobs
   return state === "done" ? { id, state, fraction: 1, sentence: null } : { id, state, fraction, sentence };
 }
 
-/** Whether the job that `jobAbout` found won't go on by itself. Null means that its row is gone. */
+/** Whether the job that `jobAbout` found won't continue automatically. Null means that its row is gone. */
 export function hasStopped(job: JobProgress | null): boolean {
   return job === null || job.state === "parked" || job.state === "cancelled";
 }
