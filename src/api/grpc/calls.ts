@@ -42,7 +42,7 @@ export interface GrpcCalls {
   drain(): void;
 }
 
-/** A timer for longer than this, about 25 days, would go off at once. */
+/** A timer for longer than this, about 25 days, would go off immediately. */
 const timerMsMax = 2 ** 31 - 1;
 
 const reflectionName = "grpc.reflection.v1.ServerReflection";

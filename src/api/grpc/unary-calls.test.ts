@@ -231,7 +231,7 @@ describe("a call that nobody waits for", () => {
       assert.equal((await sent(framed(noteBytes(`after ${kind}`)))).status["grpc-status"], "0");
     });
 
-    test(`is ended if its message never comes, and at once if there are many (${kind})`, async () => {
+    test(`is ended if its message never comes, and sooner if there are many (${kind})`, async () => {
       const calls = Array.from({ length: slowCallsMax + 1 }, () => begin(headers));
       const ends = calls.map(({ told }) => assert.rejects(told, /ENHANCE_YOUR_CALM/));
       await Promise.all(calls.map(({ stream }) => new Promise((resolve) => stream.write(half(), resolve))));
