@@ -1,7 +1,7 @@
 // Starts programs with the pinned Node that comes with Lyceum, whatever Node the system has. Everything starts here,
 // because npm doesn't reliably link a command to the pinned Node. Written in plain JavaScript, so that old Nodes can run it.
 import { spawn, spawnSync } from "node:child_process";
-import { accessSync, constants as fileConstants } from "node:fs";
+import { accessSync, constants as fileConstants, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { constants } from "node:os";
 import { delimiter, dirname, join } from "node:path";
@@ -30,6 +30,8 @@ export function runPinnedNode(words, { environment = {}, isServer = false } = {}
   const node = chooseNode();
   // The path is for programs with "#!/usr/bin/env node".
   const env = { ...environment, ...compileCache(), ...process.env, ...pathWith(dirname(node)) };
+  if (isServer && claimPrecompiling(env.NODE_COMPILE_CACHE))
+    spawnSync(node, [quickImports, join(root, "bin", "precompile.js")], { env, stdio: "ignore" });
   if (isServer && process.execve !== undefined && process.platform !== "win32")
     process.execve(node, [node, quickImports, ...words], {
       ...env,
@@ -146,6 +148,19 @@ function compileCache() {
   if (isWritable(root)) return { NODE_COMPILE_CACHE: join(root, ".cache", "compiled") };
   const caches = XDG_CACHE_HOME || (HOME ? join(HOME, ".cache") : root);
   return isWritable(caches) ? { NODE_COMPILE_CACHE: join(caches, "lyceum") } : {};
+}
+
+/** True once after each installation, if this cache can be written. */
+function claimPrecompiling(cache) {
+  if (!cache) return false;
+  try {
+    const installedAt = Math.floor(statSync(join(root, "node_modules", ".package-lock.json")).mtimeMs);
+    mkdirSync(cache, { recursive: true });
+    writeFileSync(join(cache, `installed-${installedAt}`), "", { flag: "wx" });
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function isWritable(folder) {

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
+import { isThorough } from "#base/thorough.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const run = promisify(execFile);
@@ -30,6 +31,21 @@ test("compiled code is kept where the environment says, and nowhere where that c
   assert.notDeepEqual(await readdir(join(folder, "mine")), []);
   await writeFile(join(folder, "file"), "");
   assert.equal(await version({ NODE_COMPILE_CACHE: join(folder, "file", "below") }), said);
+});
+
+test("a server's first start doesn't load the TypeScript compiler", { skip: !isThorough }, async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-launcher-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  const env = { PATH: process.env.PATH, NODE_COMPILE_CACHE: folder };
+  const program = `await import("#app/lifecycle/serve.ts"); console.log(process.moduleLoadList.join())`;
+  const launcher = `(await import("./bin/pinned-node.js")).runPinnedNode(process.argv.slice(1), { isServer: true })`;
+  const asModule = ["--input-type=module", "--eval"];
+  const { stdout } = await run(process.execPath, [...asModule, launcher, "--", ...asModule, program], {
+    cwd: root,
+    env,
+  });
+  assert.match(stdout, /internal\/modules\/typescript/);
+  assert.doesNotMatch(stdout, /amaro/);
 });
 
 test("no command of package.json needs npm to link the pinned Node", async () => {

@@ -1,0 +1,12 @@
+// Fills Node's compile cache with all of the server's code, without running any of it. A server that has to compile
+// TypeScript itself keeps the compiler in memory until it stops, which costs 50 MB.
+import { globSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { root } from "./pinned-node.js";
+
+const files = globSync("src/**/*.ts", { cwd: root, exclude: ["**/*.test.ts", "**/testing/**"] });
+const moduleOf = (source) => `data:text/javascript,${encodeURIComponent(source)}`;
+// Node compiles all imports before it runs the first one, and that one ends the process.
+const urls = [moduleOf("process.exit()"), ...files.map((file) => pathToFileURL(join(root, file)).href)];
+await import(moduleOf(urls.map((url) => `import ${JSON.stringify(url)};`).join("")));
