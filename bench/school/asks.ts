@@ -1,5 +1,7 @@
 /** What people do most on a school day, as calls: who asks, what, and with which input. */
+
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { KnownCourse, MadeSchool } from "./seed.ts";
 
 export type Asker = "admin" | "teacher" | "student";
@@ -12,8 +14,6 @@ export interface Ask {
 
 /** Calls through the door as someone. Returns the output. */
 export type Call = <Output>(email: string, operation: string, input: JsonObject) => Promise<Output>;
-
-const dayMs = 24 * 3_600_000;
 
 /** Reads first, then commands, some 200 calls each in a large school. Looks up what it needs through the door. */
 export async function asksOf(school: MadeSchool, call: Call): Promise<readonly Ask[]> {

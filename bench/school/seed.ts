@@ -14,9 +14,10 @@ import { parseArgs } from "node:util";
 import { openNode } from "#app/compose.ts";
 import { readConfig } from "#app/settings/config.ts";
 import { withoutModel } from "#app/testing/environment.ts";
+import { dayMs } from "#base/time-units.ts";
 import { idFor, idsFrom, Loading, multiply, type Plan, readPlan, withFresh } from "./multiply.ts";
 import { addressOf, type PersonFacts } from "./people.ts";
-import { dayMs, makeTemplate, password, ShiftedClock, type Template } from "./template.ts";
+import { makeTemplate, password, ShiftedClock, type Template } from "./template.ts";
 
 export interface SchoolSize {
   readonly people: number;

@@ -2,6 +2,7 @@
  * A realistic course, created through the operations that people use. A large school has many copies of it. Its clock
  * is moved by hand, so that its weeks are in the past.
  */
+
 import { readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
@@ -9,10 +10,10 @@ import { Readable } from "node:stream";
 import { present } from "#base/assert.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 
-export const dayMs = 24 * 3_600_000;
 export const password = "seven quiet otters";
 
 const content = join(import.meta.dirname, "../../src/app/demo/content");

@@ -4,10 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type TestContext } from "node:test";
 import { ManualClock } from "#base/clock.ts";
+import { dayMs } from "#base/time-units.ts";
 import { openServedCertificate } from "./served-certificate.ts";
 import { selfSigned } from "./testing/self-signed.ts";
-
-const dayMs = 24 * 3_600_000;
 
 async function setUp(t: TestContext, days: number) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-certificate-"));

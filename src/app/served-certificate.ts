@@ -2,9 +2,11 @@
  * The TLS certificate of the doors. Tools such as certbot replace its files regularly, so they are read again when they
  * change, and immediately on `reload`. If the new files can't be used, this is logged and the old certificate stays.
  */
+
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { Clock } from "#base/clock.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import { certificateMsMin } from "#slices/cluster/api.ts";
 import { ConfigError } from "./settings/config.ts";
@@ -37,7 +39,6 @@ export interface ServedCertificateOptions {
 }
 
 const lookEveryMs = 60_000;
-const dayMs = 24 * 3_600_000;
 
 /** Reads the certificate and its key. Throws `ConfigError` with the file and the problem. */
 export async function openServedCertificate(options: ServedCertificateOptions): Promise<ServedCertificate> {

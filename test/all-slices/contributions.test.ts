@@ -1,4 +1,5 @@
 /** A slice that no other one knows takes part in everything, only by what it declares. */
+
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,6 +8,7 @@ import { pathToFileURL } from "node:url";
 import { deriveContract } from "#api/grpc/schema-to-proto.ts";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
+import { hourMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
@@ -27,7 +29,6 @@ import { talkAdded } from "./talks/events.ts";
 import { talksSlice } from "./talks/slice.ts";
 import type { TalksTables } from "./talks/tables.ts";
 
-const hourMs = 3_600_000;
 const product: readonly Slice[] = slices;
 
 /** The example, with the contributions that it leaves out to stay short. */

@@ -1,17 +1,17 @@
 /** The instructor's side of quizzes, and how it shows in the gradebook, the calendar, notifications and copies. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { gradeColumns, notification } from "#slices/courses/api.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
-const minuteMs = 60_000;
-const dayMs = 24 * 60 * minuteMs;
 const planet = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
 const used = ["materials", "grades", "calendar", "items", "quizzes"];
 

@@ -3,6 +3,7 @@
  * has a unique word, and every read is called with every id that exists. The expected table is committed next to this
  * test, so changes are reviewed as a diff. Update it with `REWRITE=1 node --test test/all-slices/who-reads-what.test.ts`.
  */
+
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,6 +14,7 @@ import { commonWord, type Marker, makeMarkedCourse, type Role } from "#app/testi
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
@@ -24,7 +26,6 @@ const roles = [
   ...["admin", "teacher", "assistant", "student", "classmate", "observer", "parent"],
   ...["as student", "former", "colleague", "nobody"],
 ] as readonly Role[];
-const dayMs = 24 * 3_600_000;
 
 let kernel: TestKernel;
 let courseId: string;

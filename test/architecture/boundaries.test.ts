@@ -241,6 +241,7 @@ const sharedWithWeb = [
   "src/base/stream-events.ts",
   "src/base/subtitles.ts",
   "src/base/text-kinds.ts",
+  "src/base/time-units.ts",
   "src/base/typed-number.ts",
 ];
 

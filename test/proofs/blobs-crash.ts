@@ -3,6 +3,7 @@
  * reported as finished must be complete, every other one must continue from where its sender was told, and cancelled
  * ones must be gone. After a day, only finished files may be left.
  */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -11,6 +12,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom, systemRandom } from "#base/random.ts";
+import { hourMs } from "#base/time-units.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { contentOf, demandWhole, piecesOf, shaOf } from "./blobs/contents.ts";
@@ -18,7 +20,6 @@ import type { ProofOptions } from "./run.ts";
 
 /** Kills before we start with a new folder, so that checking it stays fast. */
 const killsPerFolder = 10;
-const dayMs = 25 * 3_600_000;
 
 /** What the sender was told about one upload. */
 interface Told {
@@ -104,7 +105,7 @@ async function check(
 async function demandNothingElse(folder: string, contents: ReadonlySet<string>): Promise<void> {
   const blobs = await openLocalBlobStore({
     folder,
-    clock: new ManualClock(Date.now() + dayMs),
+    clock: new ManualClock(Date.now() + 25 * hourMs),
     random: systemRandom,
   });
   await blobs.expireUploads();

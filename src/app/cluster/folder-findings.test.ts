@@ -3,6 +3,7 @@ import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { dayMs } from "#base/time-units.ts";
 import {
   type Authority,
   createAuthority,
@@ -13,7 +14,6 @@ import { saveIdentity } from "#engines/peer/trust/credentials-folder.ts";
 import { clusterFindings } from "./folder-findings.ts";
 
 const now = Date.UTC(2026, 10, 1);
-const dayMs = 86_400_000;
 const identity = { clusterId: "c".repeat(32), nodeId: "00000000000a" };
 
 let folder: string;

@@ -1,14 +1,14 @@
 /** What `lyceum doctor` finds in the cluster folder of a node: its identity, and when its certificate expires. */
+
 import { X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { dayMs } from "#base/time-units.ts";
 import { credentialsProblem, isRenewalDue } from "#engines/peer/trust/certificates.ts";
 import { loadIdentity } from "#engines/peer/trust/credentials-folder.ts";
 import type { Finding } from "../finding.ts";
 import { hasLeft } from "./leave.ts";
-
-const dayMs = 86_400_000;
 
 /** Checks the cluster folder. Finds nothing if the node isn't in a cluster. */
 export async function clusterFindings(folder: string, now: number): Promise<Finding[]> {

@@ -1,10 +1,10 @@
 /** A quiz that two students have taken, with one essay left to grade. Mira can still take it, with double time. */
+
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { StoredItem } from "#slices/items/api.ts";
 import type { PersonKey } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
-
-const dayMs = 24 * 3_600_000;
 
 const fixed = [
   {

@@ -1,10 +1,10 @@
 /** Creates the demo school's terms, draft course, announcements and class questions. */
+
 import { basename } from "node:path";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { PersonKey } from "./school.ts";
 import { announcements, classQueries, draftCourse, terms } from "./talk.ts";
-
-const dayMs = 24 * 3_600_000;
 
 /** How the demo is created: calls as its people, and uploads of its files. */
 export interface DemoCalls {

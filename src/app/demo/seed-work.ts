@@ -1,8 +1,7 @@
 /** Creates the demo school's assignments, submissions and grades. One student requests a regrade. */
+import { dayMs } from "#base/time-units.ts";
 import type { DemoAssignment, DemoCourse } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
-
-const dayMs = 24 * 3_600_000;
 
 interface Criterion {
   readonly criterionId: string;

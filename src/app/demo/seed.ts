@@ -2,10 +2,12 @@
  * Creates the demo school with the same operations that people use, so that it's always realistic. Only for an empty
  * data folder.
  */
+
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { Readable } from "node:stream";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { startDemoEnrolmentsAt } from "#slices/courses/api.ts";
 import { markAsDemo, setUpToken } from "#slices/identity/api.ts";
@@ -17,7 +19,6 @@ import { seedTutor } from "./seed-tutor.ts";
 import { seedAssignment } from "./seed-work.ts";
 
 const contentFolder = join(import.meta.dirname, "content");
-const dayMs = 24 * 3_600_000;
 /** Before the first due date. */
 const joinedDaysAgo = 4;
 

@@ -1,11 +1,11 @@
 /** A school in the middle of its day. If a feature leaves work for the background, add some of it here. */
+
 import { Readable } from "node:stream";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import { type BuiltPerson, buildSchool } from "#slices/identity/fixtures.ts";
 import type { Call, OpenSchool } from "./kept-school.ts";
-
-const dayMs = 24 * 3_600_000;
 
 /** Fills an empty school and leaves jobs and events waiting. Returns the calls that show their effects. */
 export async function leaveWorkWaiting(school: OpenSchool): Promise<Call[]> {

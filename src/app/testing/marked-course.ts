@@ -2,9 +2,11 @@
  * A course in which every text has its own unique word. Tests look for these words in everything that people can see,
  * to check who can read what while it's a draft, scheduled, locked, for one group, or removed.
  */
+
 import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import { makeMarkedQuizzes } from "./marked-quizzes.ts";
 
 /** The people whose results are searched. The first three are in the course and create its contents. */
@@ -51,8 +53,6 @@ const staff = ["admin", "teacher", "assistant"] as const;
 const learners = [...staff, "student", "classmate"] as const;
 const everyone = [...learners, "observer", "as student"] as const;
 const ofStudent = [...staff, "student"] as const;
-
-const dayMs = 24 * 3_600_000;
 
 /** Creates the course. Returns its id and all its words. */
 export async function makeMarkedCourse(

@@ -1,7 +1,6 @@
+import { dayMs } from "#base/time-units.ts";
 import "reflect-metadata";
 import * as x509 from "@peculiar/x509";
-
-const dayMs = 24 * 3_600_000;
 
 /** A certificate for school.example and its key, in PEM. */
 export async function selfSigned(now: number, days: number) {

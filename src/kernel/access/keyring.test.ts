@@ -1,8 +1,10 @@
 /** The life of keys: rotation signs no one out, a stolen database is useless, and old keys are deleted. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
+import { dayMs } from "#base/time-units.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import {
@@ -15,8 +17,6 @@ import {
   tokenLifetimeMsMax,
 } from "./keyring.ts";
 import { createTokenSealer } from "./tokens.ts";
-
-const dayMs = 24 * 3_600_000;
 
 /** A node with its own list of keys from the shared store. */
 function node(

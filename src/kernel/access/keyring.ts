@@ -7,17 +7,17 @@
  * opens its old tokens → when the last of them has expired, the key is deleted. The delay at the start gives every node
  * time to learn about a key before it sees tokens sealed with it.
  */
+
 import { createHmac, createSecretKey, hkdfSync } from "node:crypto";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
+import { dayMs } from "#base/time-units.ts";
 import { NotLeader } from "#engines/errors.ts";
 import { type Database, type Migration, type Store, tablesOf } from "#engines/store/port.ts";
 import type { LockedKey } from "../declare/services.ts";
 import { gcmOpen, gcmSeal, ivBytes, keyBytes } from "./tokens-jwe.ts";
-
-const dayMs = 24 * 3_600_000;
 
 /** No token lives longer, so a key that was retired this long ago is useless. */
 export const tokenLifetimeMsMax = 400 * dayMs;

@@ -1,7 +1,9 @@
 /** Deleting a course for good removes all rows and files of its assignments, even rows that don't name the course. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { BlobTables } from "#kernel/files/blob-holds.ts";
 import type { Persona } from "../courses/fixtures.ts";
@@ -14,7 +16,6 @@ import type { SubmittedWork } from "./submissions/submission-schema.ts";
 import { type AssignmentsTables, assignmentsTables } from "./tables.ts";
 import { deskOf, setting } from "./testing.ts";
 
-const dayMs = 24 * 3_600_000;
 const tables = Object.keys(assignmentsTables) as readonly (keyof AssignmentsTables)[];
 /** These belong to people and stay when a course is deleted. */
 const ofPeople: readonly (keyof AssignmentsTables)[] = ["grading_comments"];

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { dayMs } from "#base/time-units.ts";
 import { concernsOf } from "./concerns.ts";
 
-const dayMs = 24 * 3_600_000;
 const now = 1_800_000_000_000;
 const clocks = { offMs: new Map<string, number>(), apartMs: 0 };
 const node = (id: string, certificateExpiresAt: number | null) =>

@@ -1,8 +1,9 @@
 /** The nouns and limits of the models slice. */
+
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 
-const dayMs = 24 * 3_600_000;
 export const requestRetentionMs = 30 * dayMs;
 export const usageRetentionMs = 366 * dayMs;
 export const recordedLengthMax = 20_000;

@@ -1,6 +1,8 @@
 /** Notifications from the users' view: each once, only their own, and by email as they like it. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { hourMs } from "#base/time-units.ts";
 import { MailRefused } from "#engines/mail/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
@@ -18,7 +20,6 @@ import { noticesSlice } from "./slice.ts";
 import { pauseMs } from "./take-up.ts";
 
 const slices = [materialsSlice, assignmentsSlice, queriesSlice, noticesSlice];
-const hourMs = 3_600_000;
 
 const call = <Output>({ test: kernel, people }: BuiltCourse, who: Persona, name: string, input = {}) =>
   kernel.must<Output>(people[who].token, name, input);

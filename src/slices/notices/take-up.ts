@@ -3,6 +3,7 @@
  * one after a pause, and beyond the daily limit they go into the digest. So no one is flooded, and nothing is sent
  * twice.
  */
+import { dayMs } from "#base/time-units.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { nextDigest } from "./mail-time.ts";
 import { preferencesOfPeople } from "./preferences.ts";
@@ -12,7 +13,6 @@ import { type NoticesTables, schedule } from "./tables.ts";
 
 /** The pause between two emails to one person, except digests. */
 export const pauseMs = 10 * 60_000;
-const dayMs = 24 * 3_600_000;
 /** Notifications whose people one run handles, earliest first. */
 const noticesPerRun = 200;
 /** Notifications per email. The rest go into another one. */

@@ -1,7 +1,9 @@
 /** Links between observers and students, and what they allow, on both engines. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -16,7 +18,6 @@ import type { ObserverLink, Observers } from "./schema.ts";
 import { observersSlice } from "./slice.ts";
 
 const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, progressSlice];
-const dayMs = 24 * 3_600_000;
 
 const must = <Output>(built: BuiltCourse, who: Persona, operation: string, input: object = {}) =>
   built.test.must<Output>(built.people[who].token, operation, JSON.parse(JSON.stringify(input)));

@@ -1,7 +1,7 @@
 /** Who has fallen behind and why, as reasons that people can understand, not as a score. */
+import { dayMs } from "#base/time-units.ts";
 import type { BehindReason, StudentProgress } from "./schema.ts";
 
-const dayMs = 86_400_000;
 /** Students are reported after this many days without activity. */
 export const inactiveDays = 14;
 /** Reading is only compared once the median student has read this share of the materials. */

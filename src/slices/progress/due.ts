@@ -1,5 +1,7 @@
 /** When something is due, in days of the reader's time zone. */
+
 import { Temporal } from "temporal-polyfill";
+import { dayMs } from "#base/time-units.ts";
 import type { DueBucket } from "./schema.ts";
 
 export interface DueFacts {
@@ -8,7 +10,6 @@ export interface DueFacts {
   readonly isDone: boolean;
 }
 
-const dayMs = 86_400_000;
 /** How long missing work is shown: for this time if it is closed, longer if it can still be submitted. */
 const closedShownMs = 14 * dayMs;
 const overdueShownMs = 60 * dayMs;

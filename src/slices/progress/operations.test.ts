@@ -1,7 +1,9 @@
 /** The home page and progress as students and instructors see them, on both engines. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -26,8 +28,6 @@ interface ListOutput {
 }
 
 const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, progressSlice];
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 
 const must = <Output>(built: BuiltCourse, who: Persona, operation: string, input: object = {}) =>
   built.test.must<Output>(built.people[who].token, operation, JSON.parse(JSON.stringify(input)));

@@ -1,6 +1,8 @@
 /** Calculations without a store: days in a time zone, visits, reasons and progress. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import { inactiveDays, medianShare, reasonsOf, type StudentFacts, weightOf } from "./behind.ts";
 import { countOf, nextStepOf } from "./counting.ts";
 import { bucketOf, daysBetween } from "./due.ts";
@@ -8,8 +10,6 @@ import type { ProgressItem } from "./schema.ts";
 import { isNewVisit, newsSince } from "./visits.ts";
 
 const at = (iso: string) => Date.parse(iso);
-const dayMs = 86_400_000;
-const hourMs = 3_600_000;
 
 test("days are those of the reader's clock, also where a day has 25 or 23 hours", () => {
   const cases: readonly (readonly [string, string, string, number])[] = [

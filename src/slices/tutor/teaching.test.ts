@@ -1,7 +1,9 @@
 /** What admins and instructors decide about the tutor, and what they learn from it. */
+
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -15,7 +17,6 @@ import { tutorRules } from "./rules/tutor-rules.ts";
 import { tutorSlice } from "./slice.ts";
 
 const slices = [materialsSlice, assignmentsSlice, searchSlice, modelsSlice, tutorSlice];
-const hourMs = 3_600_000;
 const students = ["student", "classmate", "former"] as const;
 let built: BuiltCourse;
 let courseId: string;

@@ -1,8 +1,10 @@
 /** Inputs that are nearly right, to get past the first check, and some that are complete nonsense. */
+
 import { z } from "zod";
 import { idsFor, type KnownIds } from "#app/testing/known-ids.ts";
 import { commonWord } from "#app/testing/marked-course.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 
 /** What to send: a body as text, or query parameters. */
@@ -26,8 +28,6 @@ interface Shape {
   readonly properties?: Readonly<Record<string, Shape>>;
   readonly required?: readonly string[];
 }
-
-const dayMs = 24 * 3_600_000;
 
 const texts: readonly string[] = [
   "",

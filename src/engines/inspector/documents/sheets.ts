@@ -1,11 +1,11 @@
 /** Excel workbooks: each sheet as a table of values, formulas as their last result. */
+import { dayMs } from "#base/time-units.ts";
 import { cleaned, escaped } from "./html.ts";
 import type { ReadFormat } from "./read-document.ts";
 import { sheetOf } from "./table.ts";
 import { allIn, childOf, childrenOf, relationsOf, relationsPart, rootOf, textIn, type Xml } from "./xml.ts";
 
 const workbookPart = "xl/workbook.xml";
-const dayMs = 24 * 3_600_000;
 /** Day 0 of a workbook's dates, in the two systems that Excel has. */
 const dayZero = { usual: Date.UTC(1899, 11, 30), from1904: Date.UTC(1904, 0, 1) };
 

@@ -1,10 +1,12 @@
 /** Whether OpenSSL and Node accept what the cluster's authority signs. */
+
 import assert from "node:assert/strict";
 import { X509Certificate } from "node:crypto";
 import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { dayMs } from "#base/time-units.ts";
 import {
   CertificateRequestInvalid,
   createAuthority,
@@ -21,7 +23,6 @@ import { loadIdentity, saveCertificate, saveIdentity } from "./credentials-folde
 
 const clusterId = "0123456789abcdef0123456789abcdef";
 const now = Date.UTC(2026, 5, 1);
-const dayMs = 86_400_000;
 const identity = { clusterId, nodeId: "a1b2c3d4e5f6" };
 
 async function issued(options: { readonly validDays?: number } = {}) {

@@ -2,12 +2,13 @@
  * The cluster's certificate authority and its nodes' certificates (ECDSA P-256). A certificate names the cluster and
  * the node, not a host, because nodes can move and have several names.
  */
+
 import { createHash, createPrivateKey, createPublicKey, randomBytes, X509Certificate } from "node:crypto";
 import type { Pkcs10CertificateRequest } from "@peculiar/x509";
+import { dayMs } from "#base/time-units.ts";
 import type { NodeId } from "#raft/configuration.ts";
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
-const dayMs = 24 * 60 * 60 * 1_000;
 /** Certificates are valid from some time before they are created, for machines whose clock is behind. */
 const clockSkewMs = dayMs;
 const authorityDays = 3_653;

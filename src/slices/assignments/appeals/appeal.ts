@@ -1,5 +1,7 @@
 /** Appeals: when a student may request a regrade, and how to read the rows. */
+
 import type { Kysely } from "kysely";
+import { dayMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { Appeal } from "../grading/grading-schema.ts";
@@ -7,8 +9,6 @@ import type { AppealsTable } from "../grading/grading-tables.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { type NameView, nameView, openNames } from "../grading/pseudonyms.ts";
 import type { AssignmentsTables } from "../tables.ts";
-
-const dayMs = 24 * 3_600_000;
 
 export type MayAppeal =
   | { readonly may: true; readonly until: number }

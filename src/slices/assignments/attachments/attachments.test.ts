@@ -1,7 +1,9 @@
 /** The files of an assignment's description: who adds them, who gets them, and what happens to them with the course. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Archive } from "#kernel/files/archive.ts";
@@ -15,8 +17,6 @@ import { buildAssignment, buildSubmission } from "../fixtures.ts";
 import { type Assignment, type Attachment, attachmentsMax } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import type { AssignmentsTables } from "../tables.ts";
-
-const dayMs = 24 * 3_600_000;
 
 eachCourse("files of a description", [materialsSlice, assignmentsSlice], (built) => {
   const must = <Output>(as: Persona, operation: string, input: JsonObject) =>

@@ -1,6 +1,8 @@
 /** Late deductions after dates have moved: the preview of changed grades, and the recalculation. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { hourMs } from "#base/time-units.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildExtension, buildGrade, buildSubmission } from "../fixtures.ts";
 import type { GradeChange } from "../grading/grading-schema.ts";
@@ -20,8 +22,6 @@ interface Preview {
     readonly points: number;
   }[];
 }
-
-const hourMs = 3_600_000;
 
 eachCourse("late deductions", [assignmentsSlice], (built) => {
   const teach = <Output>(name: string, input: object) =>

@@ -1,5 +1,7 @@
 /** What is left to do in courses: submissions to grade, grades to release, and grades that someone hasn't seen yet. */
+
 import type { Kysely } from "kysely";
+import { dayMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import {
   type GraderQuestion,
@@ -11,8 +13,6 @@ import {
 import { workThatCounts } from "../submissions/belonging.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { pseudonymKeys } from "./pseudonyms.ts";
-
-const dayMs = 24 * 3_600_000;
 
 /** The assignments with something to do, longest waiting first. */
 export async function waitingWork(

@@ -1,7 +1,9 @@
 /** Announcements: who posts, changes and reads them, when people are notified, and how to restore a removed one. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { BuiltCourse, Persona } from "../fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../testing.ts";
@@ -19,7 +21,6 @@ type Name = `courses.${
 type Given = { readonly announcementId: string };
 type Row = Scenario<Name, Given>;
 
-const hourMs = 3_600_000;
 const post = (built: BuiltCourse, title = "Tomorrow in room 204", more: JsonObject = {}) =>
   built.test.must<Announcement>(built.people.instructor.token, "courses.postAnnouncement", {
     courseId: built.course.courseId,

@@ -1,12 +1,12 @@
 /** Joining a course and leaving it: links, the join code and coming back. Also searching the list of members. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { dayMs } from "#base/time-units.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../fixtures.ts";
 import type { Course, Enrolment } from "../schema.ts";
 import { eachCourse } from "../testing.ts";
 import type { CourseLink } from "./course-link-schema.ts";
-
-const dayMs = 24 * 3_600_000;
 
 interface Shown {
   readonly link: CourseLink;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import { dayMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -14,8 +15,6 @@ import {
 import { type AccessTokensTable, operation } from "../tables.ts";
 import { accessTokenOfRow, lastFourOf, limitsColumn, sealAccessToken } from "./access-tokens.ts";
 import { requireKnownLimits } from "./requested-limits.ts";
-
-const dayMs = 24 * 3_600_000;
 
 /** Creates an access token with the rights of your session. The secret is only shown once. */
 export const createAccessToken = operation({

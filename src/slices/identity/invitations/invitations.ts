@@ -1,11 +1,11 @@
 /** Invitations: a sealed token for a row, with which someone can set a password once and join. */
+
 import type { Kysely } from "kysely";
+import { dayMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
 import { type MailStep, postMail } from "../mail/mails.ts";
 import type { IdentityTables, InvitationsTable } from "../tables.ts";
-
-const dayMs = 24 * 3_600_000;
 
 /** How long an invitation is valid. */
 export const invitationMs = 14 * dayMs;

@@ -1,13 +1,12 @@
 /** Password resets: a sealed token for a row, used once. */
+
 import type { Kysely } from "kysely";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { AttemptLimiter, Services, TokenSealer } from "#kernel/declare/services.ts";
 import { tooManyAttempts } from "../sessions/guessing.ts";
 import type { IdentityTables } from "../tables.ts";
-
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 
 /** How long an emailed link is valid. Email arrives right away. */
 export const mailedResetMs = hourMs;

@@ -18,7 +18,9 @@
  *
  * Successful attempts don't count, so a class can sign in at 9:00 from one address.
  */
+
 import { isIPv6 } from "node:net";
+import { dayMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { AttemptLimiter } from "#kernel/declare/services.ts";
 
@@ -31,7 +33,6 @@ const perAccountAtSuspiciousPlaceMax = 3;
 const flood = { attemptsMax: 100, windowMs: 10_000 };
 const perAccountUnknownMax = 20;
 const secondStepsPerDayMax = 100;
-const dayMs = 24 * 3_600_000;
 
 export interface Attempt {
   /** The normalized email address, whether the account exists or not. */

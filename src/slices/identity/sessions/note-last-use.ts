@@ -1,8 +1,9 @@
 /** Saves when sessions and access tokens were last used, as noted by the nodes. */
+
 import type { Kysely } from "kysely";
+import { minuteMs } from "#base/time-units.ts";
 import { type IdentityTables, schedule } from "../tables.ts";
 
-const minuteMs = 60_000;
 /** How often. "Last seen" is never older than this. */
 export const noteLastUseEveryMs = 10 * minuteMs;
 const sessionsPerStepMax = 250;

@@ -1,5 +1,7 @@
 /** Sessions: a row that can be revoked immediately, and a sealed token that names it. */
+
 import type { Kysely, Selectable } from "kysely";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import type { SessionScope } from "#kernel/declare/actor.ts";
 import type { Identified, Origin } from "#kernel/declare/operation.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
@@ -11,9 +13,6 @@ import { deviceLengthMax, type Session, sessionsPerPersonMax } from "../schema.t
 import { schoolId } from "../school/school.ts";
 import type { IdentityTables, SessionsTable, SignedInBy } from "../tables.ts";
 import { placeOf } from "./guessing.ts";
-
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 
 /** How long a token is valid. Renewing adds the same time again. */
 export const sessionTokenMs = 12 * hourMs;

@@ -1,8 +1,10 @@
 /** Sessions and access tokens over time: how long they are valid, what ends them, and the limits on guessing. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { auditPage } from "#kernel/audit/audit-search.ts";
@@ -14,9 +16,6 @@ import { sessionsPerPersonMax } from "../schema.ts";
 import type { IdentityTables } from "../tables.ts";
 import { openIdentity, openSchool, type TestSchool } from "../testing.ts";
 import { confirmCredentials } from "./credentials.ts";
-
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 
 interface SignedIn {
   readonly session: { readonly id: string; readonly expiresAt: number; readonly endsAt: number };

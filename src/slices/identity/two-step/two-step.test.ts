@@ -1,8 +1,10 @@
 /** Two-step sign-in: app codes, recovery codes, who must use them, and what to do when they are lost. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sql } from "kysely";
 import { Secret, TOTP } from "otpauth";
+import { minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Result } from "#kernel/testing.ts";
@@ -10,7 +12,6 @@ import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
 
 const stepMs = 30_000;
-const minuteMs = 60_000;
 
 interface Answer {
   readonly session: { readonly scope: string; readonly signedInBy: string } | null;

@@ -1,11 +1,11 @@
 /** Copies, proposals and reports can be made again, so they are simply deleted when they must go. */
+import { dayMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { withdrawJob } from "#kernel/jobs/job-admin.ts";
 import type { ProposalsTables } from "../tables.ts";
 import { changeTask, taskRow, unsorted } from "./task.ts";
 
-const dayMs = 86_400_000;
 const keptMs = 90 * dayMs;
 /** Few, because each can be a whole essay. */
 const copiesPerStep = 20;

@@ -2,8 +2,10 @@
  * When, how long and how often a student can take a quiz. Every page, list and deadline asks here, so that no one is
  * told one time and given another.
  */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import { attemptsMax } from "../quiz/settings-schema.ts";
 import type { QuizAccommodationsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
@@ -30,8 +32,6 @@ export type RuledQuiz = Pick<
   QuizzesTable,
   "id" | "course_id" | "opens_at" | "closes_at" | "time_limit_minutes" | "attempts_max"
 >;
-
-const minuteMs = 60_000;
 
 /**
  * The rules for a student with these accommodations, which may include some for other quizzes. The quiz's time factor

@@ -2,8 +2,10 @@
  * Decides which of the students' questions instructors learn about, and with whose name. All insights start here, and
  * none returns the time or id of a turn, or keeps their order: those could be matched with who was online.
  */
+
 import { type ExpressionBuilder, type Kysely, sql } from "kysely";
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import type { Outcome } from "../pipeline/pieces.ts";
 import { schoolRow } from "../rules/stored-rules.ts";
@@ -14,7 +16,6 @@ export const turnsMax = 3_000;
 /** A question without a name could be from any of this many students (k-anonymity; Sweeney, 2002). */
 const crowdMin = 3;
 const questionLengthMax = 500;
-const dayMs = 86_400_000;
 
 const Period = z.enum(["week", "month", "year"]).meta({ id: "TutorPeriod" });
 const daysOf = { week: 7, month: 30, year: 365 };

@@ -1,6 +1,8 @@
 /** Invitation links to a course. */
+
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
+import { dayMs } from "../../../../src/base/time-units.ts";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { CourseDateField } from "../../assignments/deadlines/course-date-field.tsx";
 import { instantOf } from "../../assignments/deadlines/course-time.ts";
@@ -32,7 +34,6 @@ type Open =
   | null;
 
 const roles = ["student", "teaching_assistant", "observer"] as const;
-const dayMs = 24 * 3_600_000;
 const daysDefault = 14;
 
 export function CourseLinks({
