@@ -15,8 +15,23 @@ const root = resolve(import.meta.dirname, "../..");
 const web = join(root, "web");
 const dist = join(web, "dist");
 const stampName = ".built-from";
+/** Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them. */
+export const sharedWithWeb = [
+  "src/slices/items/item/regions.ts",
+  "src/slices/items/item/image-ids.ts",
+  "src/slices/tutor/pipeline/whole-answer.ts",
+  "src/base/markdown-blocks.ts",
+  "src/base/place-address.ts",
+  "src/base/certainty.ts",
+  "src/base/plain-text.ts",
+  "src/base/stream-events.ts",
+  "src/base/subtitles.ts",
+  "src/base/text-kinds.ts",
+  "src/base/time-units.ts",
+  "src/base/typed-number.ts",
+];
 /** What the build uses in addition to `web`. */
-const alsoInputs = ["package-lock.json"];
+const alsoInputs = ["package-lock.json", ...sharedWithWeb];
 const compressible = /\.(js|mjs|css|html|svg|json|webmanifest|wasm|txt|map)$/;
 /** Smaller files don't get smaller on the network. */
 const compressBytesMin = 1_024;

@@ -2,10 +2,12 @@
  * Checks the direction of imports, and a few habits that would slowly decay. Each failure names the rule and how to fix
  * it.
  */
+
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import test from "node:test";
+import { sharedWithWeb } from "#app/web-build.ts";
 
 const root = resolve(import.meta.dirname, "../..");
 
@@ -226,24 +228,6 @@ test("the slices that show what others contribute don't treat a kind of theirs d
     .flatMap(({ file, code }) => (code.match(named) ?? []).map((found) => `${file} has ${found}`));
   assert.deepEqual(wrong, [], "Let the slice that owns the kind contribute what is different.");
 });
-
-/**
- * Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them.
- */
-const sharedWithWeb = [
-  "src/slices/items/item/regions.ts",
-  "src/slices/items/item/image-ids.ts",
-  "src/slices/tutor/pipeline/whole-answer.ts",
-  "src/base/markdown-blocks.ts",
-  "src/base/place-address.ts",
-  "src/base/certainty.ts",
-  "src/base/plain-text.ts",
-  "src/base/stream-events.ts",
-  "src/base/subtitles.ts",
-  "src/base/text-kinds.ts",
-  "src/base/time-units.ts",
-  "src/base/typed-number.ts",
-];
 
 test("the web app takes only types from the one file that app offers, and the rules that both share", () => {
   assert.deepEqual(
