@@ -9,6 +9,13 @@ import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 export type MaterialKindName = "file" | "link" | "page";
 export type PrerequisiteKindName = "material" | "assignment";
 
+/**
+ * Whether students could open a revision while it was current. Lyceum 0.1 stored 1 without following changes of the
+ * rules, so that only means "maybe".
+ */
+export const wasShown = { no: 0, maybe: 1, yes: 2 } as const;
+export type WasShown = (typeof wasShown)[keyof typeof wasShown];
+
 /** The content of a revision. Columns that its kind doesn't use are empty or 0. */
 export interface RevisionColumns extends FileColumns {
   url: string;
@@ -32,8 +39,8 @@ export interface MaterialsTable extends RevisionColumns {
   /** Who made this revision, and when. Null for the first one of files older than revisions. */
   revised_by: string | null;
   revised_at: number | null;
-  /** Whether students could open this revision before the material was last unpublished. */
-  revision_shown: 0 | 1;
+  /** Whether students could open this revision before the material was last changed. */
+  revision_shown: WasShown;
   /** When a draft publishes itself. */
   publish_at: number | null;
   available_from: number | null;
@@ -56,9 +63,8 @@ export interface MaterialRevisionsTable extends RevisionColumns {
   note: string;
   made_by: string;
   made_at: number;
-  /** Whether students could open it while it was current. */
-  shown: 0 | 1;
-  /** Whether an instructor has withdrawn it since. */
+  shown: WasShown;
+  /** Whether it was withdrawn since, by an instructor or because the material opened to more students. */
   withdrawn: 0 | 1;
 }
 

@@ -4,6 +4,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { type ActivityChange, courseContents } from "#slices/courses/api.ts";
+import { hideWhatRequired } from "../revisions/shown-revisions.ts";
 import type { MaterialsTables } from "../tables.ts";
 
 const rulesOf = (slices: Contributors) => courseContents.of(slices).flatMap(({ changes }) => changes);
@@ -35,6 +36,7 @@ function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { exec
     case "deleted":
       return {
         async execute() {
+          await hideWhatRequired(tx, activity);
           // Otherwise the materials that wait for it would never open.
           await tx
             .deleteFrom("material_prerequisites")

@@ -1,6 +1,6 @@
 /** When a material is visible and open to a student, from its rules and what we know about the reader. */
 import type { RevisionAccess } from "../schema.ts";
-import type { MaterialRevisionsTable, PrerequisiteKindName } from "../tables.ts";
+import { type MaterialRevisionsTable, type PrerequisiteKindName, wasShown } from "../tables.ts";
 
 export interface Dates {
   readonly published: boolean;
@@ -86,7 +86,7 @@ export function isReleasedAt(dates: Dates, now: number): boolean {
   );
 }
 
-/** Whether a material with these dates was open at any time between `since` and `now`. */
+/** Whether these dates allowed a material to be open at any time between `since` and `now`. */
 export function wasReleasedSince(dates: Dates, since: number, now: number): boolean {
   const { availableFrom, availableUntil } = dates;
   return (
@@ -134,11 +134,11 @@ export function closesCircle(
   return false;
 }
 
-/** What students can do with an earlier revision, if they can open the material. */
+/** What students can do with an earlier revision, if they can open the material. In doubt, it is hidden. */
 export function accessOf({
   shown,
   withdrawn,
 }: Pick<MaterialRevisionsTable, "shown" | "withdrawn">): Exclude<RevisionAccess, "current"> {
-  if (shown === 0) return "never_shown";
-  return withdrawn === 1 ? "withdrawn" : "open";
+  if (shown === wasShown.no) return "never_shown";
+  return shown === wasShown.yes && withdrawn === 0 ? "open" : "withdrawn";
 }

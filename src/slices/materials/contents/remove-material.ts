@@ -3,6 +3,7 @@ import { materialRemoved } from "../events.ts";
 import { releaseFiles } from "../material/material-files.ts";
 import { changesMaterial, materialRows } from "../policy.ts";
 import { shownToStaff } from "../reading/viewing.ts";
+import { hideWhatRequired } from "../revisions/shown-revisions.ts";
 import { Material, materialIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -16,6 +17,7 @@ export const removeMaterial = operation({
   policy: changesMaterial,
   async handle({ found: { row }, actor, tx, now, emit, blobs }) {
     if (row.removed_at !== null) return shownToStaff(tx, row, now);
+    await hideWhatRequired(tx, { courseId: row.course_id, id: row.id });
     const updated = await materialRows.update({ tx, actor, now }, row, { removed_at: now });
     await releaseFiles({ tx, blobs }, row.id);
     emit(materialRemoved, { materialId: row.id, courseId: row.course_id });

@@ -1,41 +1,74 @@
 /**
- * Which revisions students may open. They keep access to an earlier one if they could open it while it was current, so
- * that what they cited still works, unless someone has withdrawn it. Drafts are for instructors only.
+ * Which revisions students may open. They keep access to an earlier one if we know that they could open it while it was
+ * current, so that their links still work. If we can't tell, it is hidden until an instructor shows it.
  */
 import type { Kysely } from "kysely";
 import { studentsSeeModule } from "#slices/courses/api.ts";
-import { type Audience, isWider, wasReleasedSince } from "../contents/release.ts";
+import { type Audience, isReleasedAt, isWider, wasReleasedSince } from "../contents/release.ts";
 import { datesOf } from "../material/materials.ts";
-import type { MaterialsTable, MaterialsTables } from "../tables.ts";
+import { type MaterialsTable, type MaterialsTables, type WasShown, wasShown } from "../tables.ts";
 
 /** Whether students have been able to open the current revision. Call this before you replace or unpublish it. */
 export async function shownSoFar(
   db: Kysely<MaterialsTables>,
   row: MaterialsTable,
   now: number,
-): Promise<0 | 1> {
-  if (row.revision_shown === 1) return 1;
-  if (!wasReleasedSince(datesOf(row), row.revised_at ?? row.created_at, now)) return 0;
-  return (await studentsSeeModule(db, { courseId: row.course_id, moduleId: row.module_id })) ? 1 : 0;
+): Promise<WasShown> {
+  const dates = datesOf(row);
+  if (
+    row.revision_shown === wasShown.yes ||
+    !wasReleasedSince(dates, row.revised_at ?? row.created_at, now) ||
+    !(await studentsSeeModule(db, { courseId: row.course_id, moduleId: row.module_id }))
+  )
+    return row.revision_shown;
+  // After the end date, we can't tell whether it was published in time, or for whom.
+  return isReleasedAt(dates, now) ? wasShown.yes : wasShown.maybe;
 }
 
 /**
- * Call this before you change a material's groups or prerequisites. If that lets more students in, it withdraws the
- * earlier revisions, which were locked for them. Returns whether the current revision still counts as shown.
+ * Call this before you change a material's groups or prerequisites. If that lets more students in, it hides what was
+ * locked for them. Returns whether the current revision still counts as shown.
  */
 export async function shownToAudience(
   tx: Kysely<MaterialsTables>,
   row: MaterialsTable,
   next: Audience,
   now: number,
-): Promise<0 | 1> {
+): Promise<WasShown> {
   if (!isWider(next, await audienceOf(tx, row.id))) return shownSoFar(tx, row, now);
+  await hideFromNewReaders(tx, row.id);
+  return wasShown.no;
+}
+
+/** Call this before you remove a material or an activity, because that unlocks the materials that require it. */
+export async function hideWhatRequired(
+  tx: Kysely<MaterialsTables>,
+  { courseId, id }: { readonly courseId: string; readonly id: string },
+): Promise<void> {
+  const unlocked = await tx
+    .selectFrom("material_prerequisites")
+    .select("material_id")
+    .where("course_id", "=", courseId)
+    .where("required_id", "=", id)
+    .execute();
+  for (const { material_id } of unlocked) await hideFromNewReaders(tx, material_id);
+}
+
+/** The material opens to more students, so it no longer counts that others could read a revision. */
+async function hideFromNewReaders(tx: Kysely<MaterialsTables>, materialId: string): Promise<void> {
   await tx
     .updateTable("material_revisions")
     .set({ withdrawn: 1 })
-    .where("material_id", "=", row.id)
+    .where("material_id", "=", materialId)
+    .where("shown", "=", wasShown.yes)
+    .where("withdrawn", "=", 0)
     .execute();
-  return 0;
+  await tx
+    .updateTable("materials")
+    .set({ revision_shown: wasShown.no })
+    .where("id", "=", materialId)
+    .where("revision_shown", "=", wasShown.yes)
+    .execute();
 }
 
 async function audienceOf(db: Kysely<MaterialsTables>, materialId: string): Promise<Audience> {

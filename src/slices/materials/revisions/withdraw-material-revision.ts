@@ -4,7 +4,7 @@ import { accessOf } from "../contents/release.ts";
 import { materialUpdated } from "../events.ts";
 import { changesMaterial } from "../policy.ts";
 import { materialIdField, RevisionAccess, revisionField } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { operation, wasShown } from "../tables.ts";
 
 /** Hides an earlier revision from students, or shows it again. It stays in the history. It's safe to repeat. */
 export const withdrawMaterialRevision = operation({
@@ -30,6 +30,14 @@ export const withdrawMaterialRevision = operation({
         "This is the current revision. Replace it first, or unpublish the material.",
       );
     const withdrawn = input.withdrawn ? 1 : 0;
+    // In doubt, the instructor decides.
+    await tx
+      .updateTable("material_revisions")
+      .set({ shown: wasShown.yes })
+      .where("material_id", "=", materialId)
+      .where("revision", "=", revision)
+      .where("shown", "=", wasShown.maybe)
+      .execute();
     const past = await tx
       .updateTable("material_revisions")
       .set({ withdrawn })
