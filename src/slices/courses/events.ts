@@ -5,6 +5,8 @@ export const courseCreated = eventType<{ courseId: string }>("course.created");
 export const courseUpdated = eventType<{ courseId: string }>("course.updated");
 /** Published, unpublished, archived, reopened, moved to the trash or restored. Read the course to see which. */
 export const courseStateChanged = eventType<{ courseId: string }>("course.state_changed");
+/** A draft was published. It follows `course.state_changed`. */
+export const coursePublished = eventType<{ courseId: string; publishedBy: string }>("course.published");
 /** The copy of a course is complete. */
 export const courseCopied = eventType<{ courseId: string; sourceId: string }>("course.copied");
 /** A course was permanently deleted with everything in it. */

@@ -1,7 +1,7 @@
 /** Who is notified about announcements and enrollments. */
 import { on } from "#kernel/declare/event.ts";
-import { notification } from "./contributions/notifications.ts";
-import { announcementPosted, enrolmentStarted } from "./events.ts";
+import { notification, type Occasion } from "./contributions/notifications.ts";
+import { announcementPosted, coursePublished, enrolmentStarted } from "./events.ts";
 import { CourseRole } from "./schema.ts";
 import { announcementSubject, courseSubject } from "./subjects.ts";
 
@@ -24,9 +24,14 @@ export const coursesNotifications = [
   notification({
     kind: "enrolment_started",
     about: courseSubject,
-    when: on([enrolmentStarted], ({ courseId, personId, origin }, position) =>
-      broughtIn.includes(origin) ? { courseId, id: courseId, to: { personId }, oncePer: position } : null,
-    ),
+    when: on([enrolmentStarted, coursePublished], (facts, position): Occasion | null => {
+      const course = { courseId: facts.courseId, id: facts.courseId };
+      // People who were added to a draft haven't heard of it yet.
+      if ("publishedBy" in facts)
+        return { ...course, to: { roles: ["student", "observer"], except: facts.publishedBy } };
+      const { personId, origin } = facts;
+      return broughtIn.includes(origin) ? { ...course, to: { personId }, oncePer: position } : null;
+    }),
     mail: "at_once",
     line: () => "You've been added to this course",
     because: "you were added to a course",

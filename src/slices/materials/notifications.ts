@@ -1,7 +1,6 @@
 /** Who is notified about materials. */
 import { on } from "#kernel/declare/event.ts";
 import { notification } from "#slices/courses/api.ts";
-import { isInShownModule } from "./contents/on-modules-shown.ts";
 import { materialReleased } from "./events.ts";
 import { materialSubject } from "./subjects.ts";
 
@@ -13,7 +12,6 @@ export const materialsNotifications = [
       courseId,
       id,
       to: { roles: ["student"] },
-      onlyIf: (database) => isInShownModule(database, id),
     })),
     mail: "digest",
     line: (title) => `New material: ${title}`,

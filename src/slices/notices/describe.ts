@@ -1,11 +1,35 @@
 /** Writes a notification from the current state of its subject, which the reader may no longer be allowed to see. */
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { courseNames, coursesOf, type Viewing } from "#slices/courses/api.ts";
+import { courseNames, coursesOf, type NotificationKind, type Viewing } from "#slices/courses/api.ts";
+import type { Person } from "#slices/identity/api.ts";
 import { kindNamed } from "./kinds.ts";
 import { subjectFields } from "./older-clients.ts";
 import type { Notice } from "./schema.ts";
 import type { NoticesTable } from "./tables.ts";
+
+type NoticeRow = Pick<NoticesTable, "id" | "course_id" | "subject_id"> & {
+  readonly declared: NotificationKind;
+};
+
+/** A person with all their rights, for work in the background. */
+export function readerOf({ id, roles }: Person): Actor {
+  return { kind: "person", personId: id, sessionId: "", roles, scope: "full" };
+}
+
+/** The notifications from the actor's courses, and the subjects that the actor can open, by the notification's id. */
+export async function subjectsSeen(viewing: Viewing, rows: readonly NoticeRow[]) {
+  const attended = new Set(
+    (await coursesOf(viewing.database, viewing.actor)).map(({ courseId }) => courseId),
+  );
+  const own = rows.filter((row) => attended.has(row.course_id));
+  const seen = await lookUp(
+    Map.groupBy(own, ({ declared }) => declared.about),
+    (about, ids) => about.seenBy(viewing, ids),
+  );
+  return { own, seen };
+}
 
 /** The rows as the actor may see them now, in the given order. Takes a few queries for each kind of subject. */
 export async function describe(
@@ -15,13 +39,8 @@ export async function describe(
 ): Promise<Notice[]> {
   const { database, actor } = viewing;
   const rows = stored.map((row) => ({ ...row, declared: kindNamed(slices, row.kind) }));
-  const attended = new Set((await coursesOf(database, actor)).map(({ courseId }) => courseId));
-  const own = rows.filter((row) => attended.has(row.course_id));
+  const { own, seen } = await subjectsSeen(viewing, rows);
   const courses = await courseNames(database, [...new Set(own.map((row) => row.course_id))]);
-  const seen = await lookUp(
-    Map.groupBy(own, ({ declared }) => declared.about),
-    (about, ids) => about.seenBy(viewing, ids),
-  );
   const visible = own.filter(({ id }) => seen.get(id) !== undefined);
   const due = await lookUp(
     Map.groupBy(visible, ({ declared }) => declared.dueFor),
@@ -47,7 +66,7 @@ export async function describe(
 
 /** Asks each source once about the subjects of its rows. Returns the answers by the notification's id. */
 async function lookUp<Source, Found>(
-  groups: ReadonlyMap<Source, readonly NoticesTable[]>,
+  groups: ReadonlyMap<Source, readonly NoticeRow[]>,
   ask: (source: Source, ids: readonly string[]) => Promise<ReadonlyMap<string, Found>> | undefined,
 ): Promise<ReadonlyMap<string, Found | undefined>> {
   return new Map(

@@ -15,7 +15,7 @@ eachCourse(
   [materialsSlice, itemsSlice, quizzesSlice, noticesSlice],
   (built) => {
     const teach = (name: string, input: JsonObject) =>
-      built().test.must<Record<"sectionId" | "moduleId" | "materialId", string>>(
+      built().test.must<Record<"courseId" | "sectionId" | "moduleId" | "materialId", string>>(
         ...([built().people.instructor.token, name, input] as const),
       );
 
@@ -61,6 +61,29 @@ eachCourse(
       assert.deepEqual(await titlesAbout(kept), []);
       await teach("courses.updateSection", { sectionId, version: 1, published: true });
       assert.deepEqual(await titlesAbout(kept), ["Kept"]);
+    });
+
+    test("students hear nothing from a draft course, and once it's published that they were added", async () => {
+      const { test: kernel, people } = built();
+      const draft = { code: "DRAFT-1", term: "Fall", title: "Comets", published: false };
+      const { courseId } = await teach("courses.createCourse", draft);
+      await teach("courses.enrolPerson", { courseId, email: people.student.email, role: "student" });
+      const { itemId } = await buildItem(built(), { type: "essay", text: "Why?" }, { courseId });
+      const closesAt = kernel.clock.now() + 3_600_000;
+      const quizId = await buildQuiz(built(), [{ itemId }], { courseId, closesAt });
+      // Until reminders are sent.
+      kernel.clock.advance(5 * 60_000);
+      assert.deepEqual(await titlesAbout(quizId), []);
+      assert.deepEqual(await titlesAbout(courseId), []);
+      await teach("courses.publishCourse", { courseId });
+      assert.deepEqual(await titlesAbout(courseId), ["Comets"]);
+    });
+
+    test("publishing a course again doesn't tell its students twice that they were added", async () => {
+      const { courseId, title } = built().course;
+      await teach("courses.unpublishCourse", { courseId });
+      await teach("courses.publishCourse", { courseId });
+      assert.deepEqual(await titlesAbout(courseId), [title]);
     });
   },
 );

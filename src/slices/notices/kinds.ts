@@ -25,6 +25,11 @@ export function kindNamed(slices: Contributors, name: string): NotificationKind 
   );
 }
 
+/** Whether people get only one notification of this kind about the subject. */
+export function isOncePerSubject({ kind, courseId, subjectId: id, eventKey }: News): boolean {
+  return eventKey === newsOf(kind, { courseId, id }).eventKey;
+}
+
 export function newsOf(kind: string, { courseId, id, oncePer }: Omit<Occasion, "to">): News {
   const eventKey = oncePer === undefined ? `${kind}:${id}` : `${kind}:${id}:${oncePer}`;
   return { kind, courseId, subjectId: id, eventKey };

@@ -5,7 +5,7 @@ import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { membersOfCourse, notification } from "#slices/courses/api.ts";
 import { newsOf } from "./kinds.ts";
 import { job, schedule } from "./tables.ts";
-import { tell } from "./tell.ts";
+import { tellFromJob } from "./tell.ts";
 
 /** How long before the due date. */
 export const remindBeforeMs = 24 * 3_600_000;
@@ -57,7 +57,9 @@ export const remindStudents = job({
   name: "notices.remindStudents",
   title: "Remind students of a due date",
   inputSchema: z.strictObject({ assignmentId: z.string(), courseId: z.string(), dueAt: z.int() }),
-  async run({ input: { assignmentId: id, courseId, dueAt }, read, write, services: { slices } }) {
+  async run(run) {
+    const { read, services } = run;
+    const { assignmentId: id, courseId, dueAt } = run.input;
     let told = 0;
     for (let after: string | null = ""; after !== null; ) {
       const from: string = after;
@@ -65,11 +67,10 @@ export const remindStudents = job({
         membersOfCourse(db, { courseId, roles: ["student"], after: from, limit: peoplePerStep }),
       );
       if (page.personIds.length === 0) break;
-      for (const { kind, when } of await read((db) => remindersOf(db, slices))) {
+      for (const { kind, when } of await read((db) => remindersOf(db, services.slices))) {
         const owing = await read((db) => when.owing(db, { id, courseId, dueAt }, page.personIds));
         const news = newsOf(kind, { courseId, id, oncePer: dueAt });
-        await write(({ tx, now, newId }) => tell({ database: tx, slices, now, newId }, news, owing));
-        told += owing.length;
+        told += await tellFromJob(run, news, owing);
       }
       after = page.next;
     }

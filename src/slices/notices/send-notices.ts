@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { type Person, personById, schoolSettings, sendToPerson, timeZonesOf } from "#slices/identity/api.ts";
-import { describe } from "./describe.ts";
+import { describe, readerOf } from "./describe.ts";
 import { kindNamed } from "./kinds.ts";
 import { mailText, type WordedNotice } from "./mail-text.ts";
 import { job, type NoticesTables } from "./tables.ts";
@@ -69,13 +69,7 @@ async function contentOf(
     .where("read_at", "is", null)
     .orderBy("id")
     .execute();
-  const reader = {
-    kind: "person",
-    personId: person.id,
-    sessionId: "",
-    roles: person.roles,
-    scope: "full",
-  } as const;
+  const reader = readerOf(person);
   const notices = (await describe({ database: db, actor: reader, now }, slices, rows)).flatMap((notice) => {
     const { line, because } = kindNamed(slices, notice.kind);
     return notice.title === null ? [] : [{ ...notice, line: line(notice.title), because }];

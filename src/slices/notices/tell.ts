@@ -2,18 +2,20 @@
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import type { JobRun } from "#kernel/declare/job.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { CourseRole, membersOfCourse, notification } from "#slices/courses/api.ts";
 import { kindNamed, type News, newsOf } from "./kinds.ts";
 import { mailTime } from "./mail-time.ts";
 import { preferencesOfPeople } from "./preferences.ts";
+import { whoToTell } from "./recipients.ts";
 import { job, type NoticesTable, type NoticesTables } from "./tables.ts";
 
 /** People notified in one transaction. */
 const peoplePerStep = 200;
 
 /** What it takes from the transaction. */
-export interface Telling {
+interface Telling {
   readonly database: Database;
   readonly slices: Contributors;
   readonly now: number;
@@ -21,7 +23,7 @@ export interface Telling {
 }
 
 /** Creates the notification for everyone in `personIds` who doesn't have it yet. */
-export async function tell(
+async function tell(
   { database, slices, now, newId }: Telling,
   { kind, courseId, subjectId, eventKey }: News,
   personIds: readonly string[],
@@ -53,6 +55,18 @@ export async function tell(
     .execute();
 }
 
+/** Notifies people from a job, and returns how many. Checking their access is slow, so writes don't wait for it. */
+export async function tellFromJob(
+  { read, write, now, services: { slices } }: JobRun<NoticesTables, unknown>,
+  news: News,
+  personIds: readonly string[],
+): Promise<number> {
+  const recipients = await read((database) => whoToTell({ database, slices, now }, news, personIds));
+  if (recipients.length > 0)
+    await write((step) => tell({ ...step, database: step.tx, slices }, news, recipients));
+  return recipients.length;
+}
+
 const SpreadInput = z.strictObject({
   kind: z.string(),
   courseId: z.string(),
@@ -67,17 +81,16 @@ export const spreadNotice = job({
   name: "notices.spreadNotice",
   title: "Notify the people in a course",
   inputSchema: SpreadInput,
-  async run({ input, read, write, services: { slices } }) {
-    const { roles, except, ...news } = input;
+  async run(run) {
+    const { roles, except, ...news } = run.input;
     let told = 0;
     for (let after: string | null = ""; after !== null; ) {
       const from: string = after;
-      const { personIds, next } = await read((db) =>
+      const { personIds, next } = await run.read((db) =>
         membersOfCourse(db, { courseId: news.courseId, roles, after: from, limit: peoplePerStep }),
       );
       const meant = personIds.filter((personId) => personId !== except);
-      await write(({ tx, now, newId }) => tell({ database: tx, slices, now, newId }, news, meant));
-      told += meant.length;
+      told += await tellFromJob(run, news, meant);
       after = next;
     }
     return { told };
@@ -97,12 +110,15 @@ export const tellOfEvents: ClusterSubscriber = {
   async take(step) {
     for (const { kind, when } of rulesOf(step.slices)) {
       const occasion = when.read(step.event);
-      if (occasion === null || (await occasion.onlyIf?.(step.database)) === false) continue;
+      if (occasion === null) continue;
       const { to } = occasion;
       const news = newsOf(kind, occasion);
-      if ("personId" in to) await tell(step, news, [to.personId]);
-      else if ("people" in to) await tell(step, news, await to.people(step.database));
-      else await step.enqueue(spreadNotice, { ...news, roles: [...to.roles], except: to.except ?? null });
+      if ("roles" in to) {
+        await step.enqueue(spreadNotice, { ...news, roles: [...to.roles], except: to.except ?? null });
+        continue;
+      }
+      const meant = "personId" in to ? [to.personId] : await to.people(step.database);
+      await tell(step, news, await whoToTell(step, news, meant));
     }
   },
 };

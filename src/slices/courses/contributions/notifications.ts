@@ -6,7 +6,7 @@ import type { EventRule } from "#kernel/declare/event.ts";
 import type { CourseRole } from "../schema.ts";
 import type { Subject } from "./subject.ts";
 
-/** One person, a few people, or everyone in the course with one of these roles. */
+/** One person, a few people, or everyone in the course with one of these roles. They must be able to see the subject. */
 export type Recipients =
   | { readonly personId: string }
   | { readonly people: (database: Database) => Promise<readonly string[]> }
@@ -18,8 +18,6 @@ export interface Occasion {
   /** The id of the subject. */
   readonly id: string;
   readonly to: Recipients;
-  /** No one is notified if this returns false, such as while students can't see the subject. */
-  readonly onlyIf?: (database: Database) => Promise<boolean>;
   /** People get one notification of a kind per subject. With this, they get one for each value. */
   readonly oncePer?: string | number;
 }

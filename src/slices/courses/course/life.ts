@@ -25,7 +25,11 @@ export async function setCourseState(
     readonly actor: Actor;
   },
   courseId: string,
-  step: { readonly isThere: (row: CoursesTable) => boolean; readonly changes: Partial<LifeColumns> },
+  step: {
+    readonly isThere: (row: CoursesTable) => boolean;
+    readonly changes: Partial<LifeColumns>;
+    readonly onChange?: () => void;
+  },
 ): Promise<Course> {
   const row = await tx.selectFrom("courses").selectAll().where("id", "=", courseId).executeTakeFirstOrThrow();
   if (!step.isThere(row)) {
@@ -35,6 +39,7 @@ export async function setCourseState(
       .where("id", "=", courseId)
       .execute();
     emit(courseStateChanged, { courseId });
+    step.onChange?.();
   }
   return findCourse(tx, actor, courseId);
 }

@@ -1,7 +1,9 @@
 import { z } from "zod";
+import { coursePublished } from "../events.ts";
 import { managesCourse } from "../policy.ts";
 import { Course, courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { changedBy } from "../versions.ts";
 import { setCourseState } from "./life.ts";
 
 /** Publishes a draft. Students and observers can see it from now on. It's safe to repeat. */
@@ -13,10 +15,11 @@ export const publishCourse = operation({
   output: Course,
   policy: managesCourse,
   async handle(context) {
-    const { input } = context;
-    return setCourseState(context, input.courseId, {
+    const { courseId } = context.input;
+    return setCourseState(context, courseId, {
       isThere: (row) => row.published === 1,
       changes: { published: 1 },
+      onChange: () => context.emit(coursePublished, { courseId, publishedBy: changedBy(context.actor) }),
     });
   },
 });

@@ -3,7 +3,6 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { modulesShown } from "#slices/courses/api.ts";
-import { isInSeenModule } from "../policy.ts";
 import type { MaterialsTables } from "../tables.ts";
 
 const rule = on([modulesShown], (shown) => shown);
@@ -29,14 +28,4 @@ export function releaseAgain(database: Database, now: number) {
     .set({ released_at: null, release_due_at: now })
     .where("released_at", "is not", null)
     .where("removed_at", "is", null);
-}
-
-/** Whether students see the module that the material is in now. */
-export async function isInShownModule(database: Database, materialId: string): Promise<boolean> {
-  const row = await tablesOf<MaterialsTables>(database)
-    .selectFrom("materials")
-    .select("module_id")
-    .where("id", "=", materialId)
-    .executeTakeFirst();
-  return row !== undefined && isInSeenModule(database, row);
 }

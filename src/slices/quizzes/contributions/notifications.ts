@@ -10,15 +10,10 @@ import { loadStudentResults } from "../results/student-results.ts";
 import { quizSubject as about } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
-/** No one hears about a draft. Once it is published, students see their own dates with it. */
-const ifPublished = (quizId: string) => async (database: Database) =>
-  (await quizzesByIds(database, [quizId]))[0]?.published === 1;
-
 const toStudent = (data: { courseId: string; quizId: string; studentId: string }, position: number) => ({
   courseId: data.courseId,
   id: data.quizId,
   to: { personId: data.studentId },
-  onlyIf: ifPublished(data.quizId),
   oncePer: position,
 });
 
@@ -57,7 +52,6 @@ export const quizNotifications = [
       courseId,
       id,
       to: { roles: ["student"] },
-      onlyIf: ifPublished(id),
       oncePer: position,
     })),
     mail: "at_once",
