@@ -162,6 +162,16 @@ export function attachments<Tables, Row extends FileRow>(spec: AttachmentSpec<Ta
       return key.reduce((rows, column) => rows.orderBy(column), select(db, match)).execute();
     },
 
+    /** The size of the matching files together. */
+    async sumBytes(db: Db, match: Match<Row>): Promise<number> {
+      const { bytes } = await untyped(db)
+        .selectFrom(table)
+        .select((each) => each.fn.sum<number | null>("bytes").as("bytes"))
+        .where(matching(match))
+        .executeTakeFirstOrThrow();
+      return Number(bytes ?? 0);
+    },
+
     /** One file that is known to exist. */
     async get(db: Db, match: Match<Row>): Promise<Row> {
       const [row] = await select(db, match).execute();

@@ -5,8 +5,10 @@ import type { TablesWith } from "../declare/drop-rows.ts";
 import { invalidField, type Problem } from "../declare/errors.ts";
 import type { CommandContext } from "../declare/operation.ts";
 import type { ScheduleRun } from "../declare/slice-schedule.ts";
-import { type AnyTables, attachments, matching } from "./attachments.ts";
+import { uploadOf } from "../files/held-blobs.ts";
+import { type AnyTables, attachments, type Match, matching } from "./attachments.ts";
 import type { FileColumns } from "./file-columns.ts";
+import { type OwnStorage, requireOwnStorage } from "./own-storage.ts";
 
 /** Unsent files of one kind that a person can have in a course. */
 export const unsentFilesMax = 20;
@@ -29,6 +31,8 @@ export interface TextAttachmentSpec<Tables, Row> {
   readonly unsent: Record<keyof TextColumns<Row>, null>;
   /** The refusal for more than `unsentFilesMax`. */
   readonly tooMany: { readonly code: string; readonly message: string };
+  /** Limits what each person adds in a course. Null if the files count toward the course's limit instead. */
+  readonly ownStorage: OwnStorage | null;
   /** What to say if a file isn't the author's, is in another course, or was already sent. */
   readonly unusable: Problem;
 }
@@ -50,9 +54,14 @@ export function textAttachments<Tables, Row extends TextAttachmentColumns>(
     ...files,
 
     /** Keeps the command's upload for a text that the person is writing. */
-    add(context: CommandContext<Tables, { readonly courseId: string }, unknown>): Promise<Row> {
-      const { input, actor, now, newId } = context;
-      const theirs = { ...spec.unsent, course_id: input.courseId, added_by: changedBy(actor) };
+    async add(context: CommandContext<Tables, { readonly courseId: string }, unknown>): Promise<Row> {
+      const { input, actor, tx, now, newId } = context;
+      const own = { course_id: input.courseId, added_by: changedBy(actor) };
+      if (spec.ownStorage !== null) {
+        const used = await files.sumBytes(tx, own as Match<Row>);
+        requireOwnStorage(used + uploadOf(context).bytes, spec.ownStorage);
+      }
+      const theirs = { ...spec.unsent, ...own };
       const per = Object.keys(theirs) as (keyof Row & string)[];
       const columns: object = { ...theirs, id: newId(), added_at: now };
       return files.add(context, columns as Row, { ...spec.tooMany, per, max: unsentFilesMax });

@@ -73,7 +73,7 @@ export interface CoursePartSpec<Tables, Row> {
 export interface CourseBytes {
   /** Files from the people who teach. The course's limit applies to these. */
   readonly taught: number;
-  /** Files from students, and those in conversations. They are counted and shown, but never refused. */
+  /** Files from students, and those in conversations. They are only shown, because each person has their own limit. */
   readonly handedIn: number;
 }
 

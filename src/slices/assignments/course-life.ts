@@ -8,6 +8,7 @@ import { dueKey } from "./assignment/settings.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
 import { feedbackBytes } from "./grading/feedback-files.ts";
 import { gradingRows, purgeGrading, rubricRows } from "./grading/grading-life.ts";
+import { handedInBytes } from "./submissions/attempts.ts";
 import { purgeHandingIn } from "./submissions/submission-life.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
@@ -76,20 +77,9 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
     return false;
   },
   async bytes(db, courseIds) {
-    const rows = await db
-      .selectFrom("assignments")
-      .innerJoin("submissions", "submissions.assignment_id", "assignments.id")
-      .innerJoin("submission_attempts", "submission_attempts.submission_id", "submissions.id")
-      .select((each) => [
-        "assignments.course_id as courseId",
-        each.fn.sum<number>("submission_attempts.bytes").as("bytes"),
-      ])
-      .where("assignments.course_id", "in", courseIds)
-      .groupBy("assignments.course_id")
-      .execute();
     const attached = await attachmentBytes(db, courseIds);
     const feedback = await feedbackBytes(db, courseIds);
-    const handedIn = new Map(rows.map(({ courseId, bytes }) => [courseId, Number(bytes)]));
+    const handedIn = await handedInBytes(db, courseIds);
     return new Map(
       courseIds.map((id) => [
         id,

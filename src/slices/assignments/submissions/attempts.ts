@@ -3,8 +3,14 @@ import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { requireOwnStorage } from "#kernel/attachments/own-storage.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
-import type { AssignmentsTables, SubmissionAttemptsTable, SubmissionFilesTable } from "../tables.ts";
+import type {
+  AssignmentsTable,
+  AssignmentsTables,
+  SubmissionAttemptsTable,
+  SubmissionFilesTable,
+} from "../tables.ts";
 
 type AttemptKey = Pick<SubmissionAttemptsTable, "submission_id" | "attempt">;
 
@@ -21,6 +27,51 @@ export const furtherFiles = attachments<AssignmentsTables, SubmissionFilesTable>
   key: ["submission_id", "attempt", "place"],
   holder,
 });
+
+/** There is always room for this many earlier attempts of the largest size that the assignment accepts. */
+const largestAttemptsKept = 3;
+
+/** Attempts can be unlimited, and withdrawn ones are kept, so the files of earlier attempts have a limit. */
+export async function requireRoomForFiles(
+  db: Kysely<AssignmentsTables>,
+  assignment: AssignmentsTable,
+  submissionId: string,
+): Promise<void> {
+  const earlier = { submission_id: submissionId };
+  requireOwnStorage(
+    (await attemptRows.sumBytes(db, earlier)) + (await furtherFiles.sumBytes(db, earlier)),
+    {
+      files: "The files in your earlier attempts",
+      advice: "Nothing was submitted. Ask your instructor to allow more or larger files.",
+    },
+    largestAttemptsKept * assignment.files_max * assignment.file_bytes_max,
+  );
+}
+
+/** The bytes of submissions and drafts in each course. Courses without any are missing. */
+export async function handedInBytes(
+  db: Kysely<AssignmentsTables>,
+  courseIds: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
+  const assignments = db.selectFrom("assignments").where("assignments.course_id", "in", courseIds);
+  const submissions = assignments.innerJoin("submissions", "submissions.assignment_id", "assignments.id");
+  const columns = ["assignments.course_id as courseId", "bytes"] as const;
+  const first = submissions
+    .innerJoin("submission_attempts", "submission_id", "submissions.id")
+    .select(columns);
+  const further = submissions
+    .innerJoin("submission_files", "submission_id", "submissions.id")
+    .select(columns);
+  const drafted = assignments
+    .innerJoin("submission_draft_files", "assignment_id", "assignments.id")
+    .select(columns);
+  const rows = await db
+    .selectFrom(first.unionAll(further).unionAll(drafted).as("files"))
+    .select((each) => ["courseId", each.fn.sum<number>("bytes").as("bytes")])
+    .groupBy("courseId")
+    .execute();
+  return new Map(rows.map(({ courseId, bytes }) => [courseId, Number(bytes)]));
+}
 
 /** The files of an attempt in order, from its row and those of its further files. */
 export function filesOf(

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { uuidv4 } from "#base/ids.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
@@ -16,14 +17,15 @@ import type {
   AssignmentsTables,
   SubmissionsTable,
 } from "../tables.ts";
-import { attemptRows, furtherFiles } from "./attempts.ts";
+import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
 import { type Sign, writeReceipt } from "./receipt.ts";
 import { type Allowance, handIn, type SubmissionState } from "./submission.ts";
 import type { SubmissionReceipt } from "./submission-schema.ts";
 
-/** Reasons to refuse a submission, apart from its files. */
+/** Reasons to refuse a submission, apart from the kind and size of a file. */
 export const handInRefusals = {
+  ...ownStorageRefusals,
   already_graded: "failed_precondition",
   attempts_exhausted: "failed_precondition",
   not_open: "failed_precondition",
@@ -98,6 +100,7 @@ export async function takeAttempt(
   const earlier = await submissionOf(tx, assignment.id, owner);
   const state = earlier === undefined ? null : await stateOf(tx, earlier);
   const next = handIn(state, await allowanceOf(tx, assignment, extension, dates, earlier));
+  if (earlier !== undefined && files.length > 0) await requireRoomForFiles(tx, assignment, earlier.id);
   const { attempt } = next;
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
   const freshId = () => (assignment.anonymous === 1 ? uuidv4(random(16)) : newId());

@@ -16,6 +16,7 @@ export const announcementFiles = textAttachments<CoursesTables, AnnouncementFile
     code: "too_many_files",
     message: `You've added ${unsentFilesMax} files that aren't in any announcement yet. Post them first. Unused files are deleted after a day.`,
   },
+  ownStorage: null,
   unusable: {
     field: "fileIds",
     message: "You can't use one of these files here, or it's already in another announcement. Add it again.",

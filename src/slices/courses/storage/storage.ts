@@ -1,4 +1,4 @@
-/** The storage that a course's files use, and its limit. Submissions are counted but never refused. */
+/** The storage that a course's files use, and its limit. Students have their own limits (`requireOwnStorage`). */
 
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
+import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField } from "#kernel/files/held-blobs.ts";
 import { courseIdField } from "#slices/courses/api.ts";
@@ -17,7 +18,7 @@ export const addAttachment = operation({
   input: z.strictObject({ courseId: courseIdField, uploadId: uploadIdField }),
   output: Attachment,
   policy: writesInCourse,
-  refusals: { ...fileRefusals, too_many_attachments: "failed_precondition" },
+  refusals: { ...fileRefusals, ...ownStorageRefusals, too_many_attachments: "failed_precondition" },
   prepare: (context) =>
     requireAttachable(context, {
       bytesMax: attachmentBytesMax,

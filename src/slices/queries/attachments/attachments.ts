@@ -11,6 +11,10 @@ export const queryFiles = textAttachments<QueriesTables, QueryAttachmentsTable>(
     code: "too_many_attachments",
     message: `You've added ${unsentFilesMax} files without sending them. Send your text first. Unused files are deleted after a day.`,
   },
+  ownStorage: {
+    files: "Your files in this course's questions and answers",
+    advice: "Share a link to the file instead.",
+  },
   unusable: {
     field: "attachmentIds",
     message: "You can't use one of these files here, or it was already sent. Add it again.",

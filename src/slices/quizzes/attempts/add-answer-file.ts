@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { operation } from "../tables.ts";
-import { answerFiles } from "./answer-files.ts";
+import { answerFiles, requireRoomForFiles } from "./answer-files.ts";
 import { answerAt, contentOf, responseOf } from "./attempts.ts";
 import { heldRefusals, requireHeld } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
@@ -20,14 +21,14 @@ export const addAnswerFile = operation({
   input: z.strictObject({ ...heldFields, position: positionField, uploadId: uploadIdField }),
   output: AnswerFile,
   policy: ownsAttempt,
-  refusals: { ...fileRefusals, ...heldRefusals },
+  refusals: { ...fileRefusals, ...ownStorageRefusals, ...heldRefusals },
   prepare: (context) =>
     requireAttachable(context, {
       bytesMax: answerFileBytesMax,
       tooLarge: `A file in a quiz can have at most ${answerFileBytesMax / 1024 ** 2} MiB.`,
     }),
   async handle(context) {
-    const { input, tx, now, newId } = context;
+    const { input, found, tx, now, newId } = context;
     await requireHeld(tx, context);
     const answer = await answerAt(tx, input);
     const { type, extensions, filesMax } = await contentOf(tx, answer);
@@ -36,6 +37,7 @@ export const addAnswerFile = operation({
     const endings = extensions.map((extension) => `.${extension}`);
     if (endings.length > 0 && !endings.some((ending) => name.endsWith(ending)))
       throw new Refusal("unsupported_type", `Upload one of these types: ${endings.join(", ")}.`);
+    await requireRoomForFiles(tx, found.row);
     const place = { attempt_id: answer.attempt_id, answer_id: answer.id };
     const row = await answerFiles.add(context, {
       ...place,

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
+import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField } from "#kernel/files/held-blobs.ts";
 import { courseIdField } from "#slices/courses/api.ts";
@@ -21,7 +22,7 @@ export const attachFile = operation({
   input: z.strictObject({ courseId: courseIdField, uploadId: uploadIdField }),
   output: Attachment,
   policy: asksTutor,
-  refusals: { ...fileRefusals, too_many_attachments: "failed_precondition" },
+  refusals: { ...fileRefusals, ...ownStorageRefusals, too_many_attachments: "failed_precondition" },
   prepare: (context) =>
     requireAttachable(context, {
       kinds: ["pdf", "document", "text", "png", "jpeg"],

@@ -15,5 +15,9 @@ export const tutorFiles = textAttachments<TutorTables, TutorAttachmentsTable>({
     code: "too_many_attachments",
     message: `You've attached ${unsentFilesMax} files without asking about them. Unused files are deleted after a day.`,
   },
+  ownStorage: {
+    files: "Your files for the tutor in this course",
+    advice: "Delete conversations that you no longer need.",
+  },
   unusable: unusableFile,
 });
