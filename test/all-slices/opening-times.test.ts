@@ -12,7 +12,7 @@ eachCourse(
   "opening times",
   [assignmentsSlice, materialsSlice],
   (built) => {
-    test("a student's reads change as soon as an assignment or a material opens", async (t) => {
+    test("a student's reads change as soon as an assignment or a material opens, and when it closes", async (t) => {
       const { test: school, people, course } = built();
       const { courseId } = course;
       const availableFrom = school.clock.now() + 10_000;
@@ -22,6 +22,7 @@ eachCourse(
         materialId,
         version,
         availableFrom,
+        availableUntil: availableFrom + 10_000,
       });
       const reads: Record<string, JsonObject> = {
         "assignments.getAssignment": { assignmentId },
@@ -50,6 +51,9 @@ eachCourse(
       await hears("synced");
       school.clock.advance(10_000);
       await Promise.all(watch.map(({ id }) => hears(`changed${id}`)));
+      school.clock.advance(10_000);
+      const closing = watch.filter(({ id }) => id.startsWith("materials."));
+      await Promise.all(closing.map(({ id }) => hears(`changed${id}`)));
     });
   },
   { isLong: true },

@@ -153,6 +153,9 @@ export const Material = z
     latestRevision: z.int(),
     captions: z.array(Caption),
     locks: z.array(MaterialLock).meta({ description: "Why you can't open it. Empty if you can." }),
+    closesAt: z.int().nullable().meta({
+      description: "When it closes for students, in milliseconds UTC. Null if it has no end date.",
+    }),
     release: MaterialRelease.nullable().meta({
       description: "When and for whom it opens. Null for students.",
     }),

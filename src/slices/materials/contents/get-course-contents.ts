@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
 import { courseIdField, courseName } from "#slices/courses/api.ts";
-import { msUntilUnlocked } from "../material/materials.ts";
+import { msUntilOpenedOrClosed } from "../material/materials.ts";
 import { seesAsStudent, seesContents } from "../policy.ts";
 import { materialsAsSeen, seenModuleIds, studentViewer, viewerOf } from "../reading/viewing.ts";
 import { asPersonField, CourseContents } from "../schema.ts";
@@ -49,7 +49,7 @@ export const getCourseContents = operation({
       { error: courseNamed, path: ["courseId"] },
     ),
   output: CourseContents,
-  recheckMs: ({ items }, now) => msUntilUnlocked(items, now),
+  recheckMs: ({ items }, now) => msUntilOpenedOrClosed(items, now),
   policy: seesAsStudent(seesContents),
   examples: [{ summary: "By code and term", input: { code: "ASTRO-101", term: "Autumn 2026" } }],
   async handle({ input, found: { courseId, access }, actor, db, now }) {

@@ -31,6 +31,7 @@ export function materialOf(
     pages: row.pages,
     revision: row.revision,
     latestRevision: row.revision,
+    closesAt: row.available_until,
     version: row.version,
     createdAt: row.created_at,
     updatedAt: row.updated_at,
@@ -112,10 +113,10 @@ export function requireThere(row: MaterialsTable): void {
     throw new Refusal("material_removed", "This material was removed. Restore it first.");
 }
 
-/** The time until a date unlocks one of these materials for the reader. */
-export function msUntilUnlocked(materials: readonly Material[], now: number): number | null {
+/** The time until a date opens or closes one of these materials. */
+export function msUntilOpenedOrClosed(materials: readonly Material[], now: number): number | null {
   return msUntilNext(
-    materials.flatMap(({ locks }) => locks.map(({ at }) => at)),
+    materials.flatMap(({ locks, closesAt }) => [...locks.map(({ at }) => at), closesAt]),
     now,
   );
 }
