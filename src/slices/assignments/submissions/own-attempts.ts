@@ -2,14 +2,35 @@
  * Which parts of a submission a student may read. Groups change between attempts, so it is only the attempts that the
  * student took part in, and the files that graders returned for those.
  */
-import type { Kysely } from "kysely";
+import { expressionBuilder, type Kysely } from "kysely";
 import type { FeedbackFilesTable } from "../grading/grading-tables.ts";
-import type { AssignmentsTables, SubmissionAttemptsTable } from "../tables.ts";
+import type { AssignmentsTables, SubmissionAttemptsTable, SubmissionMembersTable } from "../tables.ts";
 
 export interface Participation {
   ownsAttempt(personId: string, attempt: Pick<SubmissionAttemptsTable, "submission_id" | "attempt">): boolean;
   /** A feedback file is about the attempt that was the latest when the file was added. */
   ownsFeedback(personId: string, file: Pick<FeedbackFilesTable, "submission_id" | "added_at">): boolean;
+}
+
+/** A member of the group at that time, or the student who submitted alone. */
+const participant = expressionBuilder<
+  AssignmentsTables & { member: SubmissionMembersTable },
+  "member" | "submissions"
+>().fn.coalesce("member.student_id", "submissions.student_id");
+
+/** The attempts of these submissions, oldest first, once for each `participant`. */
+function attemptsWithMembers(db: Kysely<AssignmentsTables>, submissionIds: readonly string[]) {
+  return db
+    .selectFrom("submission_attempts as made")
+    .innerJoin("submissions", "submissions.id", "made.submission_id")
+    .leftJoin("submission_members as member", (join) =>
+      join
+        .onRef("member.submission_id", "=", "made.submission_id")
+        .onRef("member.attempt", "=", "made.attempt"),
+    )
+    .where("made.submission_id", "in", [...new Set(submissionIds)])
+    .orderBy("made.submission_id")
+    .orderBy("made.attempt");
 }
 
 /** Who took part in each attempt of these submissions. */
@@ -20,22 +41,13 @@ export async function loadParticipation(
   const rows =
     submissionIds.length === 0
       ? []
-      : await db
-          .selectFrom("submission_attempts as made")
-          .innerJoin("submissions", "submissions.id", "made.submission_id")
-          .leftJoin("submission_members as member", (join) =>
-            join
-              .onRef("member.submission_id", "=", "made.submission_id")
-              .onRef("member.attempt", "=", "made.attempt"),
-          )
-          .select((each) => [
+      : await attemptsWithMembers(db, submissionIds)
+          .select([
             "made.submission_id as submissionId",
             "made.attempt as attempt",
             "made.received_at as receivedAt",
-            each.fn.coalesce("member.student_id", "submissions.student_id").as("studentId"),
+            participant.as("studentId"),
           ])
-          .where("made.submission_id", "in", [...new Set(submissionIds)])
-          .orderBy("made.attempt")
           .execute();
   const bySubmission = Map.groupBy(rows, ({ submissionId }) => submissionId);
   const ownsAttempt: Participation["ownsAttempt"] = (personId, { submission_id, attempt }) =>
@@ -58,13 +70,5 @@ export async function ownAttempts(
   submissionIds: readonly string[],
 ): Promise<SubmissionAttemptsTable[]> {
   if (submissionIds.length === 0) return [];
-  const { ownsAttempt } = await loadParticipation(db, submissionIds);
-  const attempts = await db
-    .selectFrom("submission_attempts")
-    .selectAll()
-    .where("submission_id", "in", submissionIds)
-    .orderBy("submission_id")
-    .orderBy("attempt")
-    .execute();
-  return attempts.filter((attempt) => ownsAttempt(personId, attempt));
+  return attemptsWithMembers(db, submissionIds).selectAll("made").where(participant, "=", personId).execute();
 }
