@@ -220,4 +220,18 @@ test("an edit stays with its student and its version when the table changes unde
   await page.keyboard.press("Enter");
   await cell(page, /Oral exam: 8/).waitFor();
   assert.equal(await page.getByText(say("grid.conflict")).count(), 1, "the next grade doesn't hide it");
+
+  await page.route("**/set-grade-cells", (route) => route.fulfill({ status: 500 }), { times: 1 });
+  await cell(page, /^Jonas Weber, Oral exam/).click();
+  await page.keyboard.type("12");
+  await page.keyboard.press("Enter");
+  await page.getByText(say("error.bug")).waitFor();
+  await cell(page, /Oral exam: 8/).click();
+  await page.keyboard.type("9");
+  await page.keyboard.press("Enter");
+  await cell(page, /Oral exam: 9/).waitFor();
+  const failure = page.getByRole("alert").filter({ hasText: "Jonas Weber, Oral exam: 12" });
+  await failure.getByRole("button", { name: say("retry") }).click();
+  await failure.waitFor({ state: "detached" });
+  await cell(page, /^Jonas Weber, Oral exam: 12/).waitFor();
 });

@@ -10,7 +10,6 @@ import { everyGroup, GroupFilter } from "../progress/group-filter.tsx";
 import "../progress/progress.css";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
-import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { EmptyState } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { StudentGrades } from "./get-student-grades.tsx";
@@ -21,8 +20,9 @@ import "./messages.ts";
 import { OneStudent } from "./one-student.tsx";
 import { rowsUpTo } from "./paste.ts";
 import { type OpenCell, SetGradeCellDialog } from "./set-grade-cells.tsx";
+import { UnsavedNotice } from "./unsaved-notice.tsx";
 import { GradeColumnDialog } from "./update-grade-column.tsx";
-import { type Cell, type CellSaver, type Conflict, placeOf, useCellSaver } from "./use-cells.ts";
+import { placeOf, useCellSaver } from "./use-cells.ts";
 
 export type Book = ReadOutput<"grades.getGradebook">;
 export type Column = Book["columns"][number];
@@ -113,15 +113,14 @@ function Lines({ book }: { readonly book: Book }) {
         <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
         <GroupFilter courseId={courseId} value={group} onChange={setGroup} />
       </div>
-      {saver.conflicts.map((conflict) => (
-        <ConflictNotice
-          key={conflict.cellChanges.map(placeOf).join()}
-          conflict={conflict}
+      {saver.unsaved.map((unsaved) => (
+        <UnsavedNotice
+          key={unsaved.cellChanges.map(placeOf).join()}
+          unsaved={unsaved}
           saver={saver}
           rows={all}
         />
       ))}
-      <ErrorNotice error={saver.error} />
       <Paged of={rows}>
         {(items: readonly Row[]) =>
           items.length === 0 ? (
@@ -150,39 +149,6 @@ function Lines({ book }: { readonly book: Book }) {
       {column !== null && <GradeColumnDialog book={book} column={column} onClose={() => setColumn(null)} />}
       {open !== null && <SetGradeCellDialog courseId={courseId} open={open} onClose={() => setOpen(null)} />}
     </>
-  );
-}
-
-/** Someone else changed the same grade first. The table already shows their value, and people decide which one to keep. */
-function ConflictNotice({
-  conflict,
-  saver,
-  rows,
-}: {
-  readonly conflict: Conflict;
-  readonly saver: CellSaver;
-  readonly rows: readonly Row[];
-}) {
-  const text = useText();
-  function again() {
-    const seen = new Map<string, Cell>(
-      rows.flatMap((row) => row.cells.map((cell) => [`${cell.columnId} ${row.student.personId}`, cell])),
-    );
-    void saver.save(
-      conflict.cellChanges.map((cellChange) => ({
-        ...cellChange,
-        cell: seen.get(placeOf(cellChange)) ?? cellChange.cell,
-      })),
-    );
-  }
-  return (
-    <Notice tone="danger" title={text("grid.conflict")}>
-      <p>{conflict.message}</p>
-      <div className="row">
-        <Button onPress={() => saver.drop(conflict)}>{text("grid.keepTheirs")}</Button>
-        <Button onPress={again}>{text("grid.setMine")}</Button>
-      </div>
-    </Notice>
   );
 }
 

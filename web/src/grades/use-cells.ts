@@ -1,6 +1,6 @@
 /**
  * Saves grades in the gradebook. Each is sent with the version that people saw, so they never overwrite someone else's
- * grade without knowing. New values appear immediately, can be undone, and wait for a decision if there's a conflict.
+ * grade without knowing. New values appear immediately, can be undone, and wait for a decision if they can't be saved.
  */
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
@@ -23,10 +23,15 @@ export interface CellChange {
   readonly excused: boolean;
 }
 
-export interface Conflict {
+/** Grades that weren't saved, and why. */
+export interface Unsaved {
   readonly cellChanges: readonly CellChange[];
-  /** The server's message about who changed what. */
-  readonly message: string;
+  readonly error: unknown;
+}
+
+/** Whether someone else changed the grade first. The message says who changed what. */
+export function isConflict(error: unknown): error is CallError {
+  return error instanceof CallError && error.code === "stale_version";
 }
 
 export interface CellSaver {
@@ -37,9 +42,8 @@ export interface CellSaver {
   /** An earlier table with what was saved here since, so that people are never in conflict with themselves. */
   readonly withOwnChanges: (table: Table) => Table;
   /** Each stays until people decide or save its cells again, because they may be typing in the next cell already. */
-  readonly conflicts: readonly Conflict[];
-  readonly drop: (conflict: Conflict) => void;
-  readonly error: unknown;
+  readonly unsaved: readonly Unsaved[];
+  readonly drop: (unsaved: Unsaved) => void;
 }
 
 /** The most cells that fit into one call. */
@@ -49,9 +53,8 @@ export function useCellSaver(courseId: string): CellSaver {
   const text = useText();
   const client = useQueryClient();
   const { run } = useCommand("grades.setGradeCells");
-  const [pending, setPending] = useState<ReadonlyMap<string, CellChange>>(new Map());
-  const [conflicts, setConflicts] = useState<readonly Conflict[]>([]);
-  const [error, setError] = useState<unknown>(null);
+  const [pending, setPending] = useState<readonly CellChange[]>([]);
+  const [unsaved, setUnsaved] = useState<readonly Unsaved[]>([]);
   /** The last cell that was saved in each place, and the version that it replaced. */
   const saved = useRef(new Map<string, { readonly replaced: number; readonly cell: Cell }>());
 
@@ -61,15 +64,8 @@ export function useCellSaver(courseId: string): CellSaver {
   }
 
   async function save(cellChanges: readonly CellChange[], left = ""): Promise<void> {
-    setError(null);
-    const saving = new Map(cellChanges.map((cellChange) => [placeOf(cellChange), cellChange]));
-    setConflicts((all) =>
-      all.flatMap((conflict) => {
-        const open = conflict.cellChanges.filter((cellChange) => !saving.has(placeOf(cellChange)));
-        return open.length === 0 ? [] : { ...conflict, cellChanges: open };
-      }),
-    );
-    setPending(saving);
+    setUnsaved((all) => without(all, cellChanges));
+    setPending((all) => [...all, ...cellChanges]);
     const undone: CellChange[] = [];
     const say = (said: string) =>
       toast(`${said}${left === "" ? "" : `. ${left}`}`, () => void save(undone), { stays: left !== "" });
@@ -103,32 +99,40 @@ export function useCellSaver(courseId: string): CellSaver {
           ? text("grid.savedOne", { student: only.student.name, column: only.column.title })
           : text("grid.saved", { count: cellChanges.length }),
       );
-    } catch (failure) {
+    } catch (error) {
       // Earlier calls have saved their grades.
       if (undone.length > 0) say(text("grid.saved", { count: undone.length }));
       else if (left !== "") toast(left, undefined, { stays: true });
-      if (failure instanceof CallError && failure.code === "stale_version") {
-        const conflict = { cellChanges: cellChanges.slice(undone.length), message: failure.message };
-        setConflicts((all) => [...all, conflict]);
-        // Load the other person's value and version before people decide.
-        await client.invalidateQueries({ queryKey: ["grades.listGradebookRows"] });
-      } else setError(failure);
+      const rest = cellChanges.slice(undone.length);
+      setUnsaved((all) => [...without(all, rest), { cellChanges: rest, error }]);
+      // Load the other person's value and version before people decide.
+      if (isConflict(error)) await client.invalidateQueries({ queryKey: ["grades.listGradebookRows"] });
     } finally {
-      setPending(new Map());
+      const ended = new Set(cellChanges);
+      setPending((all) => all.filter((cellChange) => !ended.has(cellChange)));
     }
   }
 
+  const pendingByPlace = new Map(pending.map((cellChange) => [placeOf(cellChange), cellChange]));
   return {
     save,
-    pendingOf: (columnId, studentId) => pending.get(keyOf(columnId, studentId)),
+    pendingOf: (columnId, studentId) => pendingByPlace.get(keyOf(columnId, studentId)),
     withOwnChanges: ({ columns, rows }) => ({
       columns,
       rows: rows.map((row) => ({ ...row, cells: row.cells.map((cell) => withOwnChange(cell, row.student)) })),
     }),
-    conflicts,
-    drop: (conflict) => setConflicts((all) => all.filter((each) => each !== conflict)),
-    error,
+    unsaved,
+    drop: (dropped) => setUnsaved((all) => without(all, dropped.cellChanges)),
   };
+}
+
+/** What is still unsaved in other cells. */
+function without(all: readonly Unsaved[], cellChanges: readonly CellChange[]): Unsaved[] {
+  const places = new Set(cellChanges.map(placeOf));
+  return all.flatMap((unsaved) => {
+    const open = unsaved.cellChanges.filter((cellChange) => !places.has(placeOf(cellChange)));
+    return open.length === 0 ? [] : { ...unsaved, cellChanges: open };
+  });
 }
 
 /** A key for the cell that a change is for. */

@@ -30,10 +30,12 @@ export interface ErrorNoticeProps {
   /** Fields that show their own errors. */
   readonly shownFields?: readonly string[];
   readonly onRetry?: () => void;
+  /** What the failure affects, and what people can do about it. */
+  readonly children?: ReactNode;
 }
 
 /** Explains a failed call. Lists errors of fields that aren't on the page. */
-export function ErrorNotice({ error, shownFields = [], onRetry }: ErrorNoticeProps) {
+export function ErrorNotice({ error, shownFields = [], onRetry, children }: ErrorNoticeProps) {
   const text = useText();
   if (error === null || error === undefined) return null;
   const failure = error instanceof CallError ? error : null;
@@ -55,6 +57,7 @@ export function ErrorNotice({ error, shownFields = [], onRetry }: ErrorNoticePro
       {failure?.requestId && failure.status >= 500 && (
         <p className="faint">{text("error.requestId", { id: failure.requestId })}</p>
       )}
+      {children}
       {onRetry && (
         <div>
           <Button onPress={onRetry}>{text("retry")}</Button>
