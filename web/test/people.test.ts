@@ -110,7 +110,8 @@ test("people are narrowed in the address, and all other sessions end on the acco
   await page.getByText(say("noOneFound")).waitFor();
   assert.match(page.url(), /q=nobody/);
 
-  await demo.call("jonas", "identity.whoAmI", {});
+  const elsewhere = await demo.openAs("jonas", "/join");
+  await elsewhere.getByRole("textbox").fill("ABCD");
   const jonas = await demo.openAs("jonas", "/account");
   if (pictures !== "") await jonas.screenshot({ path: join(pictures, "sessions.png") });
   await jonas.getByRole("button", { name: say("sessions.endOthers") }).click();
@@ -120,6 +121,8 @@ test("people are narrowed in the address, and all other sessions end on the acco
     .click();
   await jonas.getByText(/other sessions? ended/).waitFor();
   await jonas.getByText(say("sessions.inUse")).waitFor();
+  await elsewhere.getByText(say("signIn.again")).waitFor({ timeout: 15_000 });
+  assert.equal(await elsewhere.locator("[name=joinCode]").inputValue(), "ABCD");
 });
 
 test("a time zone of one's own on the account page, and the school's for everybody else", async () => {

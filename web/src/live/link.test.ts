@@ -1,13 +1,16 @@
-/** How long a page stays with a node that has frozen: its connections stay open, but nothing comes back. */
+/** How soon a page notices that its session has ended, or that its node has frozen and nothing comes back. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { askAlso, findNode } from "../nodes.ts";
+import { askHereWhenSignedOut } from "../session.ts";
 import { Link } from "./link.ts";
 
 /** A page of node `a` that also knows node `b`, in virtual time. */
 async function openPage(t: TestContext, { beatMs }: { readonly beatMs: number }) {
   const frozen = new Set<string>();
+  const session = { isOpen: true, prompts: 0 };
+  t.after(askHereWhenSignedOut(() => session.prompts++));
   const sockets: FakeSocket[] = [];
   const hostOf = (url: string) => new URL(url, "http://a").host;
   class FakeSocket extends EventTarget {
@@ -21,7 +24,8 @@ async function openPage(t: TestContext, { beatMs }: { readonly beatMs: number })
     }
     close = () => clearInterval(this.#beats);
     #beat(): void {
-      if (!frozen.has(this.host))
+      if (!session.isOpen) this.dispatchEvent(new Event("close"));
+      else if (!frozen.has(this.host))
         this.dispatchEvent(new MessageEvent("message", { data: '{"type":"beat"}' }));
     }
   }
@@ -43,11 +47,12 @@ async function openPage(t: TestContext, { beatMs }: { readonly beatMs: number })
   t.mock.method(globalThis, "fetch", async (url: string, { signal }: RequestInit) => {
     if (!isReachable(hostOf(url))) throw new TypeError("fetch failed");
     if (frozen.has(hostOf(url))) await new Promise((_, reject) => signal?.addEventListener("abort", reject));
-    return new Response("{}");
+    return new Response("{}", { status: session.isOpen ? 200 : 401 });
   });
   /** The node in use outlasts a test. */
   async function returnToFirstNode(): Promise<void> {
     frozen.clear();
+    session.isOpen = true;
     isReachable = (host) => host === "a";
     await findNode();
     isReachable = () => true;
@@ -67,7 +72,7 @@ async function openPage(t: TestContext, { beatMs }: { readonly beatMs: number })
       await nextTurn();
     }
   }
-  return { frozen, pass, hosts: () => sockets.map(({ host }) => host) };
+  return { frozen, session, pass, hosts: () => sockets.map(({ host }) => host) };
 }
 
 test("a page is at another node within 20 seconds, even if its own froze just after a beat", async (t) => {
@@ -82,4 +87,14 @@ test("a page stays with a node whose beats are 5 seconds late", async (t) => {
   const { pass, hosts } = await openPage(t, { beatMs: 15_000 });
   await pass(60_000);
   assert.deepEqual(hosts(), ["a"]);
+});
+
+test("a page asks people to sign in within seconds, but not while they get a new session", async (t) => {
+  const { session, pass } = await openPage(t, { beatMs: 250 });
+  await pass(1_000);
+  session.isOpen = false;
+  await pass(1_500);
+  assert.equal(session.prompts, 0);
+  await pass(4_000);
+  assert(session.prompts > 0);
 });

@@ -15,6 +15,8 @@ const longPauseMs = 15_000;
 const syncMsMax = 2_000;
 /** If sockets fail this often while requests work, the network blocks them. */
 const blockedMin = 2;
+/** About 3 seconds. Before that, people may be signing out, or their new session may be on its way. */
+const signedOutFailuresMin = 4;
 
 export interface LinkOptions {
   readonly everything: () => LiveRequest;
@@ -104,8 +106,8 @@ export class Link {
     );
     this.#blocked = response?.ok ? this.#blocked + 1 : 0;
     const problem = response && (await problemOf(response));
-    // There is no hurry: people may be signing out, or signing in again in another tab.
-    if (this.#failures > callPausesMs.length) askIfSignedOut(problem);
+    // If the next attempt has begun, people may have signed in since.
+    if (this.#failures >= signedOutFailuresMin && this.#channel === null) askIfSignedOut(problem);
   }
 
   #close(): void {
