@@ -101,6 +101,10 @@ test("a file of members: preview, brake, report; an admin has the unknown invite
   assert.match(links, /layla@lyceum\.example,http\S+\/invitation#/);
 
   await page.getByRole("link", { name: say("memberImport.title") }).click();
+  await upload("email\nnew@lyceum.example\n");
+  await page.getByRole("button", { name: say("import.cancel") }).click();
+  await page.getByText(say("import.nothingImported")).waitFor();
+  await page.getByRole("link", { name: say("import.another") }).click();
   await page.getByText(say("memberImport.removeMissing")).click();
   await upload("email\nnew@lyceum.example\n");
   await page.getByText(say("memberImport.brakeTitle", { count: 1 })).waitFor();

@@ -1,11 +1,12 @@
 /** What every import shows: that it's being read, its preview, its progress, and its result. */
+import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { ReadOutput } from "../contract.ts";
 import { JobProgress } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { gatherCsv, saveCsv } from "../ui/csv-pieces.ts";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
-import { Badge } from "../ui/pieces.tsx";
+import { Badge, type Tone } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
 
@@ -15,6 +16,8 @@ export type AnyImport = Pick<
   "fileName" | "state" | "problem" | "ignoredColumns" | "madeAt" | "job"
 >;
 
+const tones: Partial<Record<AnyImport["state"], Tone>> = { done: "good", failed: "danger" };
+
 export interface ImportViewProps {
   readonly one: AnyImport;
   readonly linesRead: number;
@@ -23,6 +26,8 @@ export interface ImportViewProps {
   /** Shown when it's done. */
   readonly result: ReactNode;
   readonly downloads: readonly ImportDownload[];
+  /** The way to another file, shown if the import failed or was canceled. */
+  readonly another: ReactNode;
 }
 
 export interface ImportDownload {
@@ -31,9 +36,24 @@ export interface ImportDownload {
   readonly load: () => Promise<{ readonly fileName: string; readonly text: string }>;
 }
 
-export function ImportView({ one, linesRead, preview, result, downloads }: ImportViewProps) {
+export function ImportView({ one, linesRead, preview, result, downloads, another }: ImportViewProps) {
   const text = useText();
   const { state, problem, ignoredColumns, job } = one;
+  if (hasEndedEarly(one))
+    return (
+      <div className="stack">
+        {state === "failed" ? (
+          <Notice tone="danger" title={text("import.failedTitle")}>
+            <p>{problem}</p>
+          </Notice>
+        ) : (
+          <Notice title={text("import.nothingImported")}>
+            <p>{problem ?? text("import.wasCanceled")}</p>
+          </Notice>
+        )}
+        <div className="row">{another}</div>
+      </div>
+    );
   return (
     <>
       {state === "reading" && job?.state === "running" ? (
@@ -42,14 +62,6 @@ export function ImportView({ one, linesRead, preview, result, downloads }: Impor
         </p>
       ) : (
         job && <JobProgress job={job} label={text(`import.state.${state}`)} />
-      )}
-      {problem !== null && (
-        <Notice
-          tone="danger"
-          title={text(state === "cancelled" ? "import.state.cancelled" : "import.failedTitle")}
-        >
-          <p>{problem}</p>
-        </Notice>
       )}
       {ignoredColumns.length > 0 && (
         <Notice tone="accent">{text("import.ignored", { columns: ignoredColumns.join(", ") })}</Notice>
@@ -61,9 +73,24 @@ export function ImportView({ one, linesRead, preview, result, downloads }: Impor
   );
 }
 
+/** Whether it failed or was canceled. Details about its file no longer matter then. */
+export function hasEndedEarly({ state }: Pick<AnyImport, "state">): boolean {
+  return state === "failed" || state === "cancelled";
+}
+
+/** A link to the page where this kind of import starts. */
+export function AnotherFile({ path }: { readonly path: string }) {
+  const text = useText();
+  return (
+    <Link to={path} activeOptions={{ exact: true }} className="button" data-look="primary">
+      {text("import.another")}
+    </Link>
+  );
+}
+
 export function ImportState({ state }: Pick<AnyImport, "state">) {
   const text = useText();
-  return <Badge tone={state === "done" ? "good" : undefined}>{text(`import.state.${state}`)}</Badge>;
+  return <Badge tone={tones[state]}>{text(`import.state.${state}`)}</Badge>;
 }
 
 /** Loads CSV that comes in pieces, and names it after the imported file: `september-report.csv`. */

@@ -40,7 +40,7 @@ export async function previewMembers(
   const { row, open, inChunks, read, save } = context;
   const file = await openCsvTable<MemberColumn>(open, {
     names: memberColumns,
-    lacks: (columns) => (columns.has("email") ? null : "email and, optionally, name, role and group"),
+    lacks: (columns) => (columns.has("email") ? null : "email"),
   });
   const reading = await read((db) => beginReading(db, row));
   for await (const chunk of inChunks(file.rows)) await save(await read((db) => compare(db, chunk, reading)));

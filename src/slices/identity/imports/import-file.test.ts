@@ -96,6 +96,7 @@ test("lines keep their numbers past empty ones, and unknown columns are named", 
 const unreadable: readonly [string, Uint8Array, RegExp][] = [
   ["nothing", Buffer.from(""), /is empty/],
   ["no header", Buffer.from("Ada,ada@x.example\n"), /first line is missing.*Ada, ada@x\.example/],
+  ["no addresses", Buffer.from("name,role\nAda,student\n"), /these columns: email\. It has: name, role/],
   ["a spreadsheet", Buffer.from("PK\x03\x04\0\0"), /isn't a text file/],
   [
     "UTF-16 with a zero character",

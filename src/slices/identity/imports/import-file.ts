@@ -25,10 +25,14 @@ type Column = keyof typeof columnNames;
 export async function openPeopleFile(open: () => Promise<Readable>): Promise<PeopleFile> {
   const { ignoredColumns, rows } = await openCsvTable<Column>(open, {
     names: columnNames,
-    lacks: (columns) =>
-      columns.has("email") && (columns.has("name") || columns.has("given") || columns.has("family"))
-        ? null
-        : "name (or first name and last name), email and, optionally, roles",
+    lacks(columns) {
+      const hasName = columns.has("name") || columns.has("given") || columns.has("family");
+      const missing = [
+        ...(hasName ? [] : ["name (or first name and last name)"]),
+        ...(columns.has("email") ? [] : ["email"]),
+      ];
+      return missing.length === 0 ? null : missing.join(", ");
+    },
   });
   return { ignoredColumns, rows: people(rows) };
 }

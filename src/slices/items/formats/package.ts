@@ -6,7 +6,7 @@ import { imageDimensionsFromData } from "image-dimensions";
 import { openParts, TooMuchInside } from "#engines/inspector/documents/parts.ts";
 import { imageIdOf } from "../item/image-ids.ts";
 import { imageBytesMax, imageKinds } from "../schema.ts";
-import { excerpt, Refused } from "./format.ts";
+import { Refused } from "./format.ts";
 import type { Images } from "./reading.ts";
 
 const unpackedBytesMax = 200 * 1024 ** 2;
@@ -27,9 +27,7 @@ export async function unzip(archive: Buffer): Promise<Map<string, Buffer>> {
   } catch (error) {
     if (error instanceof TooMuchInside)
       throw new Refused("This ZIP file is too large when it's unpacked. Export fewer questions at a time.");
-    throw new Refused(
-      `This ZIP file can't be opened: ${excerpt(error instanceof Error ? error.message : "")}. Export it again.`,
-    );
+    throw new Refused("This ZIP file can't be opened. It may be damaged. Export it again.");
   }
   if (files.has("[Content_Types].xml") || files.has("mimetype"))
     throw new Refused("This is an office document. Save a spreadsheet as CSV, or a text as plain text.");

@@ -7,6 +7,7 @@ import { useCommand, useRead } from "../../data.ts";
 import { copyChoices } from "../../features.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { hasStopped, JobProgress, useJob } from "../../job.tsx";
+import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -277,9 +278,9 @@ function Progress({ copyId, courseId }: { readonly copyId: string; readonly cour
             <Notice tone="danger" title={text("copy.failedTitle")}>
               <p>{reason}</p>
               <div>
-                <Link to="/courses/$courseId/copy" params={{ courseId }} search={{}} className="button">
+                <PlaceLink href={`/courses/${courseId}/copy`} look="plain">
                   {text("retry")}
-                </Link>
+                </PlaceLink>
               </div>
             </Notice>
           );

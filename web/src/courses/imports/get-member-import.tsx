@@ -6,7 +6,13 @@ import type { ReadOutput } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ImportPreview } from "../../imports/import-preview.tsx";
-import { type ImportDownload, ImportState, ImportView, inPieces } from "../../imports/import-view.tsx";
+import {
+  AnotherFile,
+  type ImportDownload,
+  ImportState,
+  ImportView,
+  inPieces,
+} from "../../imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../imports/person-lines.tsx";
 import { useJob } from "../../job.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -66,6 +72,7 @@ function View({ one }: { readonly one: MemberImport }) {
         linesRead={one.rowsRead}
         preview={isOpenCourse && <Preview one={one} />}
         downloads={downloads}
+        another={isOpenCourse && <AnotherFile path={`/courses/${courseId}/people/imports`} />}
         result={
           <Notice
             tone={skipped + one.invalid + one.unknown - invited > 0 ? "warm" : "good"}

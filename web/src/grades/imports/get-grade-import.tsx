@@ -8,7 +8,7 @@ import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand, usePages } from "../../data.ts";
 import { Loaded, Paged } from "../../frame/loaded.tsx";
 import { ImportPreview } from "../../imports/import-preview.tsx";
-import { ImportState, ImportView } from "../../imports/import-view.tsx";
+import { hasEndedEarly, ImportState, ImportView } from "../../imports/import-view.tsx";
 import { useJob } from "../../job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
@@ -19,6 +19,7 @@ import { useText } from "../../ui/text.ts";
 import "../grades.css";
 import "../messages.ts";
 import { pointsText } from "../numbers.ts";
+import { CsvDialog } from "./csv-dialog.tsx";
 
 type GradeImport = ReadOutput<"grades.getGradeImport">;
 type Cell = ReadOutput<"grades.listGradeImportCells">["items"][number];
@@ -42,7 +43,7 @@ export function GradeImportPage() {
         {text("gradebook.title")}
       </Link>
       <h2 id="import">{text("csv.import", { file: one.data?.fileName ?? "…" })}</h2>
-      <Loaded of={one}>{(data) => <View one={data} />}</Loaded>
+      <Loaded of={one}>{(data) => <View key={importId} one={data} />}</Loaded>
     </section>
   );
 }
@@ -53,15 +54,17 @@ function View({ one }: { readonly one: GradeImport }) {
     <>
       <p className="row">
         <ImportState state={one.state} />
-        <span className="faint">
-          {one.exportedAt === null ? (
-            text("csv.notExported")
-          ) : (
-            <>
-              {text("csv.exportedAt")} <DateTime at={one.exportedAt} />
-            </>
-          )}
-        </span>
+        {!hasEndedEarly(one) && (
+          <span className="faint">
+            {one.exportedAt === null ? (
+              text("csv.notExported")
+            ) : (
+              <>
+                {text("csv.exportedAt")} <DateTime at={one.exportedAt} />
+              </>
+            )}
+          </span>
+        )}
       </p>
       <ImportView
         one={one}
@@ -77,6 +80,11 @@ function View({ one }: { readonly one: GradeImport }) {
             load: () => read("grades.getGradeImportReport", { importId: one.importId }),
           },
         ]}
+        another={
+          <IfOpen>
+            <AnotherGradeFile />
+          </IfOpen>
+        }
         result={
           <Notice tone={one.skipped > 0 ? "warm" : "good"} title={text("csv.done", { count: one.applied })}>
             {one.skipped > 0 && <p>{text("csv.skipped", { count: one.skipped })}</p>}
@@ -84,6 +92,21 @@ function View({ one }: { readonly one: GradeImport }) {
         }
       />
       {(one.state === "ready" || one.state === "done") && <Cells one={one} />}
+    </>
+  );
+}
+
+/** Grades are imported from a dialog, not from a page of their own. */
+function AnotherGradeFile() {
+  const text = useText();
+  const { courseId } = useCourse();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button look="primary" onPress={() => setOpen(true)}>
+        {text("import.another")}
+      </Button>
+      {isOpen && <CsvDialog courseId={courseId} onClose={() => setOpen(false)} />}
     </>
   );
 }
@@ -213,7 +236,7 @@ function Here({ cell }: { readonly cell: Cell }) {
 
 function Choice({ cell, one }: { readonly cell: Cell; readonly one: GradeImport }) {
   const text = useText();
-  const { run, isPending } = useCommand("grades.resolveGradeConflicts");
+  const { run, isPending, error } = useCommand("grades.resolveGradeConflicts");
   if (cell.skipped !== null) return <p className="field-error">{cell.skipped}</p>;
   if (cell.outcome !== "conflict") return <>{cell.reason ?? text(`csv.becomes.${cell.outcome}`)}</>;
   const chosen = cell.choice ?? one.defaultChoice;
@@ -236,6 +259,7 @@ function Choice({ cell, one }: { readonly cell: Cell; readonly one: GradeImport 
           {text(`csv.choice.${choice}`)}
         </Button>
       ))}
+      <ErrorNotice error={error} />
     </fieldset>
   );
 }

@@ -8,7 +8,7 @@ import { IfOpen } from "../../courses/if-open.tsx";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded, Paged } from "../../frame/loaded.tsx";
 import { ImportPreview } from "../../imports/import-preview.tsx";
-import { ImportState, ImportView } from "../../imports/import-view.tsx";
+import { AnotherFile, hasEndedEarly, ImportState, ImportView } from "../../imports/import-view.tsx";
 import { useJob } from "../../job.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -51,7 +51,7 @@ function View({ one }: Props) {
         <ImportState state={state} />
         {format && <span className="faint">{text(`itemFiles.format.${format}`)}</span>}
       </p>
-      {ignoredColumns.length > 0 && (
+      {ignoredColumns.length > 0 && !hasEndedEarly(one) && (
         <Notice tone="accent" title={text("itemFiles.ignored")}>
           <p className="report-parts">{ignoredColumns.join(", ")}</p>
         </Notice>
@@ -67,6 +67,11 @@ function View({ one }: Props) {
         downloads={[
           { label: text("import.report"), load: () => read("items.getItemImportReport", { importId }) },
         ]}
+        another={
+          <IfOpen>
+            <AnotherFile path={`/courses/${courseId}/items/imports`} />
+          </IfOpen>
+        }
         result={
           <Notice tone={notAdded > 0 ? "warm" : "good"} title={text("itemFiles.added", { count: one.added })}>
             {notAdded > 0 && <p>{text("itemFiles.notAdded", { count: notAdded })}</p>}
@@ -77,11 +82,6 @@ function View({ one }: Props) {
           </Notice>
         }
       />
-      {(state === "failed" || state === "cancelled") && (
-        <p>
-          <PlaceLink href={`/courses/${courseId}/items/imports`}>{text("itemFiles.another")}</PlaceLink>
-        </p>
-      )}
       {(state === "ready" || state === "done") && <Lines one={one} />}
     </div>
   );
