@@ -16,6 +16,33 @@ before(async () => {
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
 
+test("the keyboard begins at the top of a course's page and keeps its place, and on a phone the open tab is in sight", async () => {
+  const { courseId } = demo;
+  const page = await demo.openAs("ines", `/courses/${courseId}/grades`, { width: 390 });
+  const tab = page.getByRole("link", { name: say("course.grades"), exact: true });
+  await tab.waitFor();
+  await page.getByRole("heading", { name: say("gradebook.title") }).waitFor();
+  const box = await tab.boundingBox();
+  assert(box !== null && box.x >= 0 && box.x + box.width <= 390, "the part that is open is in sight");
+  await page.keyboard.press("Tab");
+  const focused = page.locator(":focus");
+  assert.equal(await focused.textContent(), say("skip"));
+
+  // The focus follows a material into another module, and stays in the list when the material is removed.
+  await page.getByRole("link", { name: say("course.contents") }).click();
+  const name = say("actionsFor", { name: "Orion" });
+  await page.getByRole("button", { name, exact: true }).press("Enter");
+  await page
+    .getByRole("menuitem", { name: beginningOf("materials.moveInto") })
+    .last()
+    .press("Enter");
+  await page.getByText(say("materials.moved")).waitFor();
+  await focused.and(page.getByRole("button", { name, exact: true })).press("Enter");
+  await page.getByRole("menuitem", { name: say("remove") }).press("Enter");
+  await page.getByText(say("materials.removed", { title: "Orion" })).waitFor();
+  await page.locator(".contents-module :focus, .contents-module:focus").waitFor();
+});
+
 test("a day in a course: announced, read, asked, merged, answered, found, dated, and closed at its end", async () => {
   const { courseId } = demo;
   const at = `/courses/${courseId}`;
@@ -132,19 +159,6 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
       .getByRole("button", { name: new RegExp(`^(${[...changing, beginningOf("actionsFor")].join("|")})`) });
     assert.equal(await offered.count(), 0, `${part}: ${await offered.allTextContents()}`);
   }
-});
-
-test("the keyboard begins at the top of a course's page, and on a phone the open part of it is in sight", async () => {
-  const { courseId } = demo;
-  const page = await demo.openAs("ines", `/courses/${courseId}/grades`, { width: 390 });
-  const tab = page.getByRole("link", { name: say("course.grades"), exact: true });
-  await tab.waitFor();
-  await page.getByRole("heading", { name: say("gradebook.title") }).waitFor();
-  const box = await tab.boundingBox();
-  assert(box !== null && box.x >= 0 && box.x + box.width <= 390, "the part that is open is in sight");
-  await page.keyboard.press("Tab");
-  const focused = page.locator(":focus");
-  assert.equal(await focused.textContent(), say("skip"));
 });
 
 test("a quiz from the bank keeps the order of its questions, and isn't published without its new settings", async () => {

@@ -18,6 +18,7 @@ import { Avatar, Skeleton } from "../ui/pieces.tsx";
 import { type MessageKey, useText } from "../ui/text.ts";
 import { Toasts } from "../ui/toast.tsx";
 import { ClosedBanner, ClosedSchool } from "./closed-school.tsx";
+import { useKeptFocus } from "./kept-focus.ts";
 import { Loaded } from "./loaded.tsx";
 import { type Me, MeContext, useMe } from "./me.ts";
 import { otherNodes, rememberNodes } from "./other-nodes.ts";
@@ -66,6 +67,7 @@ function FrameOf({ me }: { readonly me: Me }) {
   useState(() => openDraftsOf(me.view === null ? me.person.id : null));
   useRenewal(me);
   useNodes();
+  useKeptFocus();
   useReadNotices(me.view !== null);
   return (
     <div className="frame">
