@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
+import type { ReadOutput } from "../src/contract.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { openSettled } from "./settled.ts";
@@ -187,7 +188,7 @@ test("an answer that arrives doesn't move the field that someone types in", asyn
   assert.equal(await page.locator(":focus").inputValue(), "Half a thought");
 });
 
-test("the dialog that releases grades counts those that a colleague adds meanwhile", async () => {
+test("the dialogs that release grades and results count what happens meanwhile", async () => {
   const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
     ...{ courseId, title: "Tides", pointsMax: 10, acceptsText: true, published: true },
   });
@@ -204,4 +205,21 @@ test("the dialog that releases grades counts those that a colleague adds meanwhi
   await page.getByText(say("grading.releaseText", { count: 1 })).waitFor();
   await addGrade("mira");
   await page.getByText(say("grading.releaseText", { count: 2 })).waitFor();
+
+  const quizzes = await demo.call<ReadOutput<"quizzes.listQuizzes">>("ines", "quizzes.listQuizzes", {
+    courseId,
+  });
+  const quizId = quizzes.items[0]?.quizId;
+  await page.goto(`/courses/${courseId}/quizzes/${quizId}/results`);
+  await page.getByRole("button", { name: say("results.release") }).click();
+  await page.getByText(say("results.notDone", { count: 2 })).waitFor();
+  const { attemptId } = await demo.call<{ attemptId: string }>("mira", "quizzes.startAttempt", { quizId });
+  await demo.call("ines", "quizzes.releaseResults", { quizId });
+  await demo.call("mira", "quizzes.submitAttempt", { attemptId });
+  await page.getByText(say("results.notDone", { count: 1 })).waitFor();
+  // A colleague's release doesn't turn the button into its opposite.
+  await page
+    .getByRole("alertdialog")
+    .getByRole("button", { name: say("results.release") })
+    .waitFor();
 });

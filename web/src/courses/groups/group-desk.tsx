@@ -188,24 +188,26 @@ export function GroupDesk({ set }: { readonly set: GroupSet }) {
           </div>
         )}
       </Paged>
-      <GroupDialogs groupSetId={groupSetId} open={open} onClose={() => setOpen(null)} />
+      <GroupDialogs groupSetId={groupSetId} groups={shownGroups} open={open} onClose={() => setOpen(null)} />
     </div>
   );
 }
 
 interface GroupDialogsProps {
   readonly groupSetId: string;
+  readonly groups: readonly Group[];
   readonly open: Open;
   readonly onClose: () => void;
 }
 
-function GroupDialogs({ groupSetId, open, onClose }: GroupDialogsProps) {
+function GroupDialogs({ groupSetId, groups, open, onClose }: GroupDialogsProps) {
   const text = useText();
   const { run: add } = useCommand("courses.addGroups");
   const { run: rename } = useCommand("courses.renameGroup");
   const { run: remove } = useCommand("courses.removeGroup");
   const renaming = open?.kind === "rename" ? open.group : null;
   const removing = open?.kind === "remove" ? open.group : null;
+  const latest = groups.find(({ groupId }) => groupId === removing?.groupId) ?? removing;
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {
     const name = fields.name ?? "";
@@ -245,6 +247,7 @@ function GroupDialogs({ groupSetId, open, onClose }: GroupDialogsProps) {
       <ConfirmDialog
         title={text("groups.removeTitle", { name: removing?.name ?? "" })}
         isOpen={removing !== null}
+        isLive
         onClose={onClose}
         confirmLabel={text("remove")}
         cancelLabel={text("cancel")}
@@ -253,7 +256,7 @@ function GroupDialogs({ groupSetId, open, onClose }: GroupDialogsProps) {
           if (removing !== null) await remove({ groupId: removing.groupId }, key);
         }}
       >
-        <p>{text("groups.removeText", { count: removing?.memberCount ?? 0 })}</p>
+        <p>{text("groups.removeText", { count: latest?.memberCount ?? 0 })}</p>
       </ConfirmDialog>
     </>
   );

@@ -19,12 +19,13 @@ export function Release() {
   const quiz = useQuiz();
   const { quizId, review, counts, isReleased } = quiz;
   const release = useCommand("quizzes.releaseResults");
-  const [isAsking, setAsking] = useState(false);
+  // Fixed while the dialog is open, so that a colleague's release doesn't turn it into its opposite.
+  const [asked, ask] = useState<"release" | "unrelease" | null>(null);
   if (counts === null || !hasAttempts(quiz)) return null;
   const times = reviewTimesOf(quiz.settings);
   const shown = parts.findLast(([part]) => review[part])?.[0] ?? "nothing";
   const possible = parts.findLast(([, setting]) => times[setting] !== "never")?.[0] ?? "nothing";
-  const action = isReleased ? "unrelease" : "release";
+  const action = asked ?? (isReleased ? "unrelease" : "release");
   const waiting = Math.max(counts.students - counts.submitted, counts.inProgress);
   return (
     <div className="row row-apart">
@@ -32,18 +33,19 @@ export function Release() {
         {text("results.seeNow", { what: text(`results.part.${shown}`) })}
       </p>
       {quiz.mayManage && (isReleased || possible !== shown) && (
-        <Button onPress={() => setAsking(true)}>{text(`results.${action}`)}</Button>
+        <Button onPress={() => ask(action)}>{text(`results.${action}`)}</Button>
       )}
       <ConfirmDialog
         title={text(`results.${action}.title`)}
-        isOpen={isAsking}
-        onClose={() => setAsking(false)}
+        isOpen={asked !== null}
+        isLive
+        onClose={() => ask(null)}
         confirmLabel={text(`results.${action}`)}
         cancelLabel={text("cancel")}
-        onConfirm={async (key) => void (await release.run({ quizId, released: !isReleased }, key))}
+        onConfirm={async (key) => void (await release.run({ quizId, released: action === "release" }, key))}
       >
         <p>{text(`results.${action}.hint`, { what: text(`results.part.${possible}`) })}</p>
-        {!isReleased && waiting > 0 && (
+        {action === "release" && waiting > 0 && (
           <Notice tone="warm">{text("results.notDone", { count: waiting })}</Notice>
         )}
       </ConfirmDialog>
