@@ -7,6 +7,7 @@ import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { quizPagesOf } from "./quiz-pages.ts";
 
 let demo: Demo;
 
@@ -237,6 +238,28 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
     { submissionId },
   );
   assert.deepEqual([work.grade.points, work.grade.feedback], [0, "Say why it is noon."]);
+
+  await step(
+    "an error of the server goes when a button changes its field, and blocks no shortcut",
+    async () => {
+      const { page } = ines;
+      await demo.call("ines", "assignments.saveGradingComment", { text: "Well argued." });
+      const json = { code: "invalid", problems: [{ field: "comment", message: "Too long." }] };
+      await page.route("**/grade-answer", (route) => route.fulfill({ status: 400, json }));
+      await page.goto(
+        (await quizPagesOf(demo, courseId)).find(({ name }) => name === "quiz-grader")?.path ?? "",
+      );
+      await page.getByRole("radio").first().press("1");
+      await page.keyboard.press("1");
+      await page.keyboard.press("Control+Enter");
+      await page.getByText("Too long.").waitFor();
+      await Promise.all([page.waitForResponse("**/grade-answer"), page.keyboard.press("Control+Enter")]);
+      await page.getByText("Too long.").waitFor();
+      await page.getByText(say("grading.comments")).click();
+      await page.getByRole("button", { name: "Well argued.", exact: true }).click();
+      await page.getByText("Too long.").waitFor({ state: "detached" });
+    },
+  );
 });
 
 test("an instructor sees the assignment as a student would, hand-in form included, and comes back to it", async () => {

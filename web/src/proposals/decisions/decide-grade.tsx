@@ -10,6 +10,7 @@ import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
+import { pressSubmit } from "../../ui/forms/plain-form.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { StateBadge } from "../task/answer-list.tsx";
@@ -95,7 +96,7 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey || isInField)) return;
     event.preventDefault();
     // A key that is held down must not accept one answer after the other.
-    if (!event.repeat && openCriteria === 0) place.current?.querySelector("form")?.requestSubmit();
+    if (!event.repeat && openCriteria === 0) pressSubmit(place.current);
   });
 
   const reasonsFor = (wanted?: string) =>

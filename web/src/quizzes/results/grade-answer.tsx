@@ -15,6 +15,7 @@ import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
+import { pressSubmit } from "../../ui/forms/plain-form.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 
@@ -105,7 +106,7 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
   function onKeyDown(event: KeyboardEvent) {
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    place.current?.form?.requestSubmit();
+    pressSubmit(place.current);
   }
 
   return (

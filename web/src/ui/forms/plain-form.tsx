@@ -1,5 +1,5 @@
 /** A form that runs one command, and shows the server's errors next to the fields. */
-import { type FormEvent, type MouseEvent, type ReactNode, useMemo, useRef, useState } from "react";
+import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { Form as AriaForm } from "react-aria-components/Form";
 import { flushSync } from "react-dom";
 import { CallError } from "../../client.ts";
@@ -26,6 +26,18 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
     const shown = problems.filter(({ field }) => !edited.includes(field));
     return Object.fromEntries(shown.map(({ field, message }) => [field, message]));
   }, [error, edited]);
+
+  // Buttons and shortcuts change fields too, but without an input event.
+  const form = useRef<HTMLFormElement>(null);
+  const refused = useRef<FormData | null>(null);
+  useEffect(() => {
+    const now = error === null || form.current === null ? null : new FormData(form.current);
+    refused.current = now && (refused.current ?? now);
+    const changed = Object.keys(validationErrors).filter(
+      (name) => now?.get(name) !== refused.current?.get(name),
+    );
+    if (changed.length > 0) setEdited([...edited, ...changed]);
+  });
 
   function noteEdit({ target }: FormEvent<HTMLFormElement>) {
     if (!(target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement)) return;
@@ -67,6 +79,7 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
 
   return (
     <AriaForm
+      ref={form}
       className="stack"
       onSubmit={(event) => void submit(event)}
       render={(props) => <form {...props} onInput={noteEdit} onClickCapture={dropErrorOnSubmit} />}
@@ -80,6 +93,11 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
       {children({ isPending })}
     </AriaForm>
   );
+}
+
+/** For shortcuts. Unlike `requestSubmit`, it also works while a field shows an error of the server. */
+export function pressSubmit(around: Element | null): void {
+  around?.querySelector<HTMLElement>("[type=submit]")?.click();
 }
 
 /** In a long form, the button that people pressed is far below the error. */
