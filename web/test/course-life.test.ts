@@ -13,9 +13,15 @@ after(() => demo?.close());
 
 test("an instructor archives a course, reopens it, copies it, throws the copy away and takes it back", async () => {
   const { courseId } = demo;
-  const page = await demo.openAs("ines", `/courses/${courseId}`);
+  const page = await demo.openAs("ines", `/courses/${courseId}`, { width: 1200 });
   page.setDefaultTimeout(15_000);
   const confirm = (name: string) => page.getByRole("alertdialog").getByRole("button", { name }).click();
+
+  await page.locator(".tab-count").waitFor();
+  const tops = await page
+    .locator(".tab")
+    .evaluateAll((tabs) => tabs.map((tab) => tab.getBoundingClientRect().top));
+  assert.equal(new Set(tops).size, 1, "the tabs fit on one line");
 
   await page.getByRole("link", { name: say("settings.link") }).click();
   await page.getByRole("button", { name: say("life.archive") }).click();
