@@ -167,11 +167,14 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
     term: "Autumn",
     title: "Maps",
   });
-  for (const text of ["One", "Two", "Three"])
+  for (const text of ["One", "Two", "Three $x^2$"])
     await demo.call("ines", "items.createItem", { courseId, content: { type: "essay", text } });
   const page = await demo.openAs("ines", `/courses/${courseId}/items`);
   const press = (name: string) => page.getByRole("button", { name, exact: true }).last().click();
-  const questions = () => page.locator("ol .item-title").allTextContents();
+  const questions = () =>
+    page
+      .locator("ol .item-title")
+      .evaluateAll((all) => all.map((each) => each.firstChild?.textContent?.trim()));
 
   await page.getByText(say("bank.selectAll")).click();
   await press(say("quiz.create"));
@@ -186,6 +189,10 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
   await press(say("builder.move"));
   await page.locator("ol > li:last-child .item-title", { hasText: "One" }).waitFor();
   assert.deepEqual(await questions(), ["Two", "Three", "One"]);
+  await press(say("actionsFor", { name: "Three $x^2$" }));
+  await page.getByRole("menuitem", { name: say("builder.moveTo") }).click();
+  await page.getByRole("dialog").getByRole("heading").locator("math").waitFor({ state: "attached" });
+  await press(say("cancel"));
 
   await page.getByRole("link", { name: say("quiz.tab.settings") }).click();
   await page.getByLabel(say("quiz.field.opensAt")).fill("2099-01-01T09:00");

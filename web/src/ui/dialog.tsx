@@ -10,7 +10,7 @@ import { Button } from "./button.tsx";
 import { ErrorNotice } from "./notice.tsx";
 
 export interface DialogProps {
-  readonly title: string;
+  readonly title: ReactNode;
   readonly isOpen: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;

@@ -1,4 +1,5 @@
 /** Short messages after an action, often with an undo button. */
+import type { ReactNode } from "react";
 import {
   UNSTABLE_Toast as AriaToast,
   Text,
@@ -10,7 +11,7 @@ import { Button, IconButton } from "./button.tsx";
 import { useText } from "./text.ts";
 
 interface ToastMessage {
-  readonly message: string;
+  readonly message: ReactNode;
   readonly undo?: () => void;
 }
 
@@ -20,7 +21,7 @@ const plainMs = 6_000;
 const undoMs = 15_000;
 
 /** Replaces the previous message, so there's only ever one. With `stays`, it is there until people close it. */
-export function toast(message: string, undo?: () => void, { stays = false } = {}): void {
+export function toast(message: ReactNode, undo?: () => void, { stays = false } = {}): void {
   for (const { key } of queue.visibleToasts) queue.close(key);
   queue.add(undo ? { message, undo } : { message }, stays ? {} : { timeout: undo ? undoMs : plainMs });
 }

@@ -5,6 +5,7 @@ import { useCommand } from "../../data.ts";
 import { PoolFields } from "../../items/bank/pool-fields.tsx";
 import { newItem } from "../../items/editor/blanks.ts";
 import { ItemEditor } from "../../items/editor/item-editor.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import type { ItemPool } from "../../items/item-types.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -60,7 +61,11 @@ export function SlotDialog({ slot, onSave, onClose }: Saving<Slot> & { readonly 
   const [pool, setPool] = useState<ItemPool>(slot?.draw?.pool ?? { category: [], tags: [] });
   return (
     <FormDialog
-      title={slot?.item?.title ?? text(slot === null ? "builder.addDraw" : "builder.editDraw")}
+      title={
+        <ItemTitle
+          title={slot?.item?.title ?? text(slot === null ? "builder.addDraw" : "builder.editDraw")}
+        />
+      }
       draft={`quiz-slot:${quizId}:${itemId ?? slot?.slotId ?? "new"}`}
       onSubmit={({ points = "", count = "" }) =>
         onSave({
@@ -108,7 +113,7 @@ export function MoveDialog({
   const { quizId } = useQuiz();
   return (
     <FormDialog
-      title={name}
+      title={<ItemTitle title={name} />}
       submitLabel={text("builder.move")}
       draft={`quiz-move:${quizId}:${name}`}
       onSubmit={({ position = "" }) => onSave(numberIn(position))}

@@ -6,7 +6,7 @@ import { Form, type FormProps } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
 
 interface FormDialogProps extends Pick<FormProps, "draft" | "onSubmit"> {
-  readonly title: string;
+  readonly title: ReactNode;
   readonly submitLabel?: string;
   readonly onClose: () => void;
   readonly children: ReactNode;

@@ -5,6 +5,7 @@ import type { ReadOutput } from "../../contract.ts";
 import { useIsOpen } from "../../courses/if-open.tsx";
 import { refresh, useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { Button } from "../../ui/button.tsx";
 import { InView } from "../../ui/forms/conflict-notice.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
@@ -48,7 +49,8 @@ function Sections({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSect
     change(next, message) {
       if (set.isPending) return;
       save(next).then(({ version }) => {
-        if (message !== undefined) toast(message, () => void save(sections, version).catch(setError));
+        if (message !== undefined)
+          toast(<ItemTitle title={message} />, () => void save(sections, version).catch(setError));
       }, setError);
     },
   };

@@ -3,6 +3,7 @@ import { useEffect, useState } from "react";
 import { pointsText } from "../../assignments/grading/points-text.ts";
 import { queryClient, useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { ItemTitle } from "../../items/item-title.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -27,7 +28,7 @@ export function Regrade({ item }: Props) {
       <Button look="quiet" aria-label={title} onPress={() => setOpen(true)}>
         {text("regrade.go")}
       </Button>
-      <Dialog title={title} isOpen={isOpen} onClose={() => setOpen(false)}>
+      <Dialog title={<ItemTitle title={title} />} isOpen={isOpen} onClose={() => setOpen(false)}>
         <Preview item={item} onClose={() => setOpen(false)} />
       </Dialog>
     </>
