@@ -30,6 +30,7 @@ import type { Log } from "./declare/log.ts";
 import type { AttemptLimiter, FileInspector, Services, TokenSealer } from "./declare/services.ts";
 import type { Slice } from "./declare/slice.ts";
 import { hasOnlyCopies } from "./files/only-copies.ts";
+import { type CountDownload, createOpenDownloads } from "./files/open-downloads.ts";
 import { createLive, type Live } from "./live/live.ts";
 import { clusterWork, nodeWork } from "./run/background.ts";
 import {
@@ -42,13 +43,14 @@ import {
   callHere,
   command,
   demandStillGiven,
+  type Redeemed,
   redeem,
   ticketedRead,
   whoIs,
   whoUploads,
 } from "./run/call.ts";
 import type { HeavyReader } from "./run/read.ts";
-import type { GivenFile, TicketedRead } from "./run/read-tickets.ts";
+import type { GivenFile, StillGiven, TicketedRead } from "./run/read-tickets.ts";
 import { createRegistry, type RegisteredOperation, type Registry } from "./run/registry.ts";
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
@@ -118,10 +120,12 @@ export interface Kernel {
     request: Pick<CallRequest, "operation" | "input" | "token">,
     position: number,
   ): Promise<TicketedRead>;
-  /** Refuses if the person can no longer get this file from this read. Returns the position of the check. */
-  demandStillGiven(file: GivenFile): Promise<number>;
+  /** Refuses if the person can no longer get this file from this read. */
+  demandStillGiven(file: GivenFile): Promise<StillGiven>;
   /** Answers the read of a ticket, with the session's current rights. */
-  redeem(ticket: string, asked: Pick<CallRequest, "requestId" | "origin" | "signal">): Promise<CallAnswer>;
+  redeem(ticket: string, asked: Pick<CallRequest, "requestId" | "origin" | "signal">): Promise<Redeemed>;
+  /** Doors call this before they send a file or an archive. */
+  readonly countDownload: CountDownload;
   /** Converts times in the input from text to numbers. For doors that accept text. */
   readInstants(operation: RegisteredOperation, input: JsonValue): Promise<JsonValue>;
   /** Runs an operation as Lyceum itself, for startup, schedules and the node's command line. */
@@ -216,6 +220,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     ticketedRead: (request, position) => ticketedRead(kernel, callParts, request, position),
     demandStillGiven: (file) => demandStillGiven(kernel, callParts, file),
     redeem: (ticket, asked) => redeem(kernel, callParts, ticket, asked),
+    countDownload: createOpenDownloads(),
     authenticate: (token) => whoIs(callParts, token),
     identify: (token) => whoUploads(callParts, token),
     readInstants: (operation, input) =>

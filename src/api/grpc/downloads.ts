@@ -3,6 +3,9 @@ import type { Readable } from "node:stream";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import type { DownloadKind } from "#kernel/files/open-downloads.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import type { CallRequest } from "#kernel/run/call.ts";
 
 /** The maximum size of a chunk, well below the 4 MiB that clients accept by default. */
 export const chunkBytesMax = 256 * 1024;
@@ -14,6 +17,17 @@ export interface NamedFile {
   readonly key: string;
   readonly sha256: string;
   readonly bytes: number;
+}
+
+/** Counts a call as a download until the result is disposed. Refuses if the person has too many. */
+export async function countDownload(
+  kernel: Kernel,
+  kind: DownloadKind,
+  request: CallRequest,
+): Promise<Disposable> {
+  return {
+    [Symbol.dispose]: kernel.countDownload(kind, await kernel.admit(request), request.origin.address),
+  };
 }
 
 /** The contents of a blob from `offset` on, in chunks. */

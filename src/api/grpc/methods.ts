@@ -12,7 +12,7 @@ import type { CallAnswer } from "#kernel/run/call.ts";
 import { answerMetadata, type CallFrame, callFrame, givenRequestId } from "./call-metadata.ts";
 import { type Codec, createCodec, type MessageValue } from "./codec.ts";
 import type { GrpcContract } from "./contract.ts";
-import { chunksOf, chunksOfBlob, filesIn } from "./downloads.ts";
+import { chunksOf, chunksOfBlob, countDownload, filesIn } from "./downloads.ts";
 import { connectErrorOf } from "./failures.ts";
 import { callWithUpload, type UploadPart } from "./uploads.ts";
 import { packageName, type WireMethod } from "./wire-model.ts";
@@ -161,7 +161,9 @@ async function* download(
   context: HandlerContext,
 ) {
   const { offset = 0, ...input } = codec.decode(method.input, message);
-  const answer = await parts.kernel.call({ ...frameOf(parts, context), operation: method.operation, input });
+  const request = { ...frameOf(parts, context), operation: method.operation, input };
+  using _counted = await countDownload(parts.kernel, "file", request);
+  const answer = await parts.kernel.call(request);
   const file = answer.output as { readonly sha256: string; readonly bytes: number };
   const chunks = chunksOfBlob(parts.kernel.services.blobs, file, Number(offset));
   yield {
@@ -178,7 +180,9 @@ async function* archive(
   context: HandlerContext,
 ) {
   const input = codec.decode(method.input, message);
-  const answer = await parts.kernel.call({ ...frameOf(parts, context), operation: method.operation, input });
+  const request = { ...frameOf(parts, context), operation: method.operation, input };
+  using _counted = await countDownload(parts.kernel, "archive", request);
+  const answer = await parts.kernel.call(request);
   yield {
     part: { case: "archive", value: tell({ store: parts.kernel.store, codec }, method, answer, context) },
   };
@@ -195,7 +199,9 @@ async function* answerWithFiles(
   context: HandlerContext,
 ) {
   const { withoutFiles, ...input } = codec.decode(method.input, message);
-  const answer = await parts.kernel.call({ ...frameOf(parts, context), operation: method.operation, input });
+  const request = { ...frameOf(parts, context), operation: method.operation, input };
+  using _counted = withoutFiles === true ? null : await countDownload(parts.kernel, "file", request);
+  const answer = await parts.kernel.call(request);
   yield {
     part: { case: "answer", value: tell({ store: parts.kernel.store, codec }, method, answer, context) },
   };

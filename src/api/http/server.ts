@@ -43,6 +43,8 @@ const idleSweepMs = 50;
 const headersTimeoutMs = 20_000;
 /** How long the body of a request can take, except for uploads. */
 export const bodyMsMax = 120_000;
+/** How long a client can leave a response unread. People pause downloads, and their link expires meanwhile. */
+export const idleMsMax = 3_600_000;
 
 /** A certificate and its private key in PEM. */
 export interface TlsPair {
@@ -173,6 +175,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     store: kernel.store,
     clock,
     demandStillGiven: kernel.demandStillGiven,
+    countDownload: kernel.countDownload,
   });
   await addUploads(app, {
     blobs: kernel.services.blobs,
@@ -241,6 +244,7 @@ function openFastify({ settings, clock, random, log }: HttpDoorOptions, data: He
     // Requests are counted and bugs are logged. A log line for every request would cost more than the request.
     logger: false,
     trustProxy: settings.trustedProxies.length === 0 ? false : [...settings.trustedProxies],
+    connectionTimeout: idleMsMax,
     forceCloseConnections: "idle",
     // Requests on open connections are still answered, and their clients are told to close them.
     return503OnClosing: false,

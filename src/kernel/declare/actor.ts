@@ -77,6 +77,11 @@ export function actorKey(actor: Actor): string {
   }
 }
 
+/** Whose limits a request counts toward. People who aren't signed in are told apart by their address. */
+export function callerKey(actor: Actor, address: string | null): string {
+  return actor.kind === "anonymous" ? `address:${address}` : actorKey(actor);
+}
+
 /** Who to record as the author of a change: a person's id, or `system` for Lyceum itself. */
 export function changedBy(actor: Actor): string {
   return actor.kind === "person" ? actor.personId : "system";

@@ -26,7 +26,14 @@ import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel, KernelParts } from "../kernel.ts";
 import { refuseIfUpdating } from "./during-update.ts";
 import { type Admitted, type Asker, admit, answerRead } from "./read.ts";
-import { demandSession, type GivenFile, linkExpired, openTicket, type TicketedRead } from "./read-tickets.ts";
+import {
+  demandSession,
+  type GivenFile,
+  linkExpired,
+  openTicket,
+  type StillGiven,
+  type TicketedRead,
+} from "./read-tickets.ts";
 import type { RegisteredOperation } from "./registry.ts";
 import { isWritten, partsOfUpload, runCommand } from "./run-command.ts";
 
@@ -53,6 +60,11 @@ export interface CallAnswer {
   readonly position: number;
   /** Whether the answer is from the idempotency record of an earlier call with the same key. */
   readonly replayed: boolean;
+}
+
+/** The answer to a ticket, and whose ticket it is. */
+export interface Redeemed extends CallAnswer {
+  readonly actor: Actor;
 }
 
 /** What calls need: the parts of the kernel, and the connection to the other nodes. */
@@ -115,26 +127,29 @@ export async function ticketedRead(
 
 /**
  * Checks that the person may still do this read and that it still returns this file, which may have been replaced or
- * withdrawn. Returns the position at which it did. If nothing has changed since `knownAt`, only the rights are checked.
+ * withdrawn. If nothing has changed since `knownAt`, only the rights are checked.
  */
 export async function demandStillGiven(
   kernel: Kernel,
   parts: CallParts,
   { read, sha256, knownAt }: GivenFile,
-): Promise<number> {
+): Promise<StillGiven> {
   const { claims, input, atLeast } = read;
   const operation = operationOf(kernel, read);
   const asked = { claims, input, internalActor: null, now: parts.clock.now() };
   demandSession(read, asked.now);
   return asSeen(parts, asked, undefined, async (options) => {
     const seen = { ...(atLeast === null ? {} : { atLeast }), ...options };
-    const { position } = await parts.store.read((database) => admit(parts, database, operation, asked), seen);
-    if (position === knownAt) return position;
+    const { position, value } = await parts.store.read(
+      (database) => admit(parts, database, operation, asked),
+      seen,
+    );
+    if (position === knownAt) return { actor: value.actor, position };
     const origin = { door: "http", address: null, agent: null } as const;
     const planned = { ...asked, operation: operation.name, atLeast: position, origin };
     const answer = await answerRead(parts, operation, planned);
     if (!JSON.stringify(answer.output).includes(sha256)) throw linkExpired();
-    return answer.position;
+    return { actor: value.actor, position: answer.position };
   });
 }
 
@@ -144,13 +159,14 @@ export async function redeem(
   parts: CallParts,
   ticket: string,
   asked: Pick<CallRequest, "requestId" | "origin" | "signal">,
-): Promise<CallAnswer> {
+): Promise<Redeemed> {
   const now = parts.clock.now();
   const { claims, ...read } = await openTicket(parts, ticket, now);
   demandSession({ claims }, now);
   const operation = operationOf(kernel, read);
   const request = { ...read, token: null, idempotencyKey: null, ...asked };
-  return answer(parts, { operation, request, input: read.input, claims, internalActor: null, now });
+  const one = { operation, request, input: read.input, claims, internalActor: null, now };
+  return { ...(await answer(parts, one)), actor: (await admitted(parts, one)).actor };
 }
 
 /** Runs a command on this node. Throws `NotLeader` if another node is the leader. */
@@ -174,7 +190,11 @@ export async function callHere(
  */
 export async function admission(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<Admitted> {
   const operation = operationOf(kernel, request);
-  const one = await understood(parts, operation, request);
+  return admitted(parts, { operation, request, ...(await understood(parts, operation, request)) });
+}
+
+function admitted(parts: CallParts, one: Call): Promise<Admitted> {
+  const { operation, request } = one;
   const seen = request.atLeast === null ? {} : { atLeast: request.atLeast };
   return asSeen(parts, one, request.signal, async (options) => {
     const read = (database: Database) => admit(parts, database, operation, one);

@@ -5,6 +5,7 @@
 import type { JsonObject } from "#base/json.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
+import type { Actor } from "../declare/actor.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { TokenSealer } from "../declare/services.ts";
 import { positionOf, positionText } from "./position.ts";
@@ -29,6 +30,12 @@ export interface GivenFile {
   readonly sha256: string;
   /** The position at which the read last returned it, if known. */
   readonly knownAt: number | null;
+}
+
+/** Who may still get a file, and the position of that check. */
+export interface StillGiven {
+  readonly actor: Actor;
+  readonly position: number;
 }
 
 export interface TicketParts {

@@ -5,7 +5,7 @@
 import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { actorKey } from "../declare/actor.ts";
+import { callerKey } from "../declare/actor.ts";
 import { toFailure } from "../declare/errors.ts";
 import type { StreamContext } from "../declare/stream.ts";
 import type { Kernel } from "../kernel.ts";
@@ -41,7 +41,7 @@ export async function runStream(
   parts.membership?.readiness.demandReadable();
   const asked = await understood(parts, operation, request);
   const { actor, found } = await admission(kernel, parts, request);
-  const caller = actor.kind === "anonymous" ? `address:${origin.address}` : actorKey(actor);
+  const caller = callerKey(actor, origin.address);
   let decidedAt = clock.monotonic();
   let position = Math.max(request.atLeast ?? 0, store.status().position);
   let commandCount = 0;

@@ -8,6 +8,7 @@ import type { Archive } from "#kernel/files/archive.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { sealTicket, type TicketedRead, type TicketParts } from "#kernel/run/read-tickets.ts";
 import { contentDisposition } from "./content-disposition.ts";
+import { countReply } from "./count-reply.ts";
 
 /** The path of the archive for `read`. */
 export async function archiveUrl(parts: TicketParts, read: TicketedRead, now: number): Promise<string> {
@@ -21,10 +22,11 @@ export function addArchives(app: FastifyInstance, kernel: Kernel): void {
     compress: false,
     handler: async (request, reply) => {
       const agent = request.headers["user-agent"]?.slice(0, 200) ?? null;
-      const { output } = await kernel.redeem(request.params.ticket, {
+      const { output, actor } = await kernel.redeem(request.params.ticket, {
         requestId: request.id,
         origin: { door: "http", address: request.ip, agent },
       });
+      countReply(kernel, reply, "archive", actor);
       const { fileName, entries } = output as unknown as Archive;
       const zip = zipStream(kernel.services.blobs, entries);
       reply

@@ -17,6 +17,7 @@ import {
   linkExpired,
   linkMs,
   openedRead,
+  type StillGiven,
   sealedRead,
   type TicketedRead,
   type TicketParts,
@@ -24,6 +25,7 @@ import {
 import { HttpRefusal } from "../problem.ts";
 import { type ByteRange, rangeOf } from "./byte-range.ts";
 import { contentDisposition } from "./content-disposition.ts";
+import { countReply } from "./count-reply.ts";
 
 const purpose = "file";
 
@@ -64,6 +66,7 @@ export function addFiles(
     readonly store: TicketParts["store"];
     readonly clock: Clock;
     readonly demandStillGiven: Kernel["demandStillGiven"];
+    readonly countDownload: Kernel["countDownload"];
   },
 ): void {
   // Browsers load a PDF or a recording in many parts.
@@ -77,7 +80,8 @@ export function addFiles(
       const { token } = request.params;
       const { read, ...file } = await openToken(parts, token, parts.clock.now());
       const given = { read, sha256: file.sha256, knownAt: knownAt.get(token) ?? null };
-      knownAt.set(token, await demandGiven(parts, given));
+      const { actor, position } = await demandGiven(parts, given);
+      knownAt.set(token, position);
       const stat = await parts.blobs.stat(file.sha256);
       if (stat === null) throw new Refusal("not_found", "This file no longer exists.");
       const etag = `"${file.sha256}"`;
@@ -87,6 +91,7 @@ export function addFiles(
       // on a shared computer.
       reply.header("cache-control", "private, no-cache");
       if (isKnown(request.headers["if-none-match"], etag)) return reply.code(304).send();
+      countReply(parts, reply, "file", actor);
       const inline = inlineTypes.includes(file.mediaType) && request.query.download === undefined;
       reply.header(
         "content-disposition",
@@ -109,7 +114,7 @@ function servedType(mediaType: string): string {
 async function demandGiven(
   { demandStillGiven }: Pick<Kernel, "demandStillGiven">,
   file: GivenFile,
-): Promise<number> {
+): Promise<StillGiven> {
   try {
     return await demandStillGiven(file);
   } catch (error) {

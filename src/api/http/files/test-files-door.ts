@@ -31,6 +31,7 @@ export async function openTestFilesDoor(test: TestKernel, blobs: BlobStore): Pro
     store: test.kernel.store,
     clock: test.clock,
     demandStillGiven: test.kernel.demandStillGiven,
+    countDownload: test.kernel.countDownload,
   });
   await addUploads(app, {
     blobs,
