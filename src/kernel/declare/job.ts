@@ -1,4 +1,5 @@
 /** Jobs do work that takes too long for a command, or that reaches outside the store. See `jobs/README.md`. */
+import type { Kysely } from "kysely";
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import type { Services } from "./services.ts";
@@ -100,6 +101,11 @@ interface Spec<Tables, Input, Result> {
    */
   readonly fail?: Hook<Tables, { input: Input; reason: string; isCanceled: boolean }>;
   /**
+   * For half-done work that `fail` can't end, and only this job can finish: whether it still waits. While it does, the
+   * parked or canceled job is kept, so that an admin can run it again.
+   */
+  readonly isAwaited?: (db: Kysely<Tables>, input: Input, jobId: string) => Promise<boolean>;
+  /**
    * For jobs that reach people outside, such as emails: they wait while a restored school is closed. This is called
    * instead of `run` if the admin decides not to do them.
    */
@@ -135,6 +141,7 @@ export interface Job extends JobType<JsonObject> {
   readonly save?: (step: never) => Promise<void>;
   readonly finish?: (step: never) => Promise<void>;
   readonly fail?: (step: never) => Promise<void>;
+  readonly isAwaited?: (db: never, input: never, jobId: string) => Promise<boolean>;
   readonly discard?: (step: never) => Promise<void>;
 }
 

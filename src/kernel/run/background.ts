@@ -60,7 +60,7 @@ export async function clusterWork({
       await following.register();
       const schedules = createSchedules({
         schedules: [
-          oncePerInstant(trimSchedule(store, subscribers)),
+          oncePerInstant(trimSchedule(store, subscribers, jobs)),
           collectSchedule({ store, blobs, replicas, log }),
           ...slices
             .flatMap((slice) => scheduled(slice, { store, clock, random }, services))

@@ -1,6 +1,7 @@
 /** Old rows are deleted, a chunk at a time. Those that are still needed stay. */
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
+import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
 import { uuidv7 } from "#base/ids.ts";
 import { seededRandom } from "#base/random.ts";
@@ -13,23 +14,33 @@ import {
   madeUpKey,
   madeUpRetentionMs,
 } from "../audit/idempotency-records.ts";
+import { jobFor } from "../declare/job.ts";
 import type { Subscriber } from "../declare/subscriber.ts";
 import { appendEvents, eventRetentionMs } from "../events/event-log.ts";
 import { eventLogEnd, eventLogStart, setSubscriberPosition } from "../events/event-log-ends.ts";
-import { withdrawJob } from "../jobs/job-admin.ts";
+import { jobPage, withdrawJob } from "../jobs/job-admin.ts";
 import { enqueueJob } from "../jobs/job-queue.ts";
+import { endLease } from "../jobs/leases.ts";
 import { createSchedules } from "../jobs/schedules.ts";
 import { kernelMigrations } from "../tables.ts";
-import { endedJobRetentionMs, trimChunkMax, trimSchedule } from "./trim.ts";
+import { endedJobRetentionMs, parkedJobRetentionMs, trimChunkMax, trimSchedule } from "./trim.ts";
 
 const subscriber: Subscriber = { where: "once", name: "notes.take", events: [], take: async () => {} };
+
+const print = jobFor<object>()({
+  name: "notes.print",
+  title: "Print a note",
+  inputSchema: z.object({ isHalfDone: z.boolean() }),
+  run: async () => ({}),
+  isAwaited: async (_db, { isHalfDone }) => isHalfDone,
+});
 
 async function setUp(t: TestContext, engine: TestEngine) {
   const clock = new ManualClock();
   const store = await engine.open(t, { clock, migrations: kernelMigrations });
   const logged: string[] = [];
   const log = (_level: string, line: string) => logged.push(line);
-  const schedules = createSchedules({ schedules: [trimSchedule(store, [subscriber])], clock, log });
+  const schedules = createSchedules({ schedules: [trimSchedule(store, [subscriber], [print])], clock, log });
   t.after(() => schedules.close());
   return {
     store,
@@ -150,7 +161,7 @@ eachEngine("trimming", (engine) => {
     const { store, clock, trim } = await setUp(t, engine);
     const enqueue = (id: string) =>
       store.write((tx) =>
-        enqueueJob(tx.database, { id, type: { name: "notes.print" }, input: {}, now: clock.now() }),
+        enqueueJob(tx.database, { id, type: print, input: { isHalfDone: false }, now: clock.now() }),
       );
     await enqueue("waits");
     await enqueue("cancelled");
@@ -161,5 +172,22 @@ eachEngine("trimming", (engine) => {
     clock.advance(1);
     await trim();
     assert.equal(await count(store, "jobs"), 1);
+  });
+
+  test("a stopped job stays for as long as half-done work waits for it", async (t) => {
+    const { store, clock, trim } = await setUp(t, engine);
+    await store.write(async ({ database }) => {
+      const now = clock.now();
+      for (const state of ["done", "cancelled", "parked"] as const)
+        for (const isHalfDone of [true, false]) {
+          const id = `${state} ${isHalfDone}`;
+          await enqueueJob(database, { id, type: print, input: { isHalfDone }, now });
+          await endLease(database, id, { state, finished_at: now });
+        }
+    });
+    clock.advance(parkedJobRetentionMs + 1);
+    await trim();
+    const { value: left } = await store.read((database) => jobPage(database, { limit: 10 }));
+    assert.deepEqual(new Set(left.items.map(({ id }) => id)), new Set(["cancelled true", "parked true"]));
   });
 });

@@ -1,12 +1,14 @@
 /**
  * Deletes old idempotency records, audit rows, events and finished jobs, so that nothing grows forever. One chunk per command.
- * Events stay until all subscribers that run once in the cluster have processed them.
+ * Events stay until all subscribers that run once in the cluster have processed them, and stopped jobs while work
+ * waits for them.
  */
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import { dropOldKeys } from "../access/keyring.ts";
 import { type AuditTables, auditRetentionMs } from "../audit/audit.ts";
 import { firstIdAt } from "../audit/audit-search.ts";
 import { type IdempotencyRecordsTable, idempotencyRetentionMs } from "../audit/idempotency-records.ts";
+import type { Job } from "../declare/job.ts";
 import type { Subscriber } from "../declare/subscriber.ts";
 import { eventRetentionMs } from "../events/event-log.ts";
 import { setSubscriberPosition, subscriberPosition, trimmedMark } from "../events/event-log-ends.ts";
@@ -28,7 +30,11 @@ type Tables = EventLogTables & AuditTables & { receipts: IdempotencyRecordsTable
 type Trim = (database: Database, now: number) => Promise<number>;
 
 /** The schedule that trims. Subscribers that run once in the cluster hold back the event log. */
-export function trimSchedule(store: Store, subscribers: readonly Subscriber[]): Schedule {
+export function trimSchedule(
+  store: Store,
+  subscribers: readonly Subscriber[],
+  jobs: readonly Job[],
+): Schedule {
   const once = subscribers
     .filter((subscriber) => subscriber.where === "once")
     .map((subscriber) => subscriber.name);
@@ -37,8 +43,9 @@ export function trimSchedule(store: Store, subscribers: readonly Subscriber[]): 
     trimAudit,
     (database, now) => trimEventLog(database, now, once),
     dropOldKeys,
-    (database, now) => trimJobs(database, ["done", "cancelled"], now - endedJobRetentionMs),
-    (database, now) => trimJobs(database, ["parked"], now - parkedJobRetentionMs),
+    (database, now) => trimJobs(database, jobs, "done", now - endedJobRetentionMs),
+    (database, now) => trimJobs(database, jobs, "cancelled", now - endedJobRetentionMs),
+    (database, now) => trimJobs(database, jobs, "parked", now - parkedJobRetentionMs),
   ];
   return {
     name: "trim",
@@ -130,19 +137,25 @@ async function trimEventLog(database: Database, now: number, once: readonly stri
 
 async function trimJobs(
   database: Database,
-  states: readonly ("done" | "cancelled" | "parked")[],
+  jobs: readonly Job[],
+  state: "done" | "cancelled" | "parked",
   before: number,
 ): Promise<number> {
+  const old = tables(database)
+    .selectFrom("jobs")
+    .where("state", "=", state)
+    .where("finished_at", "<", before);
+  const awaited: string[] = [];
+  for (const { name, isAwaited } of jobs) {
+    if (isAwaited === undefined || state === "done") continue;
+    for (const { id, input } of await old.select(["id", "input"]).where("name", "=", name).execute())
+      if (await isAwaited(tablesOf<never>(database) as never, JSON.parse(input) as never, id))
+        awaited.push(id);
+  }
+  const unneeded = awaited.length === 0 ? old : old.where("id", "not in", awaited);
   const result = await tables(database)
     .deleteFrom("jobs")
-    .where("id", "in", (eb) =>
-      eb
-        .selectFrom("jobs as old")
-        .select("old.id")
-        .where("old.state", "in", states)
-        .where("old.finished_at", "<", before)
-        .limit(trimChunkMax),
-    )
+    .where("id", "in", unneeded.select("id").limit(trimChunkMax))
     .executeTakeFirst();
   return Number(result.numDeletedRows);
 }

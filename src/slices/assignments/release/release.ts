@@ -124,6 +124,14 @@ export const releaseJob = jobFor<AssignmentsTables>()<Input, { done: number }>({
       if (step < releaseStepMax) return { done };
     }
   },
+  async isAwaited(db, { releaseId }) {
+    const row = await db
+      .selectFrom("grade_releases")
+      .select("finished_at")
+      .where("id", "=", releaseId)
+      .executeTakeFirst();
+    return row?.finished_at === null;
+  },
 });
 
 /** Does one step of a release. Returns the number of grades. */

@@ -53,6 +53,7 @@ export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number
     await write((context) => flip(context, input));
     return { moved };
   },
+  isAwaited: async (db, input) => (await rubricOf(db, input).executeTakeFirst())?.state === "applying",
 });
 
 interface MarkKey {
@@ -205,14 +206,16 @@ async function flip(
   emit(rubricChanged, { assignmentId, courseId: assignment.course_id });
 }
 
-function rubricRow(
-  db: Kysely<AssignmentsTables>,
-  { assignmentId, version }: Pick<Input, "assignmentId" | "version">,
-): Promise<RubricsTable> {
+type RubricKey = Pick<Input, "assignmentId" | "version">;
+
+function rubricRow(db: Kysely<AssignmentsTables>, key: RubricKey): Promise<RubricsTable> {
+  return rubricOf(db, key).executeTakeFirstOrThrow();
+}
+
+function rubricOf(db: Kysely<AssignmentsTables>, { assignmentId, version }: RubricKey) {
   return db
     .selectFrom("rubrics")
     .selectAll()
     .where("assignment_id", "=", assignmentId)
-    .where("version", "=", version)
-    .executeTakeFirstOrThrow();
+    .where("version", "=", version);
 }

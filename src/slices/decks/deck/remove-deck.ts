@@ -32,6 +32,8 @@ export const purgeJob = job({
     while (await write((step) => dropSomeOfDeck(step, input.deckId)));
     return {};
   },
+  isAwaited: async (db, { deckId }) =>
+    (await db.selectFrom("decks").select("id").where("id", "=", deckId).executeTakeFirst()) !== undefined,
 });
 
 /** Deletes as much of a deck as fits into a step. Returns whether there is more. */

@@ -61,6 +61,14 @@ export const eraseEverywhereJob = job({
       .where("state", "=", "erasing")
       .execute();
   },
+  async isAwaited(db, { erasureId }) {
+    const row = await db
+      .selectFrom("person_erasures")
+      .select("state")
+      .where("id", "=", erasureId)
+      .executeTakeFirst();
+    return row !== undefined && row.state !== "done";
+  },
 });
 
 async function eraseEverywhere(run: Run, row: PersonErasuresTable, knownAs: KnownAs): Promise<void> {

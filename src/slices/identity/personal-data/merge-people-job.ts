@@ -4,12 +4,13 @@
  * round or an hour later.
  */
 
+import type { Kysely } from "kysely";
 import { z } from "zod";
 import { migratedSlices } from "#kernel/declare/has-migration.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { type MergedShare, type MergeParts, mergePerson } from "#kernel/person/person-merge.ts";
 import { personMerged } from "../events.ts";
-import { job } from "../tables.ts";
+import { type IdentityTables, job } from "../tables.ts";
 import { mergePeopleType, type Share } from "./merges.ts";
 
 const sweepAfterMs = 3_600_000;
@@ -23,9 +24,7 @@ export const mergePeopleJob = job({
   inputSchema: z.strictObject({ mergeId: z.string(), sweep: z.boolean() }),
   attemptsMax: 20,
   async run({ input: { mergeId, sweep }, read, write, services, signal, progress }) {
-    const row = await read((db) =>
-      db.selectFrom("person_merges").selectAll().where("id", "=", mergeId).executeTakeFirst(),
-    );
+    const row = await read((db) => findMerge(db, mergeId));
     if (row === undefined || (row.state === "done") !== sweep) return {};
     const { from_id: from, into_id: into, asked_by: by } = row;
     const parts: MergeParts = {
@@ -74,7 +73,12 @@ export const mergePeopleJob = job({
       });
     return {};
   },
+  isAwaited: async (db, { mergeId }) => (await findMerge(db, mergeId))?.state === "running",
 });
+
+function findMerge(db: Kysely<IdentityTables>, id: string) {
+  return db.selectFrom("person_merges").selectAll().where("id", "=", id).executeTakeFirst();
+}
 
 function add(shares: Map<string, Share>, { slice, moved, ended }: MergedShare): void {
   if (moved + ended === 0) return;

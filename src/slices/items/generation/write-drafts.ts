@@ -101,6 +101,8 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     await updateGeneration(step, row.id, { job_id: wantsMore ? await enqueue(writeDrafts, input) : null });
     emit(draftsWritten, input);
   },
+  isAwaited: async (db, { generationId }, jobId) =>
+    (await findGeneration(db, generationId))?.job_id === jobId,
 });
 
 /** The bank, what was decided in other generations, and all of this one. */
