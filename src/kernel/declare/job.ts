@@ -53,6 +53,12 @@ export interface EnqueueOptions {
   readonly batchId?: string;
 }
 
+export interface Recipient {
+  readonly personId: string;
+  readonly name: string;
+  readonly email: string;
+}
+
 interface Run<Tables, Input> extends Pick<Steps<Tables>, "read"> {
   readonly jobId: string;
   readonly input: Input;
@@ -105,6 +111,8 @@ interface Spec<Tables, Input, Result> {
    * parked or canceled job is kept, so that an admin can run it again.
    */
   readonly isAwaited?: (db: Kysely<Tables>, input: Input, jobId: string) => Promise<boolean>;
+  /** For emails: who gets it, or null if that is no longer known. It's looked up each time an admin sees the job. */
+  readonly recipient?: (db: Kysely<Tables>, input: Input) => Promise<Recipient | null>;
   /**
    * For jobs that reach people outside, such as emails: they wait while a restored school is closed. This is called
    * instead of `run` if the admin decides not to do them.
@@ -142,6 +150,7 @@ export interface Job extends JobType<JsonObject> {
   readonly finish?: (step: never) => Promise<void>;
   readonly fail?: (step: never) => Promise<void>;
   readonly isAwaited?: (db: never, input: never, jobId: string) => Promise<boolean>;
+  readonly recipient?: (db: never, input: never) => Promise<Recipient | null>;
   readonly discard?: (step: never) => Promise<void>;
 }
 

@@ -1,6 +1,6 @@
 /** Jobs as admins see them: a list, and what they can do. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { Job } from "../declare/job.ts";
+import type { Job, Recipient } from "../declare/job.ts";
 import { cutPage, decodeCursor } from "../declare/paging.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Step } from "../declare/step.ts";
@@ -123,6 +123,23 @@ export async function abortJob<Tables>(
   if (row === undefined) return;
   const given = { input: JSON.parse(row.input), reason: "Canceled by an admin.", isCanceled: true };
   await jobNamed(slices, row.name)?.fail?.({ ...step, ...given } as never);
+}
+
+/** Who gets the email that a job sends. Null for other jobs. */
+export async function recipientOf(
+  database: Database,
+  slices: readonly Slice[],
+  { id, name }: Pick<JobEntry, "id" | "name">,
+): Promise<Recipient | null> {
+  const recipient = jobNamed(slices, name)?.recipient;
+  if (recipient === undefined) return null;
+  const db = tablesOf<EventLogTables>(database);
+  const { input } = await db
+    .selectFrom("jobs")
+    .select("input")
+    .where("id", "=", id)
+    .executeTakeFirstOrThrow();
+  return recipient(db as never, JSON.parse(input) as never);
 }
 
 /** The declaration of a job, if this version knows it. */

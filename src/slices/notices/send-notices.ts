@@ -38,10 +38,19 @@ export const sendNotices = job({
   async finish({ tx, input, now }) {
     await tx.updateTable("notice_mails").set({ ended_at: now }).where("id", "=", input.mailId).execute();
   },
+  async recipient(db, { mailId }) {
+    const mail = await findMail(db, mailId);
+    const person = mail === undefined ? null : await personById(db, mail.person_id);
+    return person === null ? null : { personId: person.id, name: person.name, email: person.email };
+  },
   async discard({ tx, input, now }) {
     await tx.updateTable("notice_mails").set({ ended_at: now }).where("id", "=", input.mailId).execute();
   },
 });
+
+function findMail(db: Kysely<NoticesTables>, id: string) {
+  return db.selectFrom("notice_mails").selectAll().where("id", "=", id).executeTakeFirst();
+}
 
 interface Content {
   readonly person: Person;
@@ -58,7 +67,7 @@ async function contentOf(
   mailId: string,
   now: number,
 ): Promise<Content | null> {
-  const mail = await db.selectFrom("notice_mails").selectAll().where("id", "=", mailId).executeTakeFirst();
+  const mail = await findMail(db, mailId);
   if (mail === undefined || mail.ended_at !== null) return null;
   const person = await personById(db, mail.person_id);
   if (person === null || !person.active) return null;

@@ -3,7 +3,7 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { abortJob, findJob } from "#kernel/jobs/job-admin.ts";
-import { idField, Job, operation, withTitle } from "./schema.ts";
+import { describeJob, idField, Job, operation } from "./schema.ts";
 
 /** Cancels a job. If it is running, it is told to stop and its result is discarded. */
 export const cancelJob = operation({
@@ -21,6 +21,6 @@ export const cancelJob = operation({
     if (job === null) throw refusalOfDecision(denyNotFound("job"));
     if (job.state === "done") throw new Refusal("job_done", "This job is already done.");
     await abortJob(context, slices, input.jobId);
-    return withTitle(slices, present(await findJob(tx, input.jobId), "the job still exists"));
+    return describeJob(tx, slices, present(await findJob(tx, input.jobId), "the job still exists"));
   },
 });

@@ -3,7 +3,7 @@ import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { jobPage } from "#kernel/jobs/job-admin.ts";
 import { jobStateField } from "#kernel/jobs/progress.ts";
-import { Job, operation, withTitle } from "./schema.ts";
+import { describeJob, Job, operation } from "./schema.ts";
 
 /** Lists jobs, newest first. Parked ones have failed and need attention. */
 export const listJobs = operation({
@@ -19,6 +19,8 @@ export const listJobs = operation({
   ],
   async handle({ input, db, slices }) {
     const page = await jobPage(db, input);
-    return { ...page, items: page.items.map((job) => withTitle(slices, job)) };
+    const items = [];
+    for (const job of page.items) items.push(await describeJob(db, slices, job));
+    return { ...page, items };
   },
 });

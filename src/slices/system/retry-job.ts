@@ -3,7 +3,7 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { findJob, requeueJob } from "#kernel/jobs/job-admin.ts";
-import { idField, Job, operation, withTitle } from "./schema.ts";
+import { describeJob, idField, Job, operation } from "./schema.ts";
 
 /** Gives a job all its attempts again. If it is running or hasn't started yet, nothing changes. */
 export const retryJob = operation({
@@ -21,6 +21,6 @@ export const retryJob = operation({
     if (job.state === "done")
       throw new Refusal("job_done", "This job is already done, so it can't be restarted.");
     await requeueJob(tx, input.jobId, now);
-    return withTitle(slices, present(await findJob(tx, input.jobId), "the job still exists"));
+    return describeJob(tx, slices, present(await findJob(tx, input.jobId), "the job still exists"));
   },
 });

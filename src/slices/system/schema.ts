@@ -1,8 +1,9 @@
 /** The API's types for the system slice. Times are milliseconds UTC. */
 import { z } from "zod";
+import type { Database } from "#engines/store/port.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { type JobEntry, jobNamed } from "#kernel/jobs/job-admin.ts";
+import { type JobEntry, jobNamed, recipientOf } from "#kernel/jobs/job-admin.ts";
 import { JobProgress, jobStateField } from "#kernel/jobs/progress.ts";
 
 /** Operations without tables of their own. Jobs and audit entries belong to the kernel. */
@@ -25,10 +26,20 @@ export const Job = z
     title: z.string().meta({ description: 'What the job does, for people: "Copy a course".' }),
     fraction: JobProgress.shape.fraction,
     sentence: JobProgress.shape.sentence,
+    recipient: z
+      .object({ personId: z.string(), name: z.string(), email: z.string() })
+      .meta({ id: "JobRecipient" })
+      .nullable()
+      .meta({ description: "Who gets the email. Null for other jobs, or if the email was deleted." }),
   })
   .meta({ id: "Job" });
 
-/** Adds the job's title. A job from a newer version only has its name. */
-export function withTitle(slices: readonly Slice[], entry: JobEntry): z.output<typeof Job> {
-  return { ...entry, title: jobNamed(slices, entry.name)?.title ?? entry.name };
+/** Adds the job's title and recipient. A job from a newer version only has its name. */
+export async function describeJob(
+  database: Database,
+  slices: readonly Slice[],
+  entry: JobEntry,
+): Promise<z.output<typeof Job>> {
+  const title = jobNamed(slices, entry.name)?.title ?? entry.name;
+  return { ...entry, title, recipient: await recipientOf(database, slices, entry) };
 }

@@ -89,6 +89,7 @@ export function JobsPage() {
           onConfirm={(key) => take(step, key)}
         >
           <p>{step.job.title}</p>
+          <Recipient job={step.job} />
           {step.kind === "cancel" && <p>{text("jobs.cancelText")}</p>}
         </ConfirmDialog>
       )}
@@ -129,9 +130,16 @@ function NameCell({ job }: { readonly job: Job }) {
       ) : (
         job.title
       )}
+      <Recipient job={job} />
       {job.reason !== null && <p className="faint preserve">{job.reason}</p>}
     </div>
   );
+}
+
+function Recipient({ job: { recipient } }: { readonly job: Job }) {
+  const text = useText();
+  if (!recipient) return null;
+  return <p className="soft">{text("jobs.recipient", { name: recipient.name, email: recipient.email })}</p>;
 }
 
 function StateBadge({ state }: { readonly state: JobState }) {

@@ -41,7 +41,7 @@ export const sendMail = job({
     if (draft === null) return { sent: false };
     const { subject, text } = await wordsOf(draft, services);
     const mail: Mail = {
-      to: draft.address ?? draft.email,
+      to: addressOf(draft),
       toName: draft.name,
       subject,
       text,
@@ -60,6 +60,11 @@ export const sendMail = job({
     await note(tx, input.mailId, { ...sent, subject: null, body: null });
   },
   fail: ({ tx, now, input, reason }) => note(tx, input.mailId, { failed_at: now, reason }),
+  async recipient(db, { mailId }) {
+    const row = await mailWithReader(db, mailId);
+    if (row === undefined) return null;
+    return { personId: row.personId, name: row.name, email: addressOf(row) };
+  },
   discard: ({ tx, now, input, reason }) =>
     note(tx, input.mailId, { failed_at: now, reason, subject: null, body: null }),
 });
@@ -68,9 +73,13 @@ async function note(tx: Db, mailId: string, change: Partial<IdentityTables["mail
   await tx.updateTable("mails").set(change).where("id", "=", mailId).execute();
 }
 
-/** The email, or null if it was already sent or is no longer needed. */
-async function draftOf(db: Db, mailId: string, now: number) {
-  const row = await db
+/** Some emails go to another address than the account's, such as a new one that must be confirmed. */
+function addressOf(mail: { readonly address: string | null; readonly email: string }): string {
+  return mail.address ?? mail.email;
+}
+
+function mailWithReader(db: Db, mailId: string) {
+  return db
     .selectFrom("mails")
     .innerJoin("people", "people.id", "mails.person_id")
     .select([
@@ -80,12 +89,18 @@ async function draftOf(db: Db, mailId: string, now: number) {
       "mails.subject as subject",
       "mails.body as body",
       "mails.sent_at as sentAt",
+      "people.id as personId",
       "people.name as name",
       "people.email as email",
       "people.active as active",
     ])
     .where("mails.id", "=", mailId)
     .executeTakeFirst();
+}
+
+/** The email, or null if it was already sent or is no longer needed. */
+async function draftOf(db: Db, mailId: string, now: number) {
+  const row = await mailWithReader(db, mailId);
   const school = await findSchool(db);
   if (row === undefined || school === null || row.sentAt !== null || row.active !== 1) return null;
   const about = await aboutOf(db, row, now);
