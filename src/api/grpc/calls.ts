@@ -111,8 +111,10 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
   return {
     answer(stream, headers, rawHeaders) {
       slowCalls(stream, { sendsMany: sendingMany.has(headers[":path"] ?? "") });
-      if (isDeadlineTooFar(headers)) delete headers["grpc-timeout"];
-      if (unaryCalls(stream, headers)) return;
+      const timeoutMs = timeoutOf(headers);
+      if (timeoutMs !== "unreadable" && unaryCalls(stream, headers, timeoutMs)) return;
+      // The library reads the header itself, and would set a timer for any deadline.
+      if (timeoutMs === null) delete headers["grpc-timeout"];
       handler(new Http2ServerRequest(stream, headers, {}, rawHeaders), new GrpcResponse(stream));
       // After the response, the client's remaining data isn't read. Without a reset, the stream would stay open.
       stream.once("wantTrailers", () => setImmediate(() => stream.close(constants.NGHTTP2_NO_ERROR)));
@@ -121,6 +123,9 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
   };
 }
 
-function isDeadlineTooFar({ "grpc-timeout": timeout }: IncomingHttpHeaders): boolean {
-  return typeof timeout === "string" && (parseTimeout(timeout, Infinity).timeoutMs ?? 0) > timerMsMax;
+/** The time until the call's deadline. Null if it has none, or one that is too far away for a timer. */
+function timeoutOf({ "grpc-timeout": header }: IncomingHttpHeaders): number | null | "unreadable" {
+  const { timeoutMs, error } = parseTimeout(header?.toString() ?? null, Number.POSITIVE_INFINITY);
+  if (error !== undefined) return "unreadable";
+  return timeoutMs === undefined || timeoutMs > timerMsMax ? null : timeoutMs;
 }

@@ -6,7 +6,7 @@
 import { constants, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
 import { create, type DescMessage, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
-import { parseTimeout, setTrailerStatus } from "@connectrpc/connect/protocol-grpc";
+import { setTrailerStatus } from "@connectrpc/connect/protocol-grpc";
 import { compressionGzip } from "@connectrpc/connect-node";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
@@ -37,7 +37,11 @@ export interface UnaryCallsParts {
 }
 
 /** Handles the call on `stream`, or returns false if it's another kind. */
-export type UnaryCalls = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => boolean;
+export type UnaryCalls = (
+  stream: ServerHttp2Stream,
+  headers: IncomingHttpHeaders,
+  timeoutMs: number | null,
+) => boolean;
 
 interface UnaryMethod {
   readonly messageBytesMax: number;
@@ -70,12 +74,10 @@ export function createUnaryCalls(parts: UnaryCallsParts): UnaryCalls {
       methods.set(`/${name}/${method.name}`, { wire: method, input, output, messageBytesMax });
     }
   }
-  return (stream, headers) => {
+  return (stream, headers, timeoutMs) => {
     const method = methods.get(headers[":path"] ?? "");
     if (method === undefined || !isOrdinary(headers)) return false;
-    const { timeoutMs, error } = parseTimeout(one(headers["grpc-timeout"]), Number.POSITIVE_INFINITY);
-    if (error !== undefined) return false;
-    new UnaryCall({ ...parts, codec }, method, stream, headers).begin(timeoutMs ?? null);
+    new UnaryCall({ ...parts, codec }, method, stream, headers).begin(timeoutMs);
     return true;
   };
 }
