@@ -1,7 +1,9 @@
 /** Two accounts of one person: how to sign in, where the old address leads, and what can't be done twice. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { present } from "#base/assert.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
+import { jobPage, requeueJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
 import { type BuiltPerson, fixturePassword } from "../fixtures.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
 
@@ -95,6 +97,22 @@ eachEngine("merging accounts", (engine) => {
     const told = await signIn(school, thirdStudent.email);
     assert("failure" in told);
     assert.match(told.failure.message, /xiaoming@/, "the first address leads to the last account");
+  });
+
+  onSqlite().test("a canceled merge can be finished months later", async (t) => {
+    const school = await openSchool(t, engine);
+    const { admin, student, otherStudent } = school.school;
+    const { store, settle } = school.kernel;
+    await school.must(admin.token, "identity.mergePeople", pairOf({ from: student, into: otherStudent }));
+    const newest = await store.read((database) => jobPage(database, { limit: 1 }));
+    const { id } = present(newest.value.items[0], "the job of the merge");
+    await store.write(({ database }) => withdrawJob(database, id, school.clock.now()));
+    school.clock.advance(90 * 24 * 3_600_000);
+    await settle();
+    await store.write(({ database }) => requeueJob(database, id, school.clock.now()));
+    await settle();
+    const done = await store.read((database) => jobPage(database, { state: "done", limit: 100 }));
+    assert(done.value.items.some((job) => job.id === id));
   });
 
   onSqlite().test("an import that names the old address is about the kept account", async (t) => {
