@@ -43,7 +43,7 @@ const idleSweepMs = 50;
 const headersTimeoutMs = 20_000;
 /** How long the body of a request can take, except for uploads. */
 export const bodyMsMax = 120_000;
-/** How long a client can leave a response unread. People pause downloads, and their link expires meanwhile. */
+/** How long a client can leave a response unread. Long, because the link of a paused download soon expires. */
 export const idleMsMax = 3_600_000;
 
 /** A certificate and its private key in PEM. */

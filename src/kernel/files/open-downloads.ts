@@ -3,7 +3,7 @@ import { type Actor, callerKey } from "../declare/actor.ts";
 import { Refusal } from "../declare/errors.ts";
 
 /**
- * How many one person can have open in one process. A page with many images asks for about 100 files at once. An
+ * How many one person can have open in one process. A page with many images asks for about 100 files together. An
  * archive holds all its texts in memory.
  */
 export const downloadsMax = { file: 128, archive: 8 } as const;
