@@ -108,7 +108,7 @@ eachCourse("a new slice", [...others, talks], (built) => {
       "talks.addTalk",
       input,
     );
-    const path = `/courses/${courseId}/talks#${id}`;
+    const path = `/courses/${courseId}/talks/${id}`;
     const isTheTalk = (items: readonly { title: string | null; path: string | null }[]) =>
       assert.deepEqual(
         items.map((item) => [item.title, item.path]),

@@ -17,18 +17,19 @@ import {
 import { talkAdded } from "./events.ts";
 import { pointsMax, type TalksTables } from "./tables.ts";
 
-export const talksWith = (database: Database, column: "id" | "course_id", values: readonly string[]) =>
+const selectTalks = (database: Database, column: "id" | "course_id", values: readonly string[]) =>
   tablesOf<TalksTables>(database)
     .selectFrom("talks")
     .select(["id", "course_id as courseId", "student_id as studentId", "title", "due_at as dueAt", "points"])
     .select("created_at as updatedAt")
     .where(column, "in", values)
-    .orderBy("due_at")
-    .execute();
+    .orderBy("due_at");
+
+export const talksWith = (...which: Parameters<typeof selectTalks>) => selectTalks(...which).execute();
 
 export const talk = {
   kind: "talk",
-  path: ({ courseId, id }) => `/courses/${courseId}/talks#${id}`,
+  path: ({ courseId, id }) => `/courses/${courseId}/talks/${id}`,
   async seenBy({ database, actor }, ids) {
     const rows = await talksWith(database, "id", ids);
     const courseIds = rows.map(({ courseId }) => courseId);
@@ -70,9 +71,13 @@ export const talksContributions = [
   }),
   calendarDates({
     about: talk,
-    async between({ database, courses }) {
+    async between({ database, courses, from, to, limit }) {
       const courseIds = courses.map(({ courseId }) => courseId);
-      const rows = await talksWith(database, "course_id", courseIds);
+      const rows = await selectTalks(database, "course_id", courseIds)
+        .where("due_at", ">=", from)
+        .where("due_at", "<", to)
+        .limit(limit)
+        .execute();
       return rows.map((row) => ({ ...row, isDraft: false, version: 1, dates: { due: row.dueAt } }));
     },
   }),

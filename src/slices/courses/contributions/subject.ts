@@ -24,7 +24,7 @@ export interface SeenSubject {
 }
 
 export interface Subject {
-  /** One word, as in `things`: `assignment`. */
+  /** As in `things`: `assignment`, `office_hour`. */
   readonly kind: string;
   /** The kind of the thing that `parentId` names. */
   readonly parentKind?: string;
