@@ -45,6 +45,11 @@ const headersTimeoutMs = 20_000;
 export const bodyMsMax = 120_000;
 /** How long a client can leave a response unread. Long, because the link of a paused download soon expires. */
 export const idleMsMax = 3_600_000;
+/**
+ * How many connections can wait to be accepted. When a node dies, all its pages come here together. Beyond Node's 511,
+ * the system would drop them, and their next tries are up to half a minute apart. The system may allow fewer.
+ */
+export const backlog = 8_192;
 
 /** A certificate and its private key in PEM. */
 export interface TlsPair {
@@ -209,7 +214,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     metrics,
     metricsText,
     async listen() {
-      await app.listen({ host: settings.host, port: settings.port });
+      await app.listen({ host: settings.host, port: settings.port, backlog });
       listening = addressOf(app, settings);
       return listening;
     },

@@ -3,6 +3,7 @@
 import { flushCompileCache } from "node:module";
 import type { Server } from "node:net";
 import { Worker } from "node:worker_threads";
+import { backlog } from "#api/http/server.ts";
 import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
@@ -117,8 +118,8 @@ const parts: HelperParts = {
 };
 
 process.on("message", (message: PortMessage, port) => {
-  // Right now, because the socket is already accepting connections.
-  if (message.type === "port") doors[message.door].server.listen(port as Server);
+  // Right now, because the socket is already accepting connections. Each `listen` sets its backlog again.
+  if (message.type === "port") doors[message.door].server.listen(port as Server, backlog);
 });
 flushCompileCache();
 await node.ready();
