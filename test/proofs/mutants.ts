@@ -15,7 +15,7 @@ import { postgresMutants } from "./mutants/postgres.ts";
 import type { ProofOptions } from "./run.ts";
 
 const root = join(import.meta.dirname, "../..");
-const mutants = [...storeMutants, ...featureMutants, ...postgresMutants, ...pageMutants];
+export const mutants = [...storeMutants, ...featureMutants, ...postgresMutants, ...pageMutants];
 const run = promisify(execFile);
 const testMsMax = 60_000;
 

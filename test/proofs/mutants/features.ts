@@ -12,8 +12,8 @@ export const featureMutants: readonly Mutant[] = [
   {
     name: "jobs-trimmed-early",
     file: "src/kernel/run/trim.ts",
-    right: '"old.finished_at", "<", before',
-    wrong: '"old.finished_at", ">", before',
+    right: '"finished_at", "<", before',
+    wrong: '"finished_at", ">", before',
     outcome: { caughtBy: "src/kernel/run/trim.test.ts" },
   },
   {
