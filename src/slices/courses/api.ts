@@ -269,3 +269,18 @@ export async function courseNames(
     .execute();
   return new Map(rows.map((row) => [row.id, courseNameOf(row)]));
 }
+
+/** Which of these courses are drafts. */
+export async function draftCourseIds(
+  database: Database,
+  ids: readonly string[],
+): Promise<ReadonlySet<string>> {
+  if (ids.length === 0) return new Set();
+  const rows = await tablesOf<CoursesTables>(database)
+    .selectFrom("courses")
+    .select("id")
+    .where("id", "in", [...new Set(ids)])
+    .where("published", "=", 0)
+    .execute();
+  return new Set(rows.map(({ id }) => id));
+}

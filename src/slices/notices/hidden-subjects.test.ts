@@ -77,6 +77,8 @@ eachCourse(
       assert.deepEqual(await titlesAbout(courseId), []);
       await teach("courses.publishCourse", { courseId });
       assert.deepEqual(await titlesAbout(courseId), ["Comets"]);
+      kernel.clock.advance(5 * 60_000);
+      assert.equal((await titlesAbout(quizId)).length, 1, "the reminder has waited for the course");
     });
 
     test("publishing a course again doesn't tell its students twice that they were added", async () => {

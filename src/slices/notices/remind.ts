@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { membersOfCourse, notification } from "#slices/courses/api.ts";
+import { draftCourseIds, membersOfCourse, notification } from "#slices/courses/api.ts";
 import { newsOf } from "./kinds.ts";
 import { job, schedule } from "./tables.ts";
 import { tellFromJob } from "./tell.ts";
@@ -27,9 +27,15 @@ export const remindOfDueDates = schedule({
   everyMs: 5 * 60_000,
   async run({ read, write, now, services }) {
     const window = { from: now, to: now + remindBeforeMs, limit: datesPerRun };
-    const dates = await read(async (db) =>
-      gather(await remindersOf(db, services.slices), ({ when }) => when.dates(db, window)),
-    );
+    const dates = await read(async (db) => {
+      const all = await gather(await remindersOf(db, services.slices), ({ when }) => when.dates(db, window));
+      const drafts = await draftCourseIds(
+        db,
+        all.map(({ courseId }) => courseId),
+      );
+      // Each date is handled once, so it has to wait until students can open its course.
+      return all.filter(({ courseId }) => !drafts.has(courseId));
+    });
     if (dates.length === 0) return false;
     return write(async ({ tx, now: remindedAt, enqueue }) => {
       const known = await tx
