@@ -28,6 +28,8 @@ test("every kind reaches the people who teach a draft course, and no one else", 
     const { value: told } = await kernel.kernel.store.read((database) =>
       whoToTell({ database, slices, now: kernel.clock.now() }, news, [...names.keys()]),
     );
-    assert.deepEqual(told.map((id) => names.get(id)).sort(), ["assistant", "double", "teacher"], kind);
+    // The teacher created the course, so no one added them.
+    const staff = ["assistant", "double", ...(kind === "enrolment_started" ? [] : ["teacher"])];
+    assert.deepEqual(told.map((id) => names.get(id)).sort(), staff, kind);
   }
 });

@@ -1,12 +1,14 @@
 /** Who is notified about announcements and enrollments. */
+import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { notification, type Occasion } from "./contributions/notifications.ts";
 import { announcementPosted, coursePublished, enrolmentStarted } from "./events.ts";
 import { CourseRole } from "./schema.ts";
 import { announcementSubject, courseSubject } from "./subjects.ts";
+import type { CoursesTables } from "./tables.ts";
 
 /** Ways into a course that aren't the person's own doing. */
-const broughtIn = ["admin", "instructor", "import"];
+const broughtIn = ["admin", "instructor", "import"] as const;
 
 export const coursesNotifications = [
   notification({
@@ -24,14 +26,23 @@ export const coursesNotifications = [
   notification({
     kind: "enrolment_started",
     about: courseSubject,
-    when: on([enrolmentStarted, coursePublished], (facts, position): Occasion | null => {
+    when: on([enrolmentStarted, coursePublished], (facts, position): Occasion => {
       const course = { courseId: facts.courseId, id: facts.courseId };
       // People who were added to a draft haven't heard of it yet.
       if ("publishedBy" in facts)
         return { ...course, to: { roles: ["student", "observer"], except: facts.publishedBy } };
-      const { personId, origin } = facts;
-      return broughtIn.includes(origin) ? { ...course, to: { personId }, oncePer: position } : null;
+      return { ...course, to: { personId: facts.personId }, oncePer: position };
     }),
+    async meantFor(database, courseId, personIds) {
+      const rows = await tablesOf<CoursesTables>(database)
+        .selectFrom("enrolments")
+        .select("person_id")
+        .where("course_id", "=", courseId)
+        .where("person_id", "in", personIds)
+        .where("origin", "in", broughtIn)
+        .execute();
+      return rows.map((row) => row.person_id);
+    },
     mail: "at_once",
     line: () => "You've been added to this course",
     because: "you were added to a course",

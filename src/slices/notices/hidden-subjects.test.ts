@@ -19,18 +19,14 @@ eachCourse(
         ...([built().people.instructor.token, name, input] as const),
       );
 
-    async function titlesAbout(id: string) {
-      const { test: kernel, people } = built();
+    async function titlesAbout(id: string, reader = built().people.student) {
+      const kernel = built().test;
       // Subscribers, the schedule for openings and jobs follow each other.
       for (let round = 0; round < 3; round++) {
         kernel.clock.advance(10_000);
         await kernel.kernel.settle();
       }
-      const { items } = await kernel.must<{ items: Notice[] }>(
-        people.student.token,
-        "notices.listNotices",
-        {},
-      );
+      const { items } = await kernel.must<{ items: Notice[] }>(reader.token, "notices.listNotices", {});
       return items.filter(({ subjectId }) => subjectId === id).map(({ title }) => title);
     }
 
@@ -81,11 +77,14 @@ eachCourse(
       assert.equal((await titlesAbout(quizId)).length, 1, "the reminder has waited for the course");
     });
 
-    test("publishing a course again doesn't tell its students twice that they were added", async () => {
-      const { courseId, title } = built().course;
+    test("publishing a course again tells no one twice that they were added, nor those who joined", async () => {
+      const { test: kernel, people, course } = built();
+      const { courseId, title, joinCode } = course;
+      await kernel.must(people.outsider.token, "courses.joinCourse", { joinCode });
       await teach("courses.unpublishCourse", { courseId });
       await teach("courses.publishCourse", { courseId });
       assert.deepEqual(await titlesAbout(courseId), [title]);
+      assert.deepEqual(await titlesAbout(courseId, people.outsider), []);
     });
   },
 );

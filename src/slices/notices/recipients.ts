@@ -18,11 +18,12 @@ export async function whoToTell(
 ): Promise<string[]> {
   if (personIds.length === 0) return [];
   const told = new Set(isOncePerSubject(news) ? await alreadyTold(database, news, personIds) : []);
+  const declared = kindNamed(slices, news.kind);
+  const meant = (await declared.meantFor?.(database, news.courseId, personIds)) ?? personIds;
   const people = await peopleByIds(
     database,
-    personIds.filter((id) => !told.has(id)),
+    meant.filter((id) => !told.has(id)),
   );
-  const declared = kindNamed(slices, news.kind);
   const notice = { id: news.eventKey, course_id: news.courseId, subject_id: news.subjectId, declared };
   const recipients: string[] = [];
   for (const person of people.values()) {

@@ -46,6 +46,8 @@ export interface NotificationKind {
   readonly about: Subject;
   /** After an event, or before a due date. */
   readonly when: EventRule<Occasion> | Reminder;
+  /** Those of `personIds` that it's meant for, if roles alone can't say that. */
+  meantFor?(database: Database, courseId: string, personIds: readonly string[]): Promise<readonly string[]>;
   /** When it's emailed by default: soon if people have to act on it, otherwise in the digest. */
   readonly mail: "at_once" | "digest";
   /** The line in an email, given the subject's title. */
