@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
+import { readEvents } from "#kernel/events/event-log.ts";
 import { openTestKernel } from "#kernel/testing.ts";
-import { notification } from "#slices/courses/api.ts";
+import { notification, type Subject } from "#slices/courses/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { newsOf } from "#slices/notices/kinds.ts";
 import { whoToTell } from "#slices/notices/recipients.ts";
@@ -14,19 +15,31 @@ test("every kind reaches the people who teach a draft course, and no one else", 
   const kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
   t.after(() => kernel.close());
   const school = await buildMatrixSchool(kernel);
-  const inputs = Object.values(school.inputs).map((input) => input());
-  /** The first thing of this kind that an input of the matrix names. */
-  function idOf(kind: string): string {
-    const field = `${kind.split("_").at(-1)}Id`;
-    return String(present(inputs.find((input) => field in input)?.[field], `an input with ${field}`));
+  const { store } = kernel.kernel;
+  const now = kernel.clock.now();
+  const { value: events } = await store.read((database) => readEvents(database, { after: 0, limit: 10_000 }));
+  const records = [
+    ...Object.values(school.inputs).map((input) => input()),
+    ...events.map(({ data }) => data),
+  ];
+  const ids = [...new Set(records.flatMap((record) => Object.values(record).map(String)))];
+  const courseId = String(present(school.inputs["courses.getCourse"], "its input")().courseId);
+  /** The first thing of this kind that an input or an event names, and that the teacher sees. */
+  async function idOf(about: Subject): Promise<string> {
+    const actor = present(school.actors.teacher, "the teacher");
+    const { value: seen } = await store.read((database) => about.seenBy({ database, actor, now }, ids));
+    return present(
+      ids.find((id) => seen.has(id)),
+      `a ${about.kind} in the course. Create one in matrix-school.ts`,
+    );
   }
   const names = new Map(Object.entries(school.people).map(([name, { id }]) => [id, name]));
   await school.setCourseState("courses.unpublishCourse");
 
   for (const { kind, about } of notification.of(slices)) {
-    const news = newsOf(kind, { courseId: idOf("course"), id: idOf(about.kind), oncePer: "test" });
-    const { value: told } = await kernel.kernel.store.read((database) =>
-      whoToTell({ database, slices, now: kernel.clock.now() }, news, [...names.keys()]),
+    const news = newsOf(kind, { courseId, id: await idOf(about), oncePer: "test" });
+    const { value: told } = await store.read((database) =>
+      whoToTell({ database, slices, now }, news, [...names.keys()]),
     );
     // The teacher created the course, so no one added them.
     const staff = ["assistant", "double", ...(kind === "enrolment_started" ? [] : ["teacher"])];
