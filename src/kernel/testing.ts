@@ -11,7 +11,7 @@ import { sql } from "kysely";
 import { assert } from "#base/assert.ts";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { seededRandom } from "#base/random.ts";
+import { type Random, seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
@@ -70,7 +70,8 @@ export interface TestKernelOptions {
   /** A store to use, which the caller closes. Default: a new SQLite store. */
   readonly store?: Store;
   readonly clock?: ManualClock;
-  readonly seed?: number;
+  /** Default: the same bytes in every run. */
+  readonly random?: Random;
   /** An embedding model, which the caller closes. Default: none. */
   readonly embedder?: KernelParts["embedder"];
   /** Default: `http://school.test`. */
@@ -82,7 +83,7 @@ export interface TestKernelOptions {
 export async function openTestKernel(options: TestKernelOptions): Promise<TestKernel> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-kernel-"));
   const clock = options.clock ?? new ManualClock();
-  const random = seededRandom(options.seed ?? 1);
+  const random = options.random ?? seededRandom(1);
   const log = () => {};
   const store = withinBudget(
     options.store ?? (await openMigratedStore(join(folder, "store"), clock, migrationsOf(options.slices))),

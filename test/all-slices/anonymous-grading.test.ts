@@ -54,7 +54,10 @@ interface World {
 
 /** A school with anonymous work. With `swapped`, the two students have each other's. */
 async function openWorld(swapped: boolean): Promise<World> {
-  const kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
+  const usual = seededRandom(1);
+  let source = usual;
+  const random = { bytes: (count: number) => source.bytes(count) };
+  const kernel = await openTestKernel({ slices, authenticator: createAuthenticator, random });
   const school = await buildMatrixSchool(kernel);
   const { teacher, student, classmate, outsider: friend } = people(school);
   const courseId = idIn(school, "courses.getCourse", "courseId");
@@ -105,9 +108,12 @@ async function openWorld(swapped: boolean): Promise<World> {
     for (const [at, author] of authors.entries()) {
       // Both are late by the general date. Only the student with the extension is on time.
       kernel.clock.advance((at + 2) * minute);
+      // Lists are sorted by the random ids of submissions, so each piece gets the same id in both schools.
+      source = seededRandom(100 + 2 * scenes.length + at);
       if (author === student) await submit(author, assignmentId, "A first try.");
       else kernel.clock.advance(minute / 2);
       ids.push(await submit(author, assignmentId, `This is piece ${at}.`));
+      source = usual;
     }
     const [submissionId = "", otherId = ""] = ids;
     const { work } = await kernel.must<{ work: { version: number } }>(
