@@ -77,7 +77,7 @@ eachCourse(
       assert.equal((await titlesAbout(quizId)).length, 1, "the reminder has waited for the course");
     });
 
-    test("publishing a course again tells no one twice that they were added, nor those who joined", async () => {
+    test("republishing a course sends no new notifications, not even to students who joined by code", async () => {
       const { test: kernel, people, course } = built();
       const { courseId, title, joinCode } = course;
       await kernel.must(people.outsider.token, "courses.joinCourse", { joinCode });
