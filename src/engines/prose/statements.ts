@@ -1,6 +1,6 @@
 /** The sentences of a passage that teach something, and whether each makes sense without the others. */
 import { cellsOf } from "#base/markdown-blocks.ts";
-import { plainText } from "#base/plain-text.ts";
+import { plainInlineText } from "#base/plain-text.ts";
 import { withoutOrders } from "../chat/untrusted.ts";
 import { fillerIn } from "./filler.ts";
 import { type Part, partsOf } from "./parts.ts";
@@ -81,7 +81,7 @@ export function statementsOf(passage: Prose): Statement[] {
   return parts.flatMap((part, at) =>
     sentencesIn(part).map((sentence, position) => {
       const markdown = tidied(sentence);
-      const text = plainText(markdown);
+      const text = plainInlineText(markdown);
       // The rest of the paragraph belongs to the example, unless it introduces a term.
       if (/^(?:ex:|imagine|suppose|consider)/i.test(text)) example = part.block;
       const isInExample =
@@ -91,7 +91,7 @@ export function statementsOf(passage: Prose): Statement[] {
         isAside,
         markdown,
         text,
-        quote: plainText(sentence),
+        quote: plainInlineText(sentence),
         isItem: part.kind === "item" && position === 0,
         isRow: part.kind === "row",
         opensParagraph: position === 0 && parts[at - 1]?.block !== part.block,

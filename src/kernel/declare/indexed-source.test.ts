@@ -7,7 +7,7 @@ test("search reads Markdown as people see it", () => {
   const table: readonly [string, string][] = [
     ["See [the plan](https://school.example/plan) and ![a map](map.png).", "See the plan and a map."],
     ["[Ada](https://en.wikipedia.org/wiki/Ada_(name)) wrote it.", "Ada wrote it."],
-    ["**Read *all* of it**, then __stop__.", "Read all of it, then stop."],
+    ["**Read *all* of it**, then _stop_.", "Read all of it, then stop."],
     ["***Now***", "Now"],
     ["Call `run()` or ``a`b``.", "Call run() or ``a`b``."],
     ["# Week 1\n> quoted\n```js\ncode\n```", "Week 1\nquoted\n\ncode\n"],
@@ -17,6 +17,25 @@ test("search reads Markdown as people see it", () => {
 });
 
 test("long texts of nothing but marks are read within seconds", { timeout: 20_000 }, () => {
-  for (const mark of ["[", "[](", "![a](", "`", "*", "**a", "_", "__a", " ", "\n", "#", "> ", "~~~", "("])
+  for (const mark of [
+    "[",
+    "[](",
+    "![a](",
+    "`",
+    "*",
+    "**a",
+    "_",
+    "__a",
+    " ",
+    "\n",
+    "#",
+    "> ",
+    "~~~",
+    "(",
+    "*a ",
+    "_a ",
+    "a_",
+    "a*",
+  ])
     plainText(mark.repeat(200_000));
 });

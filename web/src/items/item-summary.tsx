@@ -10,6 +10,7 @@ import { useText } from "../ui/text.ts";
 import type { Gap } from "./editor/blanks.ts";
 import type { ItemContent, ItemImage } from "./item-types.ts";
 import { RegionPicture } from "./region-picture.tsx";
+import { ShortText } from "./short-text.tsx";
 import "./bank/messages.ts";
 
 export interface ItemSummaryProps {
@@ -30,6 +31,7 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
   const text = useText();
   const { type, options, prompts } = content;
   const markdown = (source: string) => <Markdown source={source} imageUrl={imageUrlOf(images)} />;
+  const short = (source: string) => <ShortText source={source} imageUrl={imageUrlOf(images)} />;
 
   function line(
     key: string | number,
@@ -53,7 +55,7 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
   }
 
   const keyLines = (key: ItemContent | Gap) => [
-    ...key.options.map((each) => line(each.id, markdown(each.text), each)),
+    ...key.options.map((each) => line(each.id, short(each.text), each)),
     ...key.answers.map((each, at) =>
       line(at, each.match === "exact" ? each.text : <code>{each.text}</code>, each),
     ),
@@ -68,7 +70,7 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
         line(
           id,
           <div className="row">
-            {at + 1}.{markdown(source)}
+            {at + 1}.{short(source)}
           </div>,
           { feedback },
         ),
@@ -82,15 +84,15 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
         line(
           at,
           <div className="row">
-            {markdown(each.text)}
+            {short(each.text)}
             <Icon name="next" />
-            {markdown(options.find(({ id }) => id === each.optionId)?.text ?? "")}
+            {short(options.find(({ id }) => id === each.optionId)?.text ?? "")}
           </div>,
           each,
         ),
       ),
       ...extras.map((each, at) =>
-        line(`extra-${each.id}`, markdown(each.text), { feedback: text("bank.extra", { number: at + 1 }) }),
+        line(`extra-${each.id}`, short(each.text), { feedback: text("bank.extra", { number: at + 1 }) }),
       ),
     ];
   }
@@ -102,14 +104,15 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
     ({ name, kind, min, max, values, formula }) =>
       `\`${name} = ${{ range: `${min} … ${max}`, formula, list: values.join("; "), column: values.join("; ") }[kind]}\``,
   );
-  const facts = [
-    { name: text("bank.units"), source: content.units.map(({ name }) => name).join(", ") },
+  const facts: { name: string; source: string; isShort?: boolean }[] = [
+    { name: text("bank.units"), source: content.units.map(({ name }) => name).join(", "), isShort: true },
     { name: text("bank.variables"), source: variables.join(", ") },
     ...notes.map((name) => ({ name: text(`bank.field.${name}`), source: content[name] })),
     ...content.hints.map((source, at) => ({ name: text("bank.hint", { number: at + 1 }), source })),
     ...content.rubric.map(({ title, levels }) => ({
       name: title,
       source: levels.map((level) => `${level.title} (${level.points})`).join(" · "),
+      isShort: true,
     })),
   ].filter(({ source }) => source !== "");
   return (
@@ -127,10 +130,10 @@ export function ItemSummary({ content, images }: ItemSummaryProps) {
           <ul className="list">{keyLines(gap)}</ul>
         </div>
       ))}
-      {facts.map(({ name, source }) => (
+      {facts.map(({ name, source, isShort }) => (
         <div key={name}>
           <p className="faint">{name}</p>
-          {markdown(source)}
+          {isShort ? short(source) : markdown(source)}
         </div>
       ))}
     </div>

@@ -1,5 +1,5 @@
 /** What every kind of file is read into, before it is split into passages. */
-import { plainText } from "#base/plain-text.ts";
+import { plainInlineText } from "#base/plain-text.ts";
 
 export type Block = {
   /** Such as `page=3`. See `src/base/place-address.ts`. */
@@ -57,6 +57,6 @@ export function* rowBlocks(
 export function rowText(head: readonly string[], cells: readonly string[]): string {
   return cells
     .flatMap((cell, column) => (cell === "" ? [] : [head[column] ? `${head[column]}: ${cell}` : cell]))
-    .map(plainText)
+    .map(plainInlineText)
     .join("; ");
 }

@@ -1,6 +1,6 @@
 /** Markdown files and typed pages. Each passage opens at its heading. */
 import { cellsOf, markdownBlocks } from "#base/markdown-blocks.ts";
-import { plainText } from "#base/plain-text.ts";
+import { plainInlineText } from "#base/plain-text.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { type Block, rowBlocks } from "./blocks.ts";
 import { passagesOfBlocks } from "./passages.ts";
@@ -16,7 +16,7 @@ export function* blocksOfMarkdown(markdown: string): Generator<Block> {
     if (block.kind === "heading") headings++;
     const place = headings === 0 ? "" : `heading=${headings}`;
     if (block.kind === "heading")
-      yield { kind: "heading", place, level: block.level, title: plainText(block.title) };
+      yield { kind: "heading", place, level: block.level, title: plainInlineText(block.title) };
     else if (block.kind === "code") yield { kind: "code", place, language: block.language, code: block.code };
     else if (block.kind === "text") yield { kind: "text", place, markdown: block.source };
     else

@@ -1,7 +1,8 @@
 /** Chooses what of some passages belongs on a slide, and writes it as a brief. */
 import { cellsOf } from "#base/markdown-blocks.ts";
-import { formulaPattern, plainText } from "#base/plain-text.ts";
+import { formulaPattern, plainInlineText, plainText } from "#base/plain-text.ts";
 import { systemRandom } from "#base/random.ts";
+import { plainShortText } from "#base/short-text.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import { capitalized, statementsOf, teachingPartsOf } from "#engines/prose/statements.ts";
@@ -36,7 +37,7 @@ export function keyPointsOf(passages: Passages, topic: string, shown = ""): Poin
     const [defined] = definedTermsIn(markdown);
     const whole =
       defined?.isMarked && defined.meaning
-        ? plainText(`${capitalized(defined.term)}: ${defined.meaning}.`)
+        ? plainInlineText(`${capitalized(defined.term)}: ${defined.meaning}.`)
         : statement.text;
     const text = whole.replaceAll(/ \([\p{L} ,.]{25,}\)/gu, "");
     const terms = termsOf(text);
@@ -104,7 +105,7 @@ export function tablesIn(passages: Passages): string[] {
     .filter(({ kind, markdown }) => kind === "row" && !formulaPattern.test(markdown));
   const line = (row: string) =>
     `| ${cellsOf(row)
-      .map((cell) => plainText(cell).trim().replaceAll("|", "\\|"))
+      .map((cell) => plainInlineText(cell).trim().replaceAll("|", "\\|"))
       .join(" | ")} |`;
   return [...Map.groupBy(rows, ({ head }) => head.split("\n")[0] ?? "")]
     .filter(([, own]) => own.length >= 2)
@@ -118,7 +119,7 @@ export async function quizIn(passages: Passages, signal: AbortSignal, shown = ""
     const text = plainText(question.text).replace(gapMark, "_____").replaceAll(/\s+/g, " ");
     if (question.distractors.length === 0 || shown.includes(text)) continue;
     const options = optionsOf(question, systemRandom).map(
-      (each) => `${each === question.key ? "*" : "-"} ${plainText(each)}`,
+      (each) => `${each === question.key ? "*" : "-"} ${plainShortText(each)}`,
     );
     return { brief: [text, ...options].join("\n"), passage: question.passage };
   }

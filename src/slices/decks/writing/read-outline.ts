@@ -1,6 +1,6 @@
 /** Reads an outline that someone typed or pasted. */
 import { markdownBlocks } from "#base/markdown-blocks.ts";
-import { plainText } from "#base/plain-text.ts";
+import { plainInlineText, plainText } from "#base/plain-text.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import type { SlideKind } from "../content/slide.ts";
 import { dedented, listMark } from "./briefs.ts";
@@ -16,7 +16,7 @@ export function readOutline(text: string): OutlineEntry[] {
   const titleStyle = headingCount > 1 ? null : styleOf(lines[0] ?? "");
   const entries: OutlineEntry[] = [];
   const start = (title: string) =>
-    entries.push({ title: plainText(title).trim(), kind: "bullets", brief: "", passageIds: [] });
+    entries.push({ title: plainInlineText(title).trim(), kind: "bullets", brief: "", passageIds: [] });
 
   function add(kind: SlideKind, brief: string): void {
     const last = entries.at(-1);
@@ -28,15 +28,15 @@ export function readOutline(text: string): OutlineEntry[] {
   for (const block of blocks) {
     if (block.kind === "heading") start(block.title);
     else if (block.kind === "code") add("code", block.code);
-    else if (block.kind === "table") add("table", block.source.split("\\|").map(plainText).join("\\|"));
-    else if (block.source.startsWith(">")) add("quote", plainText(block.source));
+    else if (block.kind === "table") add("table", block.source.split("\\|").map(plainInlineText).join("\\|"));
+    else if (block.source.startsWith("> ")) add("quote", plainText(block.source));
     else
       for (const line of block.source.split("\n")) {
         const style = styleOf(line);
         const bare = line.replace(listMark, "").trim();
         if (style === "rule") continue;
         if (style === titleStyle && (headingCount === 0 || style !== "bullet")) start(bare);
-        else add("bullets", (/^\s*/.exec(line)?.[0] ?? "") + plainText(bare));
+        else add("bullets", (/^\s*/.exec(line)?.[0] ?? "") + plainInlineText(bare));
       }
   }
   return entries.map((entry) => ({ ...entry, brief: dedented(entry.brief) }));

@@ -13,8 +13,15 @@ export const partIdField = z
   .describe(
     "Stays the same in all versions. Name a new part as you like: it gets a random id when it's saved.",
   );
-const markdown = z.string().max(partTextLengthMax);
-const feedback = markdown.default("").describe("Markdown, for students who give this answer.");
+const shortText = z
+  .string()
+  .max(partTextLengthMax)
+  .describe("Shown as typed, except for `code`, $math$, images, and words in *italics* or **bold**.");
+const feedback = z
+  .string()
+  .max(partTextLengthMax)
+  .default("")
+  .describe("Markdown, for students who give this answer.");
 const credit = z.number().min(-1).max(1).describe("The share of the points, from -1 to 1.");
 const formula = z.string().max(500);
 
@@ -23,12 +30,12 @@ export const listOf = <Part extends z.ZodType>(part: Part, max = partsMax) =>
   z.array(part).max(max).default([]);
 
 export const ItemOption = z
-  .strictObject({ id: partIdField, text: markdown, credit: credit.default(0), feedback })
+  .strictObject({ id: partIdField, text: shortText, credit: credit.default(0), feedback })
   .meta({ id: "ItemOption" });
 export type ItemOption = z.output<typeof ItemOption>;
 
 export const ItemPrompt = z
-  .strictObject({ id: partIdField, text: markdown, optionId: z.string().max(40), feedback })
+  .strictObject({ id: partIdField, text: shortText, optionId: z.string().max(40), feedback })
   .meta({ id: "ItemPrompt", description: "Something to match, and the option that belongs to it." });
 export type ItemPrompt = z.output<typeof ItemPrompt>;
 

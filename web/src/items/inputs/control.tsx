@@ -4,6 +4,7 @@ import { Markdown } from "../../materials/pages/markdown.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import type { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
+import { ShortText } from "../short-text.tsx";
 import "./messages.ts";
 
 export interface ControlProps {
@@ -49,7 +50,7 @@ export function LabelText({
   const formulas = source.match(new RegExp(formulaPattern, "g"));
   return (
     <>
-      <Markdown source={source} imageUrl={imageUrl} />
+      <ShortText source={source} imageUrl={imageUrl} />
       {formulas && <span className="visually-hidden">{formulas.join(", ").replaceAll("$", "")}</span>}
     </>
   );

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Token } from "marked";
+import { plainText } from "../../../../src/base/plain-text.ts";
 import { tokensOf } from "./markdown-tokens.ts";
 import { isTameFormula } from "./tame-formula.ts";
 
@@ -18,6 +20,46 @@ test("formulas, references and links are recognized, but prices and HTML aren't"
     "formula \\(x\\)",
   ]);
   assert.deepEqual(marked("See [this][a]\n# Links\n[a]: https://example.org"), ["link [this][a]"]);
+});
+
+/** The text that a page shows for these tokens. */
+function shown(tokens: readonly Token[]): string {
+  const texts = tokens.map((token) => {
+    if (token.type === "formula" || (token.type === "link" && !token.href.startsWith("http")))
+      return token.raw;
+    if ("tokens" in token && token.tokens) return shown(token.tokens);
+    return "text" in token ? token.text : " ";
+  });
+  return texts.join("");
+}
+const words = (text: string) => text.trim().replaceAll(/\s+/g, " ");
+
+test("operators and names from code appear as typed, on pages and in plain text", () => {
+  const texts = `>= ¦ > ¦ >5 ¦ >>> print(1) ¦ * ¦ - ¦ # ¦ #1 ¦ 42. ¦ 2*3*4 ¦ 2 * 3 * 4 ¦ 2 ** 3 ** 4 ¦ x**2 + y**2 ¦ 2*π*r
+    ¦ (a+b)*(c+d)*e ¦ x*-1*y ¦ COUNT(*), SUM(*) ¦ *args and **kwargs ¦ *.txt or *.md ¦ __init__ ¦ a.__len__() ¦ __a__ and __b__
+    ¦ a_b_c ¦ _a and *b ¦ *a b_ ¦ (___), (___) ¦ <b>a</b> ¦ ~5 or 6~ ¦ $5 and $6 ¦ a[0](x) ¦ C:\\temp`;
+  for (const text of texts.split(/\s+¦ /)) {
+    assert.equal(words(shown(tokensOf(text))), text);
+    assert.equal(plainText(text), text);
+  }
+});
+
+test("plain text has the words that the page shows", () => {
+  const spans =
+    `a ¦ *a b* ¦ **a** ¦ ***a*** ¦ _a_b_ ¦ __a b__ ¦ **a *b*** ¦ *a **b** c* ¦ **2*3** ¦ un**believ**able ¦ **H**ello
+    ¦ 这是**重点**内容 ¦ \`*a*\` ¦ **\`a\`** ¦ \\*a\\* ¦ $a*b*c$ ¦ [a](https://example.org) ¦ 2*3*4 ¦ __init__ ¦ >=`.split(
+      /\s+¦ /,
+    );
+  for (const start of ["", "# ", "> ", "> a\n>\n> "])
+    for (const first of spans)
+      for (const second of spans) {
+        const text = `${start}${first}, ${second}`;
+        assert.equal(
+          words(plainText(text)).replaceAll(" ", ""),
+          shown(tokensOf(text)).replaceAll(/\s/g, ""),
+          text,
+        );
+      }
 });
 
 test("a block that could freeze the page stays as typed, and the rest is formatted", () => {

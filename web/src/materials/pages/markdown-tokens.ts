@@ -1,7 +1,8 @@
 /** Reads Markdown with marked, plus formulas and references. HTML isn't recognized, so it appears as typed. */
 import { Lexer, Marked, type MarkedToken } from "marked";
 import { markdownBlocks } from "../../../../src/base/markdown-blocks.ts";
-import { formulaPattern } from "../../../../src/base/plain-text.ts";
+import { markdownRules } from "../../../../src/base/markdown-rules.ts";
+import { anyFormulaPattern } from "../../../../src/base/plain-text.ts";
 
 export type MarkdownToken =
   | MarkedToken
@@ -10,14 +11,9 @@ export type MarkdownToken =
   /** A heading that links can point to. */
   | { type: "section"; raw: string; number: number; depth: number; tokens: MarkedToken[] };
 
-/** Language models also write `\(…\)` and `\[…\]`. */
-const formula = new RegExp(
-  `^(?:${formulaPattern.source}|${/\\\(.{1,500}?\\\)|\\\[\s[\s\S]{1,2000}?\s\\\]/.source})`,
-);
-const notRecognized = () => undefined;
+const formula = new RegExp(`^(?:${anyFormulaPattern.source})`);
 
-const { defaults } = new Marked({
-  tokenizer: { html: notRecognized, tag: notRecognized },
+const { defaults } = new Marked(markdownRules, {
   extensions: [
     {
       name: "formula",

@@ -36,6 +36,14 @@ function nodesOf(tokens: readonly Token[], setting: Setting): ReactNode {
   return tokens.map((token, at) => <Fragment key={at}>{nodeOf(token as MarkdownToken, setting)}</Fragment>);
 }
 
+export function CodeBlock({ children }: { readonly children: ReactNode }) {
+  return (
+    <pre dir="ltr" ref={focusableIfWide}>
+      {children}
+    </pre>
+  );
+}
+
 /** Code scrolls in questions, and the keyboard must be able to scroll it too. */
 function focusableIfWide(code: HTMLElement | null): void {
   if (code !== null && code.scrollWidth > code.clientWidth) code.tabIndex = 0;
@@ -57,8 +65,6 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
     case "paragraph":
       return <p>{inner}</p>;
     case "strong":
-      // Students write `__init__` without backticks.
-      return /^__\w+__$/.test(token.raw) ? token.raw : <strong>{inner}</strong>;
     case "blockquote":
     case "em":
     case "del":
@@ -76,11 +82,7 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
     case "checkbox":
       return token.raw;
     case "code":
-      return (
-        <pre dir="ltr" ref={focusableIfWide}>
-          {fill(token.text)}
-        </pre>
-      );
+      return <CodeBlock>{fill(token.text)}</CodeBlock>;
     case "codespan":
       return <code>{fill(token.text)}</code>;
     case "table":

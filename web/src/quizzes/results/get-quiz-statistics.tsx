@@ -6,9 +6,9 @@ import type { ReadOutput } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
+import { ShortText } from "../../items/short-text.tsx";
 import { JobProgress } from "../../job.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { useSettled } from "../../ui/settled.ts";
@@ -166,7 +166,7 @@ function Items({ statistics }: { readonly statistics: Statistics }) {
 
 function ItemCell({ item }: { readonly item: Item }) {
   const text = useText();
-  // What students type is never Markdown, and a gap can hold either that or an option.
+  // What students type is never formatted, and a gap can hold either that or an option.
   const isTyped = ["short_text", "numeric", "gap_text"].includes(item.type);
   return (
     <div className="quiz-item-cell">
@@ -185,7 +185,7 @@ function ItemCell({ item }: { readonly item: Item }) {
             {item.choices.map(({ text: choice, count, isCorrect, restMean }) => (
               <li key={choice}>
                 <div className="row">
-                  {isTyped ? choice : <Markdown source={choice} />}
+                  {isTyped ? choice : <ShortText source={choice} />}
                   {isCorrect && <Badge tone="good">{text("statistics.correct")}</Badge>}
                 </div>
                 <span

@@ -1,13 +1,11 @@
 /** Lyceum's Markdown: how to escape text for it, and how to find its formulas and images without a full parser. */
 import { markdownBlocks } from "#base/markdown-blocks.ts";
-import { formulaPattern } from "#base/plain-text.ts";
+import { anyFormulaPattern } from "#base/plain-text.ts";
 
 /** TeX as Moodle and Canvas find it in text. */
 export const texPattern = /(?<!\\)(?:\\\((?:[^\\]|\\[^()])+\\\)|\\\[(?:[^\\]|\\[^[\]])+\\\])|\$\$[^$]+\$\$/;
 /** TeX as our pages find it. */
-export const ownTexPattern = new RegExp(
-  `${formulaPattern.source}|${/\\\(.{1,500}?\\\)|\\\[\s[\s\S]{1,2000}?\s\\\]/.source}`,
-);
+export const ownTexPattern = anyFormulaPattern;
 
 export interface Tex {
   readonly tex: string;

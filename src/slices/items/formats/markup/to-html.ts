@@ -1,19 +1,17 @@
 /** Turns Markdown into XHTML that every version of QTI allows. */
 import { Marked, Renderer } from "marked";
+import { markdownRules } from "#base/markdown-rules.ts";
 import { mathJaxOf, ownTexPattern, type Tex, texOf } from "./markdown.ts";
 import { escaped, tag } from "./tags.ts";
 
 const formula = new RegExp(`^(?:${ownTexPattern.source})`);
-/** On our pages, HTML in Markdown appears as typed. */
-const notRecognized = () => undefined;
 
 /** Creates a converter. By default, formulas are written for MathJax. */
 export function htmlWriter(
   addressOf: (imageId: string) => string,
   formulaOf: (formula: Tex) => string = (found) => escaped(mathJaxOf(found)),
 ): (markdown: string) => string {
-  const marked = new Marked({
-    tokenizer: { html: notRecognized, tag: notRecognized },
+  const marked = new Marked(markdownRules, {
     renderer: {
       br: () => "<br/>",
       hr: () => "<hr/>",

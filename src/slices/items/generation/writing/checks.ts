@@ -1,6 +1,6 @@
 /** Checks that need no model, after the item-writing rules of Haladyna, Downing and Rodriguez (2002). */
 import { setImmediate } from "node:timers/promises";
-import { plainText } from "#base/plain-text.ts";
+import { plainShortText } from "#base/short-text.ts";
 import { phrasesIn, sharedCount, termsOf } from "#engines/prose/wording.ts";
 import type { Asked, Question } from "./question.ts";
 
@@ -22,7 +22,7 @@ export function flawOf({
 }: Pick<Question, "text" | "key" | "distractors">): Flaw | null {
   if (distractors.length === 0) return null;
   const options = [key, ...distractors].map((option) =>
-    plainText(option)
+    plainShortText(option)
       .toLowerCase()
       .replaceAll(/^(?:the|an?) |\.$/g, ""),
   );
@@ -45,7 +45,7 @@ export async function repeatsAmong(asked: readonly Asked[]) {
   const wordingOf = ({ text, key }: Asked) => ({
     // "Which term matches this description?" is the same in many.
     all: termsOf(`${text.replace(/^.*\?\n\n>/, "").slice(0, 1_000)} ${key}`),
-    key: plainText(key)
+    key: plainShortText(key)
       .toLowerCase()
       .replace(/s$|\([^()]*\)$/, ""),
   });

@@ -1,5 +1,5 @@
 /** Wrong options from the text itself: of the same kind as the answer, near in meaning, and never a synonym. */
-import { plainText } from "#base/plain-text.ts";
+import { plainInlineText } from "#base/plain-text.ts";
 import { cosine, type Embedder } from "#engines/embedder/port.ts";
 import { phrasesIn, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import { type Fact, worths } from "./facts.ts";
@@ -14,7 +14,7 @@ const comparedMax = 30;
 export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embedder: Embedder) {
   const byAnswer = Map.groupBy(
     facts.toSorted((a, b) => b.worth - a.worth),
-    ({ answer }) => plainText(answer).toLowerCase(),
+    ({ answer }) => plainInlineText(answer).toLowerCase(),
   );
   const byKind = Map.groupBy(
     [...byAnswer.values()].flatMap((same) => same.slice(0, 1)),
@@ -56,7 +56,7 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
           !vocabulary.isKindOf(fact.answer, answer) && !vocabulary.isKindOf(answer, fact.answer),
       );
     const missing = [fact, ...near].map(({ answer }) => answer).filter((answer) => !vectors.has(answer));
-    const embedded = missing.length === 0 ? [] : await embedder.embed(missing.map(plainText), "index");
+    const embedded = missing.length === 0 ? [] : await embedder.embed(missing.map(plainInlineText), "index");
     for (const [at, answer] of missing.entries()) vectors.set(answer, embedded?.[at]);
     const clues = termsOf(fact.statement.text.toLowerCase().replace(fact.answer.toLowerCase(), ""));
     const isEchoed = (each: Fact) => sharedCount(stemsOf(each), clues) > 0;

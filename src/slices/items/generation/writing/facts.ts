@@ -1,6 +1,6 @@
 /** What a text says that can be asked about: a sentence, and the words in it that a student should know. */
 import { setImmediate } from "node:timers/promises";
-import { plainText } from "#base/plain-text.ts";
+import { plainInlineText } from "#base/plain-text.ts";
 import { definedTermsIn, isTerm, withoutBold } from "#engines/prose/defined-terms.ts";
 import { anyOf, type Statement, statementsOf } from "#engines/prose/statements.ts";
 import { type IndexedPassage, stopWords } from "#slices/search/api.ts";
@@ -180,7 +180,7 @@ function subjectOf(
   vocabulary: Vocabulary,
 ): Found[] {
   const phrase = subject.exec(withoutBold(markdown))?.[1];
-  if (phrase === undefined || !isKnown(plainText(phrase).toLowerCase())) return [];
+  if (phrase === undefined || !isKnown(plainInlineText(phrase).toLowerCase())) return [];
   const answer = vocabulary.inSentence(phrase);
   return [{ answer, kind: kindOfTerm(answer, markdown, vocabulary), meaning: null, worth: worths.subject }];
 }

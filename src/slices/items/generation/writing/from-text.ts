@@ -1,6 +1,7 @@
 /** Questions without a chat model: gap texts and definitions, in the words of the material. */
 import { setImmediate } from "node:timers/promises";
-import { plainText } from "#base/plain-text.ts";
+import { plainInlineText } from "#base/plain-text.ts";
+import { markdownToShortText } from "#base/short-text.ts";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
 import { spread } from "#engines/prose/focus.ts";
 import { capitalized } from "#engines/prose/statements.ts";
@@ -39,7 +40,7 @@ export async function* questionsFromText(writing: Writing): AsyncGenerator<Quest
     waiting.push({
       fact,
       rank,
-      topic: [...termsOf(plainText(fact.answer).replace(/\(.*/, ""))].join() || fact.answer,
+      topic: [...termsOf(plainInlineText(fact.answer).replace(/\(.*/, ""))].join() || fact.answer,
       isPutOff: false,
     });
   }
@@ -118,7 +119,7 @@ function gapIn(fact: Fact, wrong: readonly string[]): Form {
   )
     return null;
   const [key = "", ...distractors] = [answer, ...wrong].map((option) =>
-    plainText(before === "" ? capitalized(option) : option),
+    plainInlineText(before === "" ? capitalized(option) : option),
   );
   const needsBoth = [key, ...distractors].some((option) => /^[aeiou]/i.test(option));
   return {
@@ -128,19 +129,21 @@ function gapIn(fact: Fact, wrong: readonly string[]): Form {
   };
 }
 
+const asOption = (markdown: string) => markdownToShortText(capitalized(markdown));
+
 function termFor(fact: Fact, wrong: readonly string[]): Form {
   if (!hasOwnWords(fact)) return null;
   const text = `Which ${fact.kind === "term" ? "term" : "of these"} matches this description?\n\n> ${capitalized(fact.meaning)}.`;
-  return { text, key: capitalized(fact.answer), distractors: wrong.map(capitalized) };
+  return { text, key: asOption(fact.answer), distractors: wrong.map(asOption) };
 }
 
 function meaningOf(fact: Fact, rivals: readonly Fact[]): Form {
   if (!hasOwnWords(fact)) return null;
-  const meanings = rivals.filter(hasOwnWords).map(({ meaning }) => capitalized(meaning));
+  const meanings = rivals.filter(hasOwnWords).map(({ meaning }) => asOption(meaning));
   if (meanings.length < distractorCount) return null;
   return {
     text: `Which description fits **${fact.answer}**?`,
-    key: capitalized(fact.meaning),
+    key: asOption(fact.meaning),
     distractors: meanings.slice(0, distractorCount),
   };
 }

@@ -10,6 +10,7 @@ export const distractorCount = 3;
 export interface Asked {
   /** Markdown. A gap text has `gapMark`. */
   readonly text: string;
+  /** A short text, like the distractors. */
   readonly key: string;
   /** The words of the passage that support the key. */
   readonly quote: string;

@@ -1,5 +1,5 @@
 /** How a text uses its words. It replaces a dictionary, which wouldn't know the terms of a subject. */
-import { plainText } from "#base/plain-text.ts";
+import { plainInlineText } from "#base/plain-text.ts";
 
 export type Vocabulary = ReturnType<typeof vocabularyOf>;
 
@@ -22,7 +22,7 @@ export function vocabularyOf(sentences: readonly string[]) {
       ends.push(at + phrase.length);
     return ends;
   }
-  const bare = (phrase: string) => plainText(phrase).toLowerCase();
+  const bare = (phrase: string) => plainInlineText(phrase).toLowerCase();
   const count = (phrase: string, match?: "exact") =>
     (match ? endsOf(phrase, exact) : endsOf(bare(phrase), lower)).length;
   /** What follows a phrase each time, in lower case. */

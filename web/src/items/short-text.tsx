@@ -1,0 +1,38 @@
+/** An option or another short text of a question. `src/base/short-text.ts` has the rule. */
+import { createElement, Fragment, type ReactNode } from "react";
+import { parseShortText, type ShortTextPart } from "../../../src/base/short-text.ts";
+import { Formula } from "../materials/pages/formula.tsx";
+import { CodeBlock } from "../materials/pages/markdown.tsx";
+import { MarkdownImage, type MarkdownImageProps } from "../materials/pages/markdown-image.tsx";
+
+export interface ShortTextProps {
+  readonly source: string;
+  readonly imageUrl?: MarkdownImageProps["imageUrl"];
+}
+
+export function ShortText({ source, imageUrl }: ShortTextProps) {
+  const showAll = (parts: readonly ShortTextPart[]) => createElement(Fragment, null, ...parts.map(show));
+
+  function show(part: ShortTextPart): ReactNode {
+    switch (part.kind) {
+      case "text":
+        return part.text;
+      case "code":
+        return <code>{part.text}</code>;
+      case "codeBlock":
+        return <CodeBlock>{part.text}</CodeBlock>;
+      case "formula":
+        return <Formula tex={part.tex} isBlock={part.isBlock} />;
+      case "image":
+        return <MarkdownImage address={part.address} alt={part.alt} imageUrl={imageUrl} />;
+      default:
+        return createElement(part.kind, null, showAll(part.parts));
+    }
+  }
+
+  return (
+    <div className="markdown prose">
+      <div className="preserve">{showAll(parseShortText(source.trimEnd()))}</div>
+    </div>
+  );
+}
