@@ -4,11 +4,13 @@
  */
 import type { z } from "zod";
 import type { Operation, TypedOperation } from "#kernel/declare/operation.ts";
+import type { Room } from "#kernel/declare/room.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { slices } from "./slices.ts";
 
 export type { ProblemDocument } from "#api/http/problem.ts";
 export type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
+export type { RoomMessage, RoomRequest } from "#kernel/rooms/protocol.ts";
 
 type Any = TypedOperation<string, Operation["kind"], z.ZodObject, z.ZodType>;
 /** Operations of slices that keep their types in the list (`as const satisfies Slice`). */
@@ -38,3 +40,11 @@ type NamesOf<Kind extends Operation["kind"]> = {
 
 /** A file in an HTTP response, with an address that works for a short time. */
 export type FileLink = FileReference & { readonly url: string };
+
+type RoomsIn<Each> = Each extends { readonly rooms: readonly (infer Declared extends Room)[] }
+  ? Declared
+  : never;
+type RoomTypes<Each> = Each extends { readonly types?: infer Types } ? NonNullable<Types> : never;
+
+/** Every room by name, with the types of its `messages`, `view`, `me` and `event`. */
+export type Rooms = { readonly [Each in RoomsIn<(typeof slices)[number]> as Each["name"]]: RoomTypes<Each> };

@@ -9,9 +9,13 @@ import type {
   LiveRequest,
   Operations,
   OutputOf,
+  RoomMessage,
+  RoomRequest,
+  Rooms,
 } from "../../src/app/client-types.ts";
 
-export type { LiveMessage, LiveRequest };
+export type { LiveMessage, LiveRequest, RoomMessage, RoomRequest, Rooms };
+export type RoomName = keyof Rooms;
 export type ReadName = AnyReadName;
 export type CommandName = AnyCommandName;
 export type ReadInput<Name extends ReadName> = InputOf<Name>;

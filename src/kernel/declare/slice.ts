@@ -7,6 +7,7 @@ import type { Job } from "./job.ts";
 import type { NodeSchedule } from "./node-schedule.ts";
 import type { Operation } from "./operation.ts";
 import type { PersonLife } from "./person-life.ts";
+import type { Room } from "./room.ts";
 import type { SliceSchedule } from "./slice-schedule.ts";
 import type { Subscriber } from "./subscriber.ts";
 import type { ThingKind } from "./things.ts";
@@ -27,6 +28,8 @@ export interface Slice {
   readonly operations: readonly Operation[];
   /** Events that clients can listen to. */
   readonly topics?: readonly Topic[];
+  /** What people share in real time. */
+  readonly rooms?: readonly Room[];
   readonly migrations: readonly Migration[];
   /** Every table that the migrations create, by name. */
   readonly tables: Readonly<Record<string, TableFacts>>;

@@ -1,0 +1,151 @@
+/** A slice with one small room: people vote until the time is up, and can say that they are typing. */
+import { z } from "zod";
+import { Refusal } from "../../declare/errors.ts";
+import { operationFor } from "../../declare/operation.ts";
+import { holdsNobody } from "../../declare/person-life.ts";
+import { allow, denyNotFound, signedIn, signedInPolicy } from "../../declare/policy.ts";
+import { type RoomContext, roomFor } from "../../declare/room.ts";
+import type { Slice } from "../../declare/slice.ts";
+
+interface Tables {
+  polls: { id: string; code: string; closes_at: number; is_closed: number };
+  poll_votes: { id: string; poll_id: string; member_id: string };
+}
+
+interface Poll {
+  readonly closesAt: number;
+  isClosed: boolean;
+  total: number;
+  readonly votes: Map<string, number>;
+  readonly present: Set<string>;
+}
+
+type Change =
+  | { readonly kind: "vote"; readonly id: string; readonly memberId: string }
+  | { readonly kind: "close" };
+
+const operation = operationFor<Tables>();
+const room = roomFor<Tables>();
+
+export const pollRoom = room({
+  name: "polls.poll",
+  messages: {
+    vote: { data: z.strictObject({}), durable: true },
+    typing: { data: z.strictObject({ text: z.string().max(10_000) }), durable: false },
+    kick: { data: z.strictObject({ memberId: z.string() }), durable: false },
+  },
+  policy: signedInPolicy<{ id: string }, { isHost: boolean }>("has a role", ({ actor }) =>
+    actor.kind === "person" && actor.roles.length > 0
+      ? { ...allow, found: { isHost: actor.roles.includes("instructor") } }
+      : denyNotFound("poll"),
+  ),
+  async findByCode(db, code) {
+    const poll = await db.selectFrom("polls").select("id").where("code", "=", code).executeTakeFirst();
+    return poll === undefined ? null : { id: poll.id, allowsGuests: true };
+  },
+  async load(db, id): Promise<Poll | null> {
+    const poll = await db.selectFrom("polls").selectAll().where("id", "=", id).executeTakeFirst();
+    if (poll === undefined) return null;
+    const rows = await db.selectFrom("poll_votes").select("member_id").where("poll_id", "=", id).execute();
+    const votes = new Map<string, number>();
+    for (const { member_id } of rows) votes.set(member_id, (votes.get(member_id) ?? 0) + 1);
+    return {
+      closesAt: poll.closes_at,
+      isClosed: poll.is_closed === 1,
+      total: rows.length,
+      votes,
+      present: new Set(),
+    };
+  },
+  step(poll, input, { save, broadcast, kick, newId }: RoomContext<Change, string>) {
+    switch (input.type) {
+      case "connected":
+        return void poll.present.add(input.member.id);
+      case "disconnected":
+        return void poll.present.delete(input.member.id);
+      case "vote":
+        if (poll.isClosed || input.receivedAt > poll.closesAt)
+          throw new Refusal("too_late", "The poll has closed.");
+        poll.total++;
+        poll.votes.set(input.member.id, (poll.votes.get(input.member.id) ?? 0) + 1);
+        return save({ kind: "vote", id: newId(), memberId: input.member.id });
+      case "typing":
+        return broadcast(input.data.text);
+      case "kick":
+        if (input.member.profile?.isHost !== true)
+          throw new Refusal("forbidden", "Only the host can do this.");
+        return kick(input.data.memberId, "kicked", "The host has removed you.");
+      case "timer":
+        poll.isClosed = true;
+        return save({ kind: "close" });
+    }
+  },
+  wakeAt: (poll) => (poll.isClosed ? null : poll.closesAt),
+  async save({ tx }, id, changes) {
+    const votes = changes.filter((change) => change.kind === "vote");
+    const rows = votes.map((vote) => ({ id: vote.id, poll_id: id, member_id: vote.memberId }));
+    if (rows.length > 0) await tx.insertInto("poll_votes").values(rows).execute();
+    if (votes.length < changes.length)
+      await tx.updateTable("polls").set({ is_closed: 1 }).where("id", "=", id).execute();
+  },
+  view: (poll) => ({ result: poll.isClosed ? poll.total : null }),
+  personalView: (poll, { id, profile }) =>
+    profile?.isHost ? { total: poll.total, present: poll.present.size } : { votes: poll.votes.get(id) ?? 0 },
+});
+
+const createPoll = operation({
+  name: "polls.createPoll",
+  summary: "Creates a poll.",
+  kind: "command",
+  input: z.strictObject({ code: z.string(), seconds: z.int() }),
+  output: z.strictObject({ id: z.string() }),
+  policy: signedIn,
+  async handle({ input, tx, now, newId }) {
+    const poll = { id: newId(), code: input.code, closes_at: now + input.seconds * 1_000, is_closed: 0 };
+    await tx.insertInto("polls").values(poll).execute();
+    return { id: poll.id };
+  },
+});
+
+const clearPoll = operation({
+  name: "polls.clearPoll",
+  summary: "Deletes the votes of a poll, or the whole poll.",
+  kind: "command",
+  input: z.strictObject({ id: z.string(), deletesPoll: z.boolean() }),
+  output: z.strictObject({}),
+  policy: signedIn,
+  async handle({ input, tx }) {
+    await tx.deleteFrom("poll_votes").where("poll_id", "=", input.id).execute();
+    if (input.deletesPoll) await tx.deleteFrom("polls").where("id", "=", input.id).execute();
+    await pollRoom.reload(tx, input.id);
+    return {};
+  },
+});
+
+export const pollSlice = {
+  name: "polls",
+  grpcService: "PollsService",
+  summary: "Polls, for tests of rooms.",
+  operations: [createPoll, clearPoll],
+  rooms: [pollRoom],
+  migrations: [
+    {
+      name: "polls/0001-polls",
+      up: (schema) => [
+        schema
+          .createTable("polls")
+          .addColumn("id", "text", (column) => column.notNull().primaryKey())
+          .addColumn("code", "text", (column) => column.notNull())
+          .addColumn("closes_at", "integer", (column) => column.notNull())
+          .addColumn("is_closed", "integer", (column) => column.notNull()),
+        schema
+          .createTable("poll_votes")
+          .addColumn("id", "text", (column) => column.notNull().primaryKey())
+          .addColumn("poll_id", "text", (column) => column.notNull())
+          .addColumn("member_id", "text", (column) => column.notNull()),
+      ],
+    },
+  ],
+  tables: { polls: { personal: [] }, poll_votes: { personal: [] } },
+  person: holdsNobody,
+} as const satisfies Slice;
