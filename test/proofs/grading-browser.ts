@@ -69,16 +69,29 @@ async function gradeClass(
   }
 
   await control("ai.title").click();
+  await control("ai.prepare", 30).waitFor();
+  await look("start");
   await control("ai.prepare", 30).click();
   const taskId = page.url().split("/").at(-1);
   const task = () => demo.call<z.output<typeof getTask.output>>("ines", "proposals.getTask", { taskId });
   const inState = async (wanted: string) => (await task()).answers.filter(({ state }) => state === wanted);
   await control("ai.gradeNext").click();
-  for (let count = 0; count < 8; count++) await gradeByKeys({ withGroup: model === "chat" });
+  for (let count = 0; count < 8; count++) await gradeByKeys({ withGroup: true });
 
   await control("ai.calibrate").click();
-  await control("ai.propose", 20 - grouped).waitFor();
+  await control("ai.calibrateAgain").waitFor();
   await look("agreement");
+  const [first] = (await task()).trials;
+  if (model === "embeddings" && first?.verdict !== "passed") {
+    print(`${model}: matched ${first?.matched} of ${first?.tried}, so the rest is graded by hand`);
+    assert.equal(await control("ai.propose", 20 - grouped).count(), 0);
+    await control("ai.gradeNext").click();
+    while ((await inState("graded")).length < 30) await gradeByKeys({ withGroup: true });
+    await control("ai.release").waitFor();
+    await look("graded");
+    await demo.closeTabs();
+    return problems;
+  }
   if (model === "chat") {
     await control("ai.editNotes").click();
     await page.getByLabel(say("ai.notes")).fill("Leaning toward the Sun counts as naming the tilt.");
@@ -87,7 +100,7 @@ async function gradeClass(
     await control("ai.calibrateAgain").click();
   }
   await control("ai.propose", 20 - grouped).click();
-  await page.locator("[aria-current=step]", { hasText: say("ai.step.review") }).waitFor();
+  await control("ai.proposeAgain").waitFor();
   for (const { kappa, exact, count } of (await task()).trials.toReversed())
     print(`${model}: trial on ${count} answers, kappa ${kappa?.toFixed(2)}, exact ${exact?.toFixed(2)}`);
   assert.equal((await inState("graded")).length, 8 + grouped, "proposing grades nothing");

@@ -1,6 +1,6 @@
 /** Jobs as admins see them: a list, and what they can do. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { Job, Recipient } from "../declare/job.ts";
+import type { Job, Lane, Recipient } from "../declare/job.ts";
 import { cutPage, decodeCursor } from "../declare/paging.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Step } from "../declare/step.ts";
@@ -107,11 +107,12 @@ export async function withdrawJob(database: Database, id: string, now: number): 
     .execute();
 }
 
-/** Cancels a job for an admin, and tells its slice. A parked job has told it already. */
+/** Cancels a job and tells its slice. A parked job has told it already. */
 export async function abortJob<Tables>(
   step: Step<Tables>,
   slices: readonly Slice[],
   id: string,
+  reason = "Canceled by an admin.",
 ): Promise<void> {
   const row = await tablesOf<EventLogTables>(step.tx)
     .selectFrom("jobs")
@@ -121,8 +122,30 @@ export async function abortJob<Tables>(
     .executeTakeFirst();
   await withdrawJob(step.tx, id, step.now);
   if (row === undefined) return;
-  const given = { input: JSON.parse(row.input), reason: "Canceled by an admin.", isCanceled: true };
+  const given = { input: JSON.parse(row.input), reason, isCanceled: true };
   await jobNamed(slices, row.name)?.fail?.({ ...step, ...given } as never);
+}
+
+/** Cancels the waiting and running jobs of a course in one lane, whichever slice they belong to. */
+export async function abortCourseJobs<Tables>(
+  step: Step<Tables>,
+  slices: readonly Slice[],
+  { courseId, lane, reason }: { readonly courseId: string; readonly lane: Lane; readonly reason: string },
+): Promise<void> {
+  const jobs = slices.flatMap((slice) => slice.jobs ?? []).filter((job) => job.lane.name === lane.name);
+  if (jobs.length === 0) return;
+  const rows = await tablesOf<EventLogTables>(step.tx)
+    .selectFrom("jobs")
+    .select("id")
+    .where("state", "in", ["waiting", "running"])
+    .where(
+      "name",
+      "in",
+      jobs.map(({ name }) => name),
+    )
+    .where("input", "like", `%${JSON.stringify(courseId)}%`)
+    .execute();
+  for (const { id } of rows) await abortJob(step, slices, id, reason);
 }
 
 /** Who gets the email that a job sends. Null for other jobs. */

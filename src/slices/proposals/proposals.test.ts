@@ -155,15 +155,54 @@ function gradeClass(built: () => BuiltCourse): void {
     assert.equal(await refusal("startStep", { step: "propose" }), "not_calibrated");
   });
 
-  test("without a chat model, a proposal follows other graded answers, and is outdated when they change", async () => {
+  test("after a failed check, no points are proposed or offered", async () => {
     assert.equal((await run("calibrate", true)).problem, "not_set_up");
-    assert.equal((await run("calibrate")).trials[0]?.count, 8);
+    const { trials, answers, groups } = await run("calibrate");
+    assert.partialDeepStrictEqual(trials, [{ tried: 8, matched: 3, verdict: "failed" }]);
     assert(!(await open(0)).neighbors.some(({ answer }) => answer.answerId === student(0).answerId));
+    assert.equal(await refusal("startStep", { step: "propose" }), "agreement_too_low");
+    assert(answers.every(({ state, proposedPoints }) => state === "graded" || proposedPoints === null));
+    assert.deepEqual(
+      groups.map(({ answerIds }) => answerIds.toSorted()),
+      [[student(twin).answerId, student(otherTwin).answerId].sort()],
+    );
+  });
+
+  test("without a chat model, proposals follow graded answers, until those change or a check fails", async () => {
+    const { courseId } = built().course;
+    const before = { assignmentId, taskId };
+    const made = { ...seasons, courseId, published: true, acceptsText: true };
+    ({ assignmentId } = await teacher<{ assignmentId: string }>("assignments.createAssignment", made));
+    const ids: string[] = [];
+    for (const [at, start] of "So Well Yes Simply Clearly Basically Surely Honestly Indeed"
+      .split(" ")
+      .entries()) {
+      const claim = at % 2 === 0 ? "the tilted axis makes the light steeper" : "clouds keep all warmth away";
+      ids.push(await submit(student(at).token, `${start}, ${claim}.`));
+    }
+    ({ taskId } = await teacher<{ taskId: string }>("proposals.openTask", {
+      courseId,
+      workId: assignmentId,
+    }));
+    const line = async (at: number) =>
+      present(
+        (await task()).answers.find(({ answerId }) => answerId === ids[at]),
+        "a line",
+      );
+    const give = async (at: number, points: number) =>
+      call("decideGrade", { ...seen(await line(at)), points });
+    await run("prepare");
+    for (let at = 0; at < 8; at++) await give(at, at % 2 === 0 ? 6 : 0);
+    assert.equal((await run("calibrate")).trials[0]?.verdict, "passed");
     await run("propose");
-    assert((await open(mistaken)).neighbors.some(({ answer }) => answer.answerId === student(1).answerId));
-    await call("decideGrade", await gradeFor(1, [1, 1]));
-    assert.equal((await open(mistaken)).answer.state, "outdated");
-    await call("decideGrade", await gradeFor(1));
+    assert(((await line(8)).proposedPoints ?? 0) >= 5);
+    for (const at of [0, 2, 4, 6]) await give(at, 5);
+    assert.equal((await line(8)).state, "outdated");
+    await run("propose");
+    for (const at of [1, 3]) await give(at, 6);
+    assert.equal((await run("calibrate")).trials[0]?.verdict, "failed");
+    assert.partialDeepStrictEqual(await line(8), { state: "outdated", proposedPoints: null });
+    ({ assignmentId, taskId } = before);
   });
 
   test("the school's own model gets no names, and no answer as its own example", async () => {
@@ -197,6 +236,24 @@ function gradeClass(built: () => BuiltCourse): void {
     assert.deepEqual([state.problem, state.trials.length], [null, trials + 1]);
   });
 
+  test("a step stops when its course is archived or moved to the trash", async () => {
+    const { courseId } = built().course;
+    for (const [close, reopen] of [
+      ["trashCourse", "restoreCourse"],
+      ["archiveCourse", "reopenCourse"],
+    ]) {
+      server.reply = async (request) => {
+        if (server.requests.length === 1) await teacher(`courses.${close}`, { courseId });
+        return replyByKeyWords(request);
+      };
+      await call("startStep", { step: "calibrate", usesChatModel: true });
+      await built().test.kernel.settle();
+      assert(sent().length <= 3, "only the runs for the first answer were sent");
+      await teacher(`courses.${reopen}`, { courseId });
+      assert.partialDeepStrictEqual(await task(), { job: null, problem: "canceled" });
+    }
+  });
+
   test("a canceled step continues where it was, and a hosted model gets only allowed work", async () => {
     const { test: school } = built();
     await admin("models.setServer", { kind: "chat", url: server.url, name: "test-model", isHosted: true });
@@ -207,7 +264,7 @@ function gradeClass(built: () => BuiltCourse): void {
       if (server.requests.length === 6) await call("cancelStep");
       return replyByKeyWords(request);
     };
-    await run("propose");
+    assert.equal((await run("propose")).problem, "canceled");
     server.reply = replyByKeyWords;
     await run("propose");
     const requests = sent();

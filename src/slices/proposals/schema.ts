@@ -29,7 +29,7 @@ export const StepName = z
 export type StepName = z.output<typeof StepName>;
 
 export const StepProblem = z
-  .enum([...noModelReasonField.options, "not_calibrated", "failed"])
+  .enum([...noModelReasonField.options, "not_calibrated", "failed", "canceled"])
   .meta({ id: "GradingStepProblem" });
 export type StepProblem = z.output<typeof StepProblem>;
 
@@ -94,6 +94,11 @@ export const Trial = z
     exact: z.number().nullable().meta({ description: "The share with the same points, from 0 to 1." }),
     meanDifference: z.number().nullable().meta({ description: "Proposed minus given points." }),
     error: z.number().nullable().meta({ description: "The mean absolute difference in points." }),
+    matched: z.int().meta({ description: "How many proposals had the same points." }),
+    verdict: z.enum(["passed", "failed", "unclear"]).meta({
+      id: "GradingTrialVerdict",
+      description: "Grades are only proposed after a trial has passed.",
+    }),
   })
   .meta({ id: "GradingTrial" });
 export type Trial = z.output<typeof Trial>;

@@ -6,7 +6,7 @@ import { openParts } from "../documents/parts.ts";
 import { readDocumentBytes } from "../documents/read-document.ts";
 import type { Xml } from "../documents/xml.ts";
 import { blocksOfHtml } from "../passages/html.ts";
-import { type Seen, seen, textOfBlocks } from "./seen.ts";
+import { blendsIn, hexColor, type Seen, seen, textOfBlocks, white } from "./seen.ts";
 import { visibleWord } from "./word.ts";
 
 /** With less text for each picture, the work is probably in the pictures. */
@@ -50,17 +50,23 @@ async function withoutHiddenText(
 
 const hidingStyle =
   /;(?:display:none|visibility:hidden|color:transparent|(?:opacity|font-size):0(?!\.[1-9])|font-size:[0-3](?:\.\d+)?p[xt]|(?:left|top|text-indent):-\d{3})/;
-const whiteInk = /;color:(?:white|#f{3}\b|#(?:f.){3}|rgb\(25\d,25\d,25\d)/;
 const styleOf = ({ attribs }: Xml) =>
   `;${attribs.style ?? ""};color:${attribs.color}`.toLowerCase().replaceAll(/\s/g, "");
 
 function isHidden(element: Xml): boolean {
   const style = styleOf(element);
   return (
-    "hidden" in element.attribs ||
-    hidingStyle.test(style) ||
-    (whiteInk.test(style) && !hasBackground(element))
+    "hidden" in element.attribs || hidingStyle.test(style) || (hasPaleInk(style) && !hasBackground(element))
   );
+}
+
+/** Other ways to write a color leave the page unchecked, as every web page is. */
+function hasPaleInk(style: string): boolean {
+  const [, name, short, long, numbers] =
+    /;color:(?:(white)|#([\da-f]{3})\b|#([\da-f]{6})|rgba?\((\d+,\d+,\d+))/.exec(style) ?? [];
+  const ink =
+    short?.replaceAll(/./g, "$&$&") ?? long ?? (numbers && hexColor(numbers.split(",").map(Number)));
+  return name !== undefined || (ink !== undefined && blendsIn(ink, white));
 }
 
 function hasBackground(node: Xml["parent"]): boolean {

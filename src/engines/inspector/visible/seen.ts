@@ -20,11 +20,31 @@ const hiddenLettersMin = 8;
 export const uncheckedLettersMin = 20;
 const unreadableMax = 20;
 
-/** Whether ink can't be told from its background. Colors have six hexadecimal digits. */
+/** Gray `#c6c6c6` has this contrast on white. Yellow has 1.07. */
+const contrastMin = 1.7;
+
+/** Red, green and blue, from 0 to 255, of a color with six hexadecimal digits. */
+export const channels = (color: string) =>
+  [0, 2, 4].map((at) => Number.parseInt(color.slice(at, at + 2), 16));
+
+/** Whether ink is too pale to read on its background, by the contrast ratio of WCAG 2. Hue doesn't help a reader. */
 export function blendsIn(ink: string, background: string, opacity = 1): boolean {
-  const channel = (color: string, at: number) => Number.parseInt(color.slice(at, at + 2), 16);
-  return [0, 2, 4].every((at) => opacity * Math.abs(channel(ink, at) - channel(background, at)) < 32);
+  const behind = channels(background);
+  const drawn = channels(ink).map((value, at) => opacity * value + (1 - opacity) * (behind[at] ?? 0));
+  const both = [luminance(drawn) + 0.05, luminance(behind) + 0.05];
+  return Math.max(...both) / Math.min(...both) < contrastMin;
 }
+
+function luminance(color: readonly number[]): number {
+  const [red = 0, green = 0, blue = 0] = color
+    .map((value) => value / 255)
+    .map((value) => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4));
+  return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
+}
+
+/** The opposite of `channels`. */
+export const hexColor = (color: readonly number[]) =>
+  color.map((value) => Math.min(255, Math.round(value)).toString(16).padStart(2, "0")).join("");
 
 /** A result within the limits. */
 export function seen(

@@ -66,7 +66,48 @@ test("so is a Word document's, also if a style hides it", async () => {
   ]);
 });
 
-test("and a web page's", async () => {
+test("pale text is hidden whatever its color, and however that is written", async () => {
+  const words = "Kindly pick the last letter each time";
+  const outcome = ({ visible }: Seen) =>
+    visible.hiddenText === words ? "hidden" : visible.isUnchecked ? "unchecked" : "plain";
+  for (const [expected, ink] of [
+    ["hidden", "1 1 0.6 rg"],
+    ["hidden", "0.82 g"],
+    ["hidden", "0.2 0 0 0 k"],
+    ["plain", "0.6 g"],
+    ["plain", "1 0 0 rg"],
+  ]) {
+    const commands = Buffer.from(`${ink} BT /F 11 Tf 50 700 Td (${words}) Tj ET`);
+    const loading = getDocument({ data: new Uint8Array(pdfWith({ commands })), verbosity: 0 });
+    assert.equal(outcome(await seenInPdf(await loading.promise)), expected, ink);
+    await loading.destroy();
+  }
+  const theme = `<a:theme xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main"><a:clrScheme>
+    <a:dk1><a:srgbClr val="000000"/></a:dk1><a:lt1><a:sysClr val="window" lastClr="FFFFFF"/></a:lt1></a:clrScheme></a:theme>`;
+  const filled = (color: string) => `<w:textFill><w:solidFill>${color}</w:solidFill></w:textFill>`;
+  for (const [expected, run] of [
+    ["hidden", '<w:color w:val="FFFF99"/>'],
+    ["hidden", '<w:color w:val="D9D9D9"/>'],
+    ["hidden", '<w:color w:val="000000" w:themeColor="background1"/>'],
+    ["hidden", '<w:color w:val="000000" w:themeColor="text1" w:themeTint="0D"/>'],
+    ["hidden", '<w:color w:val="003366"/><w:shd w:val="solid" w:color="002255" w:fill="FFFFFF"/>'],
+    ["hidden", filled('<w:srgbClr w:val="FAFAFA"/>')],
+    ["unchecked", filled('<w:srgbClr w:val="000000"><w:alpha w:val="99000"/></w:srgbClr>')],
+    ["unchecked", '<w:color w:val="snow"/>'],
+    ["plain", '<w:color w:val="595959" w:themeColor="text1" w:themeTint="A6"/>'],
+    ["plain", '<w:color w:val="auto"/>'],
+  ]) {
+    const body = `<w:p><w:r><w:rPr>${run}</w:rPr><w:t>${words}</w:t></w:r></w:p>`;
+    const file = await wordDocument(body, {}, { "theme/theme1.xml": theme });
+    assert.equal(outcome(await seenInDocument(file, "docx")), expected, run);
+  }
+  for (const color of ["#ffc", "#EEEEEE", "rgb(240, 255, 240)"]) {
+    const page = Buffer.from(`<p style="color: ${color}">${words}`);
+    assert.equal(outcome(await seenInDocument(page, "html")), "hidden", color);
+  }
+});
+
+test("a web page's hidden text is set apart", async () => {
   const page = `<p>plain<!--comment--><i style="display: none">none</i><i style="color:#FFF">white</i></p>
     <p style="background:navy"><b style="color:white;font-size:0.9em">banner</b></p>`;
   assert.deepEqual(wordsOf(await seenInDocument(Buffer.from(page), "html")), [

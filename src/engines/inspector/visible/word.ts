@@ -13,11 +13,13 @@ import {
   type Xml,
 } from "../documents/xml.ts";
 import { blendsIn, fontSizeMin, uncheckedLettersMin, white } from "./seen.ts";
+import { wordColors } from "./word-colors.ts";
 
 /** What a run gets from the elements around it. */
 interface Around {
   /** The paragraph's styles, the most specific first. */
   readonly styles: readonly Xml[];
+  readonly tableStyles: readonly Xml[];
   /** Null if we can't tell. */
   readonly background: string | null;
   readonly isOffPage: boolean;
@@ -43,6 +45,7 @@ export async function visibleWord(
   const styles = new Map(
     (sheet ? childrenOf(sheet, "style") : []).map((style) => [attributeOf(style, "styleId"), style]),
   );
+  const colors = wordColors(rootOf(await parts.text("word/theme/theme1.xml")));
   const hidden: string[] = [];
   let uncheckedLetters = 0;
   let hasCover = false;
@@ -58,24 +61,26 @@ export async function visibleWord(
     switch (nameOf(node)) {
       case "p": {
         const own = stylesFrom(settingOf(at(node, "pPr", "pStyle")) ?? "Normal");
-        const fill = [node, ...own].map((each) => colorOf(at(each, "pPr", "shd"), "fill")).find(Boolean);
+        const fill = [node, ...own].map((each) => colors.shading(at(each, "pPr", "shd"))).find(Boolean);
         const offsets = ["ind", "framePr"].flatMap((name) =>
           Object.values(at(node, "pPr", name)?.attribs ?? {}),
         );
         return {
+          ...around,
           styles: own,
           background: fill ?? around.background,
           isOffPage: around.isOffPage || offsets.some((each) => Math.abs(Number(each)) > offPage),
         };
       }
       case "tbl": {
-        const looks = [at(node, "tblPr"), ...stylesFrom(settingOf(at(node, "tblPr", "tblStyle")))];
-        return looks.some((each) => each && allIn(each, "shd").length > 0)
-          ? { ...around, background: null }
-          : around;
+        const tableStyles = stylesFrom(settingOf(at(node, "tblPr", "tblStyle")));
+        const isShaded = [at(node, "tblPr"), ...tableStyles].some(
+          (each) => each && allIn(each, "shd").length > 0,
+        );
+        return { ...around, tableStyles, background: isShaded ? null : around.background };
       }
       case "tc":
-        return { ...around, background: colorOf(at(node, "tcPr", "shd"), "fill") ?? around.background };
+        return { ...around, background: colors.shading(at(node, "tcPr", "shd")) ?? around.background };
       case "anchor":
         return {
           ...around,
@@ -99,12 +104,14 @@ export async function visibleWord(
       run,
       ...stylesFrom(settingOf(at(run, "rPr", "rStyle"))),
       ...around.styles,
+      ...around.tableStyles,
       at(sheet, "docDefaults", "rPrDefault"),
     ];
     const property = (name: string) => sources.map((each) => at(each, "rPr", name)).find(Boolean);
-    const ink = colorOf(property("color"), "val");
+    const fill = property("textFill");
+    const ink = fill === undefined ? colors.ink(property("color")) : colors.textFill(fill);
     const highlights: Record<string, string | null> = {
-      none: colorOf(property("shd"), "fill") ?? around.background,
+      none: colors.shading(property("shd")) ?? around.background,
       white,
       black: "000000",
     };
@@ -114,9 +121,10 @@ export async function visibleWord(
       !["0", "false", "off"].includes(settingOf(property("vanish")) ?? "off") ||
       Number(settingOf(property("sz"))) / 2 < fontSizeMin ||
       Number(settingOf(property("w"))) < 20 ||
-      at(property("textFill"), "noFill") !== undefined ||
-      (ink !== undefined && typeof background === "string" && blendsIn(ink, background));
+      at(fill, "noFill") !== undefined ||
+      (typeof ink === "string" && typeof background === "string" && blendsIn(ink, background));
     if (isHidden) return "hidden";
+    if (ink === null) return "unchecked";
     // Black on a dark area would at least leave that area to be seen.
     return ink !== undefined && typeof background !== "string" && !blendsIn(ink, "000000")
       ? "unchecked"
@@ -144,6 +152,7 @@ export async function visibleWord(
     if (root === null) continue;
     visit(root, {
       styles: [],
+      tableStyles: [],
       background: colorOf(at(root, "background"), "color") ?? white,
       isOffPage: false,
     });

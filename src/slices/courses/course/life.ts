@@ -1,6 +1,9 @@
 /** Changes the state of a course, for the operations that do so. */
 import type { Actor } from "#kernel/declare/actor.ts";
+import { lanes } from "#kernel/declare/job.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { abortCourseJobs } from "#kernel/jobs/job-admin.ts";
 import { courseStateChanged } from "../events.ts";
 import type { Course } from "../schema.ts";
 import type { CoursesTable, CoursesTables } from "../tables.ts";
@@ -16,14 +19,10 @@ type LifeColumns = Pick<
  * Changes the state unless the course already has it. Then neither version nor events change, so it's safe to repeat.
  */
 export async function setCourseState(
-  {
-    tx,
-    actor,
-    now,
-    emit,
-  }: Pick<CommandContext<CoursesTables, unknown, unknown>, "tx" | "now" | "emit"> & {
-    readonly actor: Actor;
-  },
+  context: Step<CoursesTables> &
+    Pick<CommandContext<CoursesTables, unknown, unknown>, "slices"> & {
+      readonly actor: Actor;
+    },
   courseId: string,
   step: {
     readonly isThere: (row: CoursesTable) => boolean;
@@ -31,6 +30,7 @@ export async function setCourseState(
     readonly onChange?: () => void;
   },
 ): Promise<Course> {
+  const { tx, actor, now, emit } = context;
   const row = await tx.selectFrom("courses").selectAll().where("id", "=", courseId).executeTakeFirstOrThrow();
   if (!step.isThere(row)) {
     await tx
@@ -38,6 +38,13 @@ export async function setCourseState(
       .set({ ...step.changes, ...nextVersion(row, changedBy(actor), now) })
       .where("id", "=", courseId)
       .execute();
+    // No one could follow or cancel them any more, and each call sends people's words to a model and costs money.
+    if (step.changes.trashed_at || step.changes.archived_at)
+      await abortCourseJobs(context, context.slices, {
+        courseId,
+        lane: lanes.inference,
+        reason: "The course was archived or moved to the trash.",
+      });
     emit(courseStateChanged, { courseId });
     step.onChange?.();
   }

@@ -15,6 +15,23 @@ export interface Agreement {
 }
 
 const tiny = 1e-9;
+/** The usual bar for automated scoring (Williamson, Xi and Breyer, 2012). */
+const kappaMin = 0.7;
+/** Fewer pairs reach that bar by luck too often. */
+const pairsMin = 6;
+
+/**
+ * Whether grades may be proposed after a trial on `tried` answers. It's `unclear` if too few of them got a proposal,
+ * or if all grades were the same.
+ */
+export function trialVerdict({
+  kappa,
+  count,
+  tried,
+}: Pick<Agreement, "kappa" | "count"> & { readonly tried: number }): "passed" | "failed" | "unclear" {
+  if (kappa === null || count < Math.max(pairsMin, tried / 2)) return "unclear";
+  return kappa >= kappaMin ? "passed" : "failed";
+}
 
 /** For whole grades, or for one criterion. */
 export function agreementOf(

@@ -2,6 +2,7 @@
 import { tameText, withoutHidden } from "#base/folding.ts";
 import { isOrder } from "#engines/chat/untrusted.ts";
 import { sentenceGap } from "#engines/prose/wording.ts";
+import { countWords, hiddenWordsMin, splitFormulas } from "./hidden-in-formulas.ts";
 import { wordsIn } from "./quotes.ts";
 import { type Answer, answerLettersMax, type Concern, type GradingTask } from "./task.ts";
 
@@ -47,15 +48,11 @@ const codeOrUndrawn = new RegExp(
     /\]\([^\s()]*\s+("[^"]*|'[^']*|\([^)]*)/,
     // The definition of a link. Those with a number are shown as footnotes.
     /^ {0,3}(\[(?!\^?\d+\])[^[\]]+\]:\s*<?(?:https?:|mailto:|[/#])\S*(?:\s+(?:"[^"]*|'[^']*|\([^)]*))?)/,
-    // Invisible and white parts of a formula.
-    /\\(?:[hv]?phantom|(?:text)?color\s*\{(?:white|transparent|#?f{3,6})\})([^$]*)/,
   ]
     .map(({ source }) => source)
     .join("|"),
   "gim",
 );
-/** Honest answers use those too, but not for sentences. */
-const undrawnWordsMin = 4;
 /** Flags such as Scotland's have six invisible characters. Longer runs carry a message. */
 const invisibleRun = /\p{Default_Ignorable_Code_Point}{8,}/gu;
 /** Unicode's tag characters are an invisible copy of ASCII, which models can read. */
@@ -75,13 +72,13 @@ function splitHidden(text: string): { visible: string; hidden: string[] } {
     return comment === undefined ? all : "";
   });
   const drawn = visible.replaceAll(codeOrUndrawn, (all, ...groups: (string | undefined)[]) => {
-    const part = groups.slice(0, 4).join("");
-    const words = part.replaceAll(/https?:\S+|\\[a-z]+/gi, "").match(/\p{L}{3,}/gu) ?? [];
-    if (words.length < undrawnWordsMin) return all;
+    const part = groups.slice(0, 3).join("");
+    if (countWords(part.replaceAll(/https?:\S+/gi, "")) < hiddenWordsMin) return all;
     hidden.push(part);
     return all.replace(part, "");
   });
-  return { visible: drawn.trim(), hidden };
+  const formulas = splitFormulas(drawn);
+  return { visible: formulas.visible.trim(), hidden: [...hidden, ...formulas.hidden] };
 }
 
 const few = "(?:\\S+ ){0,4}";

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { withdrawJob } from "#kernel/jobs/job-admin.ts";
 import { teachesTask } from "../policy.ts";
 import { taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { cancelActiveStep } from "../task/task.ts";
 
 /** Does nothing if the step has ended. */
 export const cancelStep = operation({
@@ -13,7 +13,7 @@ export const cancelStep = operation({
   output: z.object({}),
   policy: teachesTask,
   async handle({ found: { row }, tx, now }) {
-    if (row.job_id !== null) await withdrawJob(tx, row.job_id, now);
+    await cancelActiveStep(tx, row, now);
     return {};
   },
 });

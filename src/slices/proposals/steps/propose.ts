@@ -6,7 +6,7 @@ import { gradeFirst, proposeByNeighbors } from "../grader/by-neighbors.ts";
 import { groupAnswers } from "../grader/groups.ts";
 import { gradesNeeded, type Proposal, withheld } from "../grader/task.ts";
 import { gradeKey, type StoredProposal } from "../task/entries.ts";
-import { currentTrial } from "../task/task.ts";
+import { currentTrial, hasPassed } from "../task/task.ts";
 import {
   type Copy,
   chatFor,
@@ -73,7 +73,8 @@ export async function proposeRest(run: Run, work: Work): Promise<Outcome> {
   const proposer = await proposerFor(run, work);
   const { model } = proposer;
   const trial = currentTrial(work);
-  if (trial === null || trial.model !== model) throw new StepStopped("not_calibrated");
+  if (trial === null || trial.model !== model || !hasPassed(work, model))
+    throw new StepStopped("not_calibrated");
   // After a canceled run, the school doesn't pay for the same proposals again. Ids grow with time.
   const isPaidFor = ({ entry: { proposal } }: Copy) =>
     model !== null && proposal?.grade && proposal.runId > trial.runId;

@@ -6,7 +6,15 @@ import { teachesTask } from "../policy.ts";
 import { StepName, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadEntries } from "../task/entries.ts";
-import { activeJob, changeTask, currentTrial, loadTask, requireProposable } from "../task/task.ts";
+import {
+  activeJob,
+  changeTask,
+  currentTrial,
+  hasPassed,
+  loadTask,
+  requireProposable,
+  trialReport,
+} from "../task/task.ts";
 import { proposes } from "./run.ts";
 import { stepJob } from "./step-job.ts";
 
@@ -30,6 +38,7 @@ export const startStep = operation({
     too_many_answers: "failed_precondition",
     too_few_grades: "failed_precondition",
     not_calibrated: "failed_precondition",
+    agreement_too_low: "failed_precondition",
     grade_by_hand: "failed_precondition",
   },
   prepare: ({ input: { step, usesChatModel }, found: { row }, read, services }) =>
@@ -49,6 +58,11 @@ export const startStep = operation({
       if (step === "calibrate") return { usesChatModel };
       const trial = currentTrial(task);
       if (trial === null) throw new Refusal("not_calibrated", "Check the agreement with your grades first.");
+      if (!hasPassed(task, trial.model))
+        throw new Refusal(
+          "agreement_too_low",
+          `AI matched your grade on ${trialReport(trial).matched} of ${trial.tried} answers, and the check didn't pass. Grade a few more, then check again.`,
+        );
       return { usesChatModel: trial.model !== null };
     }),
   async handle({ input, facts, found: { row, courseId }, tx, actor, now, enqueue }) {

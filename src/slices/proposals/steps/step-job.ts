@@ -80,7 +80,7 @@ export const stepJob = jobFor<ProposalsTables>()<StepInput, Outcome, Piece>({
   },
 
   finish: (step) => endStep(step, step.result),
-  fail: (step) => endStep(step, { problem: "failed" }),
+  fail: (step) => endStep(step, { problem: step.isCanceled ? "canceled" : "failed" }),
 });
 
 async function endStep(

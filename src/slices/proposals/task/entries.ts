@@ -3,7 +3,7 @@ import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { GradableAnswer } from "#slices/courses/api.ts";
 import { type Concern, type Grade, type GradingTask, levelIn, type Proposal } from "../grader/task.ts";
 import type { AnswerLine } from "../schema.ts";
-import type { Db, Task } from "./task.ts";
+import { type Db, hasPassed, type Task } from "./task.ts";
 
 export interface StoredProposal extends Pick<Proposal, "grade" | "runs" | "concerns"> {
   /** The id of the job. */
@@ -64,15 +64,17 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
     .map(({ answerId }) => answerId);
   const answers = await task.owner.answers(ids && [...ids, ...neighborIds]);
   const gradeKeys = new Map(answers.map(({ id, grade }) => [id, grade && gradeKey(grade)]));
-  const isCurrent = ({ basis, neighbors }: StoredProposal) =>
+  const isCurrent = ({ basis, model, neighbors }: StoredProposal, { grade }: GradableAnswer) =>
     basis === task.basis &&
+    // Proposals for graded answers show where a trial disagreed, also if it failed.
+    (grade !== null || hasPassed(task, model)) &&
     task.owner.byHandBecause === null &&
     neighbors.every((neighbor) => gradeKeys.get(neighbor.answerId) === neighbor.gradeKey);
 
   function entryOf(answer: GradableAnswer): Entry {
     const { id, edition, grade } = answer;
     const copy = copies.get(`${id} ${edition}`);
-    const proposal = copy?.proposal && isCurrent(copy.proposal) ? copy.proposal : null;
+    const proposal = copy?.proposal && isCurrent(copy.proposal, answer) ? copy.proposal : null;
     const concerns = [...(copy?.concerns ?? []), ...(proposal?.concerns ?? [])];
     const isClean = copy?.concerns.every((concern) => concern === "unchecked") ?? false;
     const isExample =
@@ -116,14 +118,21 @@ export function byCopy(entries: readonly Entry[]): Map<string, Entry> {
 
 /** A doubt is about the proposal, not the work. It doesn't matter if a person's grade is used instead. */
 const isDoubt = (concern: Concern) => concern === "low_confidence" || concern === "runs_disagree";
+const canJoinGroup = ({ grade, concerns }: Entry) => grade === null && concerns.every(isDoubt);
 
 /** The ungraded entries that can take the grade of `entry`, because they say the same. */
 export function groupOf({ sorting }: Task, entry: Entry, entries: readonly Entry[]): Entry[] {
   const group = new Set<string | null>(sorting.groups.find((ids) => ids.some((id) => id === entry.copyId)));
-  return entries.filter(
-    ({ id, copyId, grade, concerns }) =>
-      id !== entry.id && group.has(copyId) && grade === null && concerns.every(isDoubt),
-  );
+  return entries.filter((each) => each.id !== entry.id && group.has(each.copyId) && canJoinGroup(each));
+}
+
+/** The sets of ungraded entries that can be graded together, the largest first. */
+export function openGroups({ sorting }: Task, entries: readonly Entry[]): Entry[][] {
+  const open = byCopy(entries.filter(canJoinGroup));
+  return sorting.groups
+    .map((ids) => ids.flatMap((id) => open.get(id) ?? []))
+    .filter((group) => group.length > 1)
+    .sort((one, other) => other.length - one.length);
 }
 
 /** The texts of up to a few hundred entries, by answer. */

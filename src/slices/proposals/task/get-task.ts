@@ -5,8 +5,8 @@ import { answersMax, gradesNeeded, levelIn } from "../grader/task.ts";
 import { teachesTask } from "../policy.ts";
 import { AnswerLine, StepName, StepProblem, Trial, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { byCopy, type Entry, gradeKey, lineOf, loadEntries } from "./entries.ts";
-import { activeJob, currentTrial, loadTask, type Task } from "./task.ts";
+import { byCopy, type Entry, gradeKey, lineOf, loadEntries, openGroups } from "./entries.ts";
+import { activeJob, currentTrial, loadTask, type Task, trialReport } from "./task.ts";
 
 const Disagreement = z
   .object({
@@ -48,6 +48,9 @@ export const getTask = operation({
       .meta({ description: "Whether the latest trial used today's rubric and notes." }),
     disagreements: z.array(Disagreement).meta({ description: "From the latest trial, the largest first." }),
     answers: z.array(AnswerLine).meta({ description: `Up to ${answersMax}, by name.` }),
+    groups: z
+      .array(z.object({ answerIds: z.array(z.string()) }).meta({ id: "AnswerGroup" }))
+      .meta({ description: "Ungraded answers that say the same, the largest group first." }),
   }),
   policy: teachesTask,
   async handle({ found: { row }, db, slices, actor, now }) {
@@ -77,12 +80,13 @@ export const getTask = operation({
       examples: all.filter(({ isExample }) => isExample).length,
       examplesNeeded: gradesNeeded,
       gradeFirst: ranked.flatMap((id) => open.get(id)?.id ?? []).slice(0, gradesNeeded),
-      trials: task.trials.map(({ basis: _, ...trial }) => trial),
+      trials: task.trials.map(trialReport),
       isCalibrated: currentTrial(task) !== null,
       disagreements: entries
         .toSorted((one, other) => gapOf(other) - gapOf(one))
         .flatMap((entry) => disagreementOf(task, entry) ?? []),
       answers: entries.map(lineOf),
+      groups: openGroups(task, entries).map((group) => ({ answerIds: group.map(({ id }) => id) })),
     };
   },
 });

@@ -5,9 +5,10 @@ import { canonicalJson } from "#base/json.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { findJob } from "#kernel/jobs/job-admin.ts";
+import { findJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
 import type { JobProgress } from "#kernel/jobs/progress.ts";
 import { type GradableTask, gradableWork, type TaskAddress } from "#slices/courses/api.ts";
+import { trialVerdict } from "../grader/agreement.ts";
 import type { GradingTask } from "../grader/task.ts";
 import type { Trial } from "../schema.ts";
 import type { ProposalsTables, ProposalTasksTable } from "../tables.ts";
@@ -24,7 +25,7 @@ export type Sorting = {
 };
 export const unsorted = JSON.stringify({ isDone: false, first: [], groups: [] } satisfies Sorting);
 
-export type StoredTrial = Trial & { basis: string };
+export type StoredTrial = Omit<Trial, "matched" | "verdict"> & { basis: string };
 
 export interface Task {
   readonly row: ProposalTasksTable;
@@ -73,8 +74,22 @@ export async function loadTask(db: Db, slices: Contributors, row: ProposalTasksT
 }
 
 /** The latest trial, if it measured something with today's rubric and notes. */
-export function currentTrial({ trials: [latest], basis }: Pick<Task, "trials" | "basis">): Trial | null {
+export function currentTrial({
+  trials: [latest],
+  basis,
+}: Pick<Task, "trials" | "basis">): StoredTrial | null {
   return latest?.basis === basis && latest.count > 0 ? latest : null;
+}
+
+/** Whether this model's latest trial with today's rubric and notes passed. Without that, it proposes nothing. */
+export function hasPassed({ trials, basis }: Pick<Task, "trials" | "basis">, model: string | null): boolean {
+  const latest = trials.find((trial) => trial.model === model && trial.basis === basis && trial.count > 0);
+  return latest !== undefined && trialVerdict(latest) === "passed";
+}
+
+/** A trial as the API shows it. */
+export function trialReport({ basis: _, ...trial }: StoredTrial): Trial {
+  return { ...trial, matched: Math.round((trial.exact ?? 0) * trial.count), verdict: trialVerdict(trial) };
 }
 
 /** The job of the latest step, until it ends. */
@@ -82,6 +97,14 @@ export async function activeJob(db: Db, row: ProposalTasksTable): Promise<JobPro
   const job = row.job_id === null ? null : await findJob(db, row.job_id);
   if (job?.state !== "waiting" && job?.state !== "running") return null;
   return { id: job.id, state: job.state, fraction: job.fraction, sentence: job.sentence };
+}
+
+/** Cancels the running step, if there is one. The task remembers that it didn't finish. */
+export async function cancelActiveStep(tx: Db, row: ProposalTasksTable, now: number): Promise<void> {
+  const job = await activeJob(tx, row);
+  if (job === null) return;
+  await withdrawJob(tx, job.id, now);
+  await changeTask(tx, row.id, { problem: "canceled" });
 }
 
 const byHand = {

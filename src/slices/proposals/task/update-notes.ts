@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { withdrawJob } from "#kernel/jobs/job-admin.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { taskRows, teachesTask } from "../policy.ts";
 import { notesLengthMax, taskIdField } from "../schema.ts";
 import { proposes } from "../steps/run.ts";
 import { operation } from "../tables.ts";
+import { cancelActiveStep } from "./task.ts";
 
 const textField = z.string().trim().max(notesLengthMax);
 
@@ -25,7 +25,7 @@ export const updateNotes = operation({
   async handle({ input: { version, notes, reference }, found: { row }, tx, actor, now }) {
     await taskRows.requireVersion(tx, row, version);
     if (notes === row.notes && reference === row.reference) return { version };
-    if (row.job_id !== null && proposes(row.step)) await withdrawJob(tx, row.job_id, now);
+    if (proposes(row.step)) await cancelActiveStep(tx, row, now);
     const saved = await taskRows.update({ tx, actor, now }, row, { notes, reference });
     return { version: saved.version };
   },

@@ -43,6 +43,7 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
   const isOpenCourse = useIsOpen();
   const [conflict, setConflict] = useState<unknown>(null);
   const [others, setOthers] = useState<readonly string[]>([]);
+  const [examplesBefore] = useState(task.examples);
   // On a phone, the button that led here was far below the answer.
   useEffect(() => {
     scrollTo(0, 0);
@@ -58,7 +59,10 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
     history.push(id === undefined ? taskPath(task) : answerPath(task, id));
 
   async function goOn() {
-    const left = queue === waiting ? queueOf(await read("proposals.getTask", { taskId: task.taskId })) : [];
+    const after = await read("proposals.getTask", { taskId: task.taskId });
+    // Back on the overview, the check is offered as soon as it's possible.
+    const canNowCheck = examplesBefore < task.examplesNeeded && after.examples >= task.examplesNeeded;
+    const left = queue === waiting && !canNowCheck ? queueOf(after) : [];
     open(queue.slice(at + 1).find((id) => left.includes(id)) ?? left[0]);
     void refresh();
   }

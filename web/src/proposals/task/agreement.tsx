@@ -7,9 +7,6 @@ import { Table } from "../../ui/table.tsx";
 import { locale, useText } from "../../ui/text.ts";
 import { answerPath, percentText, type Task } from "./task.ts";
 
-/** The usual bar for automated scoring (Williamson, Xi and Breyer, 2012). */
-const kappaMin = 0.7;
-
 const signed = new Intl.NumberFormat(locale, { maximumFractionDigits: 2, signDisplay: "exceptZero" }).format;
 const figures = [
   ["kappa", pointsText],
@@ -25,6 +22,7 @@ export function Verdict({
   task: {
     trials: [trial],
     isCalibrated,
+    pointsMax,
   },
   hidesGood = false,
 }: {
@@ -33,35 +31,33 @@ export function Verdict({
 }) {
   const text = useText();
   if (trial === undefined) return null;
-  const { kappa, count, tried, model } = trial;
-  const measured = kappa === null || count < tried / 2 ? "unclear" : kappa >= kappaMin ? "good" : "weak";
-  const verdict = count === 0 ? "none" : isCalibrated ? measured : "outdated";
-  if (verdict === "good" && hidesGood) return null;
+  const { count, tried, matched, error, model } = trial;
+  if (count === 0 || !isCalibrated)
+    return (
+      <Notice tone="warm">
+        <p>{text(count === 0 ? "ai.verdict.none" : "ai.verdict.outdated")}</p>
+      </Notice>
+    );
+  if (trial.verdict === "passed" && hidesGood) return null;
   // Without a chat model, even full agreement says nothing about a wrong fact in the next answer.
-  const said = verdict === "good" && model === null ? "goodByWording" : verdict;
+  const said = trial.verdict === "passed" && model === null ? "passedByWording" : trial.verdict;
   return (
-    <Notice tone={said === "good" ? "good" : "warm"}>
-      <p>{text(`ai.verdict.${said}`, { compared: count })}</p>
+    <Notice tone={said === "passed" ? "good" : "warm"} title={text("ai.matched", { matched, tried })}>
+      <p>
+        {matched < count &&
+          `${text("ai.offBy", { points: shown(error, pointsText), max: pointsText(pointsMax) })} `}
+        {text(`ai.verdict.${said}`)}
+      </p>
     </Notice>
   );
 }
 
 export function Agreement({ task }: { readonly task: Task }) {
   const text = useText();
-  const [trial, ...earlier] = task.trials;
-  if (trial === undefined) return null;
+  if (task.trials.length === 0) return null;
   return (
     <>
       <Verdict task={task} />
-      <dl className="figures">
-        {figures.map(([name, format]) => (
-          <div key={name} className="figure">
-            <dt>{text(`ai.figure.${name}`)}</dt>
-            <dd>{shown(trial[name], format)}</dd>
-          </div>
-        ))}
-      </dl>
-      <p className="faint">{text("ai.figuresHint")}</p>
       {task.disagreements.length > 0 && (
         <Table
           caption={text("ai.disagreements")}
@@ -91,24 +87,23 @@ export function Agreement({ task }: { readonly task: Task }) {
           ]}
         />
       )}
-      {earlier.length > 0 && (
-        <details className="grade-more">
-          <summary>{text("ai.earlier")}</summary>
-          <Table
-            caption={text("ai.earlier")}
-            rows={earlier}
-            keyOf={({ runId }) => runId}
-            columns={[
-              { title: text("ai.when"), isLead: true, cell: ({ madeAt }) => dateTimeText(madeAt) },
-              { title: text("ai.proposedBy"), cell: ({ model }) => model ?? text("ai.neighbors") },
-              ...figures.map(([name, format]) => ({
-                title: text(`ai.figure.${name}`),
-                cell: (each: typeof trial) => shown(each[name], format),
-              })),
-            ]}
-          />
-        </details>
-      )}
+      <details className="grade-more">
+        <summary>{text("ai.statistics")}</summary>
+        <Table
+          caption={text("ai.statistics")}
+          rows={task.trials}
+          keyOf={({ runId }) => runId}
+          columns={[
+            { title: text("ai.when"), isLead: true, cell: ({ madeAt }) => dateTimeText(madeAt) },
+            { title: text("ai.proposedBy"), cell: ({ model }) => model ?? text("ai.neighbors") },
+            ...figures.map(([name, format]) => ({
+              title: text(`ai.figure.${name}`),
+              cell: (trial: Task["trials"][number]) => shown(trial[name], format),
+            })),
+          ]}
+        />
+        <p className="faint">{text("ai.figuresHint")}</p>
+      </details>
     </>
   );
 }

@@ -1,6 +1,7 @@
 /** The steps of grading with AI, from reading the answers to the release. */
 import type { ReactNode } from "react";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
@@ -32,25 +33,39 @@ export function TaskPage() {
   );
 }
 
-const names = ["prepare", "grade", "calibrate", "propose", "review", "release"] as const;
+const names = ["grade", "calibrate", "review", "release"] as const;
+type Name = (typeof names)[number];
+
+/** Where the page shows each step of the server. */
+const places: Partial<Record<NonNullable<Task["step"]>, Name>> = {
+  prepare: "grade",
+  calibrate: "calibrate",
+  propose: "review",
+};
 
 interface Step {
-  readonly isDone: boolean;
-  /** Whether there is something to see or do, even if it isn't the next step. */
-  readonly isOpen: boolean;
+  /** A skipped step wasn't needed, because everything was graded without it. */
+  readonly state: "open" | "done" | "skipped";
+  readonly isShown: boolean;
   body(isNext: boolean): ReactNode;
 }
 
 function Steps({ task }: { readonly task: Task }) {
   const text = useText();
-  const { answers, examples, examplesNeeded, isCalibrated, unread } = task;
+  const hasModel = useHasChatModel(task.courseId);
+  const { answers, groups, examples, examplesNeeded, unread } = task;
   const count = (...states: Line["state"][]) => answers.filter(({ state }) => states.includes(state)).length;
-  const model = task.trials[0]?.model;
-  const running = task.job === null ? null : task.step;
+  const [trial] = task.trials;
   const toPropose = count("open", "outdated", "unread");
   const toReview = count("flagged", "proposed");
+  const isGraded = toPropose + toReview === 0;
   const hasExamples = examples >= examplesNeeded;
-  const isPrepared = task.isSorted && unread === 0 && running !== "prepare";
+  const hasPassed = task.isCalibrated && trial?.verdict === "passed";
+  const hasFailed = task.isCalibrated && !hasPassed;
+  const hasProposals = answers.some(({ state, runId }) => state !== "graded" && runId !== null);
+  // A step that is running or was stopped isn't done, whatever an earlier run achieved.
+  const unfinished = task.job !== null || (task.problem !== null && !isGraded) ? task.step : null;
+  const isPrepared = task.isSorted && unread === 0 && unfinished !== "prepare";
   const link = (answerId: string | undefined, isNext: boolean, label: string) =>
     answerId !== undefined && (
       <PlaceLink look={isNext ? "primary" : "plain"} href={answerPath(task, answerId)}>
@@ -58,96 +73,108 @@ function Steps({ task }: { readonly task: Task }) {
       </PlaceLink>
     );
 
-  const steps: Record<(typeof names)[number], Step> = {
-    prepare: {
-      isDone: isPrepared,
-      isOpen: false,
-      body: () => (
-        <>
-          <p className="soft">{text("ai.prepareHint")}</p>
-          {!task.hasRubric && <p className="soft">{text("ai.noRubric")}</p>}
-          <StartStep
-            task={task}
-            step="prepare"
-            isPrimary
-            label={text("ai.prepare", { count: unread || answers.length })}
-          />
-        </>
-      ),
-    },
+  const steps: Record<Name, Step> = {
     grade: {
-      isDone: hasExamples || toPropose === 0,
-      isOpen: false,
-      body: () => (
+      state: isGraded || (isPrepared && (hasProposals || (hasExamples && !hasFailed))) ? "done" : "open",
+      isShown: !isGraded && !hasProposals,
+      body: (isNext) => (
         <>
-          <p className="soft">
-            {text(examples + toPropose > examplesNeeded ? "ai.gradeHint" : "ai.tooFew", {
-              needed: examplesNeeded,
-            })}
-          </p>
-          <div className="row">
-            {link(task.gradeFirst[0], true, text("ai.gradeNext"))}
-            <span className="faint">
-              {text("ai.gradedOf", { done: examples, total: Math.min(examplesNeeded, examples + toPropose) })}
-            </span>
-          </div>
+          {hasModel ? (
+            <p className="soft">{text("ai.canDo", { needed: examplesNeeded })}</p>
+          ) : (
+            <ModelNotice
+              courseId={task.courseId}
+              without={text("ai.canDoWithoutModel", { needed: examplesNeeded })}
+            />
+          )}
+          {isPrepared ? (
+            <>
+              <p className="soft">
+                {text("ai.groups", {
+                  count: groups.length,
+                  answers: groups.flatMap(({ answerIds }) => answerIds).length,
+                })}{" "}
+                {examples + toPropose <= examplesNeeded && !hasExamples && text("ai.tooFew")}
+              </p>
+              <div className="row">
+                {link(queueOf(task)[0], isNext, text("ai.gradeNext"))}
+                <span className="faint">
+                  {text("ai.gradedOf", { done: count("graded"), total: answers.length })}
+                </span>
+              </div>
+            </>
+          ) : (
+            <>
+              <p className="soft">{text("ai.prepareHint")}</p>
+              {!task.hasRubric && <p className="soft">{text("ai.noRubric")}</p>}
+              <StartStep
+                task={task}
+                step="prepare"
+                isPrimary
+                label={text("ai.prepare", { count: unread || answers.length })}
+              />
+            </>
+          )}
         </>
       ),
     },
     calibrate: {
-      isDone: isCalibrated || toPropose === 0,
-      isOpen: hasExamples && (toPropose > 0 || task.step === "calibrate"),
+      state: hasPassed && unfinished !== "calibrate" ? "done" : toPropose === 0 ? "skipped" : "open",
+      isShown: hasExamples && toPropose > 0,
       body: (isNext) => (
         <>
           <p className="soft">{text("ai.calibrateHint")}</p>
-          {running !== "calibrate" && <Agreement task={task} />}
+          {unfinished !== "calibrate" && <Agreement task={task} />}
           <StartStep
             task={task}
             step="calibrate"
             isPrimary={isNext}
-            label={text(task.trials.length === 0 ? "ai.calibrate" : "ai.calibrateAgain")}
+            label={text(trial === undefined ? "ai.calibrate" : "ai.calibrateAgain")}
             withoutModel={text("ai.byNeighbors")}
           >
             <EditNotes task={task} />
-            {link(task.gradeFirst[0], false, text("ai.gradeMore"))}
           </StartStep>
         </>
       ),
     },
-    propose: {
-      isDone: toPropose === 0,
-      isOpen: running === "propose" || (task.step === "propose" && task.problem !== null),
-      body: (isNext) => (
-        <>
-          <p className="soft">{model ? text("ai.proposeByModel", { model }) : text("ai.proposeHint")}</p>
-          <StartStep
-            task={task}
-            step="propose"
-            isPrimary={isNext}
-            label={isNext ? text("ai.propose", { count: toPropose }) : text("ai.proposeAgain")}
-          />
-        </>
-      ),
-    },
     review: {
-      isDone: toPropose + toReview === 0,
-      isOpen: count("proposed") > 0,
+      state: !isGraded ? "open" : hasPassed ? "done" : "skipped",
+      isShown: (hasPassed && !isGraded) || hasProposals,
       body: (isNext) => (
         <>
-          <p className="soft">
-            {text(isByWording(task) ? "ai.reviewByWording" : "ai.reviewHint", { count: count("flagged") })}{" "}
-            {task.showsGrades && text("ai.shownAtOnce")}
-          </p>
-          <div className="row">
-            {link(queueOf(task)[0], isNext, text("ai.review"))}
-            <AcceptProposals task={task} />
-          </div>
+          {hasPassed && (toPropose > 0 || unfinished === "propose") && (
+            <p className="soft">
+              {trial.model ? text("ai.proposeByModel", { model: trial.model }) : text("ai.proposeHint")}
+            </p>
+          )}
+          {(hasProposals || toPropose === 0) && (
+            <>
+              <p className="soft">
+                {text(isByWording(task) ? "ai.reviewByWording" : "ai.reviewHint", {
+                  count: count("flagged"),
+                })}{" "}
+                {task.showsGrades && text("ai.shownAtOnce")}
+              </p>
+              <div className="row">
+                {link(queueOf(task)[0], isNext && toPropose === 0, text("ai.review"))}
+                <AcceptProposals task={task} />
+              </div>
+            </>
+          )}
+          {hasPassed && (
+            <StartStep
+              task={task}
+              step="propose"
+              isPrimary={isNext && toPropose > 0}
+              label={toPropose > 0 ? text("ai.propose", { count: toPropose }) : text("ai.proposeAgain")}
+            />
+          )}
         </>
       ),
     },
     release: {
-      isDone: false,
-      isOpen: false,
+      state: "open",
+      isShown: false,
       body: () => (
         <>
           <p className="soft">{text(task.showsGrades ? "ai.releasedHint" : "ai.releaseHint")}</p>
@@ -161,17 +188,16 @@ function Steps({ task }: { readonly task: Task }) {
     },
   };
   // Releasing a quiz that already shows grades would only give its correct answers away.
-  const titleOf = (name: (typeof names)[number]) =>
+  const titleOf = (name: Name) =>
     text(name === "release" && task.showsGrades ? "ai.step.see" : `ai.step.${name}`);
-  const next = names.find((name) => !steps[name].isDone);
-  const canRepeat = (name: string) =>
-    (name === "calibrate" && hasExamples) || (name === "propose" && isCalibrated && toReview > 0);
+  const next = names.find((name) => steps[name].state === "open");
 
   return (
     <ol className="ai-steps">
       {names.map((name, at) => {
-        const { isDone, isOpen, body } = steps[name];
-        const isShown = name === next || isOpen;
+        const { state, body } = steps[name];
+        const isDone = state === "done";
+        const isShown = name === next || steps[name].isShown || (unfinished && places[unfinished]) === name;
         return (
           <li key={name} aria-current={name === next ? "step" : undefined} data-done={isDone}>
             <span className="ai-step-sign" aria-hidden="true">
@@ -182,11 +208,14 @@ function Steps({ task }: { readonly task: Task }) {
                 {titleOf(name)} {isDone && <span className="visually-hidden">{text("ai.done")}</span>}
               </h2>
               {isShown && <div className="stack">{body(name === next)}</div>}
-              {!isShown && canRepeat(name) && (
+              {!isShown && name === "calibrate" && hasExamples && (
                 <details>
                   <summary className="soft">{text("ai.showStep")}</summary>
                   <div className="stack">{body(false)}</div>
                 </details>
+              )}
+              {name === "calibrate" && state === "open" && isPrepared && !hasExamples && (
+                <p className="faint">{text("ai.gradeHint", { count: examplesNeeded - examples })}</p>
               )}
             </div>
           </li>

@@ -43,7 +43,7 @@ export function StartStep({ task, step, label, isPrimary, withoutModel, children
               {text("ai.useModel")}
             </Checkbox>
           )}
-          {hasModel && !wantsModel ? (
+          {(hasModel && !wantsModel) || (!hasModel && step === "calibrate") ? (
             <p className="soft">{withoutModel}</p>
           ) : (
             <ModelNotice courseId={courseId} without={withoutModel} />
@@ -53,7 +53,7 @@ export function StartStep({ task, step, label, isPrimary, withoutModel, children
       {problem !== null && (
         <Notice tone="warm" title={text("ai.stopped")}>
           <p>
-            {problem === "failed" || problem === "not_calibrated" ? (
+            {problem === "failed" || problem === "canceled" || problem === "not_calibrated" ? (
               text(`ai.problem.${problem}`)
             ) : (
               <NoModelReason reason={problem} />

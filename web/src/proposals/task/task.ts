@@ -13,12 +13,16 @@ export const answerPath = (task: Address, answerId: string) => `${taskPath(task)
 export const percentText = (share: number) =>
   new Intl.NumberFormat(locale, { style: "percent" }).format(share);
 
-/** What waits for a person: first the answers to learn from, later flagged and proposed ones. */
-export function queueOf({ examples, examplesNeeded, gradeFirst, trials, answers }: Task): readonly string[] {
-  const idsOf = (wanted: Line["state"]) =>
-    answers.filter(({ state }) => state === wanted).map(({ answerId }) => answerId);
-  if (examples < examplesNeeded && gradeFirst.length > 0) return gradeFirst;
-  return trials.length === 0 && gradeFirst.length > 0 ? [] : [...idsOf("flagged"), ...idsOf("proposed")];
+/** What waits for a person: flagged and proposed answers, or without proposals, groups and then a varied sample. */
+export function queueOf({ groups, gradeFirst, answers }: Task): readonly string[] {
+  const idsOf = (...states: Line["state"][]) =>
+    states.flatMap((wanted) =>
+      answers.filter(({ state }) => state === wanted).map(({ answerId }) => answerId),
+    );
+  if (answers.some(({ state, runId }) => state !== "graded" && runId !== null))
+    return idsOf("flagged", "proposed");
+  const firstOfGroups = groups.flatMap(({ answerIds }) => answerIds.slice(0, 1));
+  return [...new Set([...firstOfGroups, ...gradeFirst, ...idsOf("open", "outdated", "flagged")])];
 }
 
 /** Whether some of the proposals that can be accepted together were made without a chat model. */
