@@ -521,6 +521,8 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       getUsage: {},
       listRequests: {},
       getCourseModel: { courseId },
+      getTest: {},
+      startTest: {},
       getConsent: {},
       setConsent: { consent: "school" },
       beginCall: { person: student.id, course: courseId, day: "2030-01-01", answers: 1, cost: 0 },

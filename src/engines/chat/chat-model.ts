@@ -1,26 +1,36 @@
 /** Builds text and structured answers on top of any adapter. */
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
-import { type ChatMessage, type ChatModel, type ChatPiece, type Complete, ModelFailure } from "./port.ts";
+import {
+  type ChatMessage,
+  type ChatModel,
+  type ChatPiece,
+  type ChatRequest,
+  type Complete,
+  type Completion,
+  ModelFailure,
+} from "./port.ts";
 
 /** The model that features use. */
 export function chatModel(adapter: Complete, about: Pick<ChatModel, "name" | "seesImages">): ChatModel {
-  const complete: Complete = (completion, signal) =>
-    adapter(
-      about.seesImages ? completion : { ...completion, messages: completion.messages.map(withoutImages) },
-      signal,
-    );
+  async function* stream({ signal, onQueued, ...completion }: ChatRequest & Completion) {
+    const messages = about.seesImages ? completion.messages : completion.messages.map(withoutImages);
+    for await (const piece of adapter({ ...completion, messages }, signal)) {
+      if (piece.type === "queued") onQueued?.(piece.place);
+      yield piece;
+    }
+  }
   return {
     name: about.name,
     seesImages: about.seesImages,
-    stream: ({ signal, ...completion }) => complete(completion, signal),
-    text: ({ signal, ...completion }) => textOf(complete(completion, signal)),
-    async object({ signal, schema, onRepair, ...completion }) {
+    stream,
+    text: (request) => textOf(stream(request)),
+    async object({ schema, onRepair, ...completion }) {
       const jsonSchema = jsonSchemaOf(schema, withoutTextLimit);
       // Servers enforce a schema without showing it to the model, and some ignore it.
       const system = `${completion.system}\n\nReply with JSON only, following this schema:\n${JSON.stringify(jsonSchemaOf(schema))}`;
       const ask = (messages: readonly ChatMessage[]) =>
-        textOf(complete({ ...completion, system, messages, jsonSchema }, signal));
+        textOf(stream({ ...completion, system, messages, jsonSchema }));
       const text = await ask(completion.messages);
       const first = schema.safeParse(jsonIn(text));
       if (first.success) return first.data;

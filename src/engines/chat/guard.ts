@@ -19,7 +19,7 @@ export function guarded(
 ): Complete {
   return async function* (completion, outer) {
     outer.throwIfAborted();
-    const leave = breaker.enter();
+    let leave = breaker.enter();
     const own = new AbortController();
     const signal = AbortSignal.any([outer, own.signal]);
     const failAfter = (ms: number) => clock.after(ms, () => own.abort(new ModelFailure("slow")));
@@ -33,6 +33,14 @@ export function guarded(
         // The time that the reader takes isn't the model's.
         stopWaiting();
         signal.throwIfAborted();
+        if (piece.type === "queued") {
+          // If the server fails, everyone in the queue gives up, instead of timing out one after the other.
+          leave(null);
+          leave = breaker.enter();
+          yield piece;
+          if (piece.place === 0) stopWaiting = failAfter(firstPieceMs);
+          continue;
+        }
         if (startedAt === null) breaker.succeeded();
         startedAt ??= clock.monotonic();
         if (piece.type === "end") {

@@ -7,6 +7,7 @@ import { ggufAdapter } from "./gguf/adapter.ts";
 import { getJson } from "./http.ts";
 import { type OpenAiServer, openAiAdapter } from "./openai.ts";
 import { type ChatPiece, type Complete, type Completion, ModelFailure } from "./port.ts";
+import { queued } from "./queue.ts";
 
 export interface FoundServer {
   /** The program that usually listens on this port. */
@@ -50,15 +51,16 @@ const usualPorts = {
 export function localHost(options: HostOptions): ModelHost {
   const { clock, modelFile = null, modelUrl = null, modelName = null, ports = usualPorts } = options;
   const file = modelFile === null ? null : ggufAdapter(modelFile, clock);
+  const fileAdapter = file === null ? null : queued(file.complete, { clock, parallelMax: 1 });
   const adapters = new LRUCache<string, Complete, OpenAiServer>({
     max: 8,
-    memoMethod: (_key, _stale, { context }) => openAiAdapter(context),
+    memoMethod: (_key, _stale, { context }) => queued(openAiAdapter(context), { clock }),
   });
   const adapterOf = (server: OpenAiServer) => adapters.memo(JSON.stringify(server), { context: server });
   let model = modelName ?? undefined;
 
   async function defaultAdapter(signal: AbortSignal): Promise<Complete> {
-    if (file !== null) return file.complete;
+    if (fileAdapter !== null) return fileAdapter;
     if (modelUrl === null)
       throw new ModelFailure("down", "Set model-url or model-file on the tutoring server.");
     model ??= (await chatModelsAt(modelUrl, signal)).find((name) => !looksHosted(modelUrl, name));

@@ -19,8 +19,10 @@ export interface ChatModel {
   ): Promise<Value>;
 }
 
-export interface ChatRequest extends Omit<Completion, "jsonSchema"> {
+export interface ChatRequest extends Omit<Completion, "jsonSchema" | "caller"> {
   readonly signal: AbortSignal;
+  /** Gets the `place` of each `queued` piece. */
+  readonly onQueued?: (place: number) => void;
 }
 
 /** One call to a model, as plain JSON, so that it can go to another process or machine. */
@@ -35,6 +37,18 @@ export interface Completion {
   readonly temperature?: number;
   readonly tools?: readonly ChatTool[];
   readonly jsonSchema?: JsonObject;
+  /** Without it, the call gets no `queued` pieces. */
+  readonly caller?: Caller;
+}
+
+/** What the model's queue needs to know about a call. */
+export interface Caller {
+  /** A person, or the course of a job. Callers take turns. */
+  readonly id: string;
+  /** Jobs wait until no person is waiting. */
+  readonly isBatch: boolean;
+  /** How many calls the model's server can work on at the same time. */
+  readonly parallelMax: number;
 }
 
 export type ChatMessage =
@@ -67,6 +81,8 @@ export interface Usage {
 }
 
 export type ChatPiece =
+  /** The call's place in the model's queue has changed: 1 is next, and 0 ends the wait. Not sent if there is no wait. */
+  | { readonly type: "queued"; readonly place: number }
   | { readonly type: "text"; readonly text: string }
   /** A reasoning model's notes. Never show them: they can contain the prompt or a solution. */
   | { readonly type: "thought"; readonly text: string }
@@ -90,6 +106,7 @@ const failureMessages = {
   endless: "The model didn't stop writing.",
   malformed: "The answer couldn't be read.",
   not_allowed: "The school's limits or settings don't allow this request.",
+  busy: "Too many people are waiting for the model.",
 } as const;
 
 export type FailureKind = keyof typeof failureMessages;

@@ -6,6 +6,8 @@ export const modelsPerson = personLifeFor<ModelsTables>()({
   tables: {
     model_servers: "nobody",
     model_rules: "nobody",
+    model_tests: "nobody",
+    model_trials: "nobody",
     model_consents: { key: ["person_id"], theirs: ["person_id"], shown: "Allowed language models" },
     model_usage: {
       key: ["id"],

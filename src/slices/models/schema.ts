@@ -13,7 +13,15 @@ export const million = 1_000_000;
 export const batchShare = 0.8;
 
 export const noModelReasonField = z
-  .enum(["not_set_up", "school_refused", "student_refused", "limit_reached", "down"])
+  .enum([
+    "not_set_up",
+    "school_refused",
+    "student_refused",
+    "limit_reached",
+    "down",
+    "untested",
+    "failed_test",
+  ])
   .meta({
     id: "NoChatModelReason",
     description: "Why there is no chat model. Anyone who refuses counts as `student_refused`.",
@@ -110,6 +118,10 @@ export const ruleFields = {
   studentBudget: budget("each student"),
   courseBudget: budget("each course"),
   schoolBudget: budget("the whole school"),
+  parallelCalls: z.int().min(1).max(256).meta({
+    description:
+      "How many calls the school's own model server works on at the same time. Others wait in a queue.",
+  }),
 };
 
 export const ModelRules = z
@@ -126,6 +138,7 @@ export const defaultRules: ModelRules = {
   studentBudget: 2,
   courseBudget: 50,
   schoolBudget: 200,
+  parallelCalls: 1,
 };
 
 /** What is recorded about a request that leaves the school. */
@@ -143,3 +156,13 @@ export const sentFields = {
     .nullable()
     .meta({ description: "The text as it was sent, if the school keeps texts. Of a long one, the end." }),
 };
+
+export const testStateField = z
+  .enum(["running", "paused", "canceled", "done"])
+  .meta({ description: "A test is paused while the model doesn't answer, and continues automatically." });
+export type TestState = z.output<typeof testStateField>;
+
+export const trialOutcomeField = z
+  .enum(["passed", "failed", "skipped"])
+  .meta({ description: "A trial is skipped if the model failed one that it builds on." });
+export type TrialOutcome = z.output<typeof trialOutcomeField>;

@@ -6,6 +6,7 @@ import { listRequests } from "./calls/list-requests.ts";
 import { trimRecords } from "./calls/trim-records.ts";
 import { modelsLife } from "./course-life.ts";
 import { models } from "./migrations/0001-models.ts";
+import { tests } from "./migrations/0002-tests.ts";
 import { modelsPerson } from "./person-life.ts";
 import { getConsent } from "./rules/get-consent.ts";
 import { getCourseModel } from "./rules/get-course-model.ts";
@@ -17,6 +18,10 @@ import { removeServer } from "./servers/remove-server.ts";
 import { setServer } from "./servers/set-server.ts";
 import { testServer } from "./servers/test-server.ts";
 import { modelsTables } from "./tables.ts";
+import { getTest } from "./trials/get-test.ts";
+import { keepTested } from "./trials/keep-tested.ts";
+import { startTest } from "./trials/start-test.ts";
+import { testJob } from "./trials/test-job.ts";
 
 export const modelsSlice = {
   name: "models",
@@ -35,10 +40,13 @@ export const modelsSlice = {
     getConsent,
     setConsent,
     ...modelCommands,
+    getTest,
+    startTest,
   ],
-  migrations: [models],
+  migrations: [models, tests],
   tables: modelsTables,
-  schedules: [trimRecords],
+  jobs: [testJob],
+  schedules: [trimRecords, keepTested],
   course: modelsLife,
   person: modelsPerson,
 } as const satisfies Slice;

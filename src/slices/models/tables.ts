@@ -1,7 +1,9 @@
 /** The tables of the models slice. Costs are in millionths of the school's currency. */
+import type { FailureKind } from "#engines/chat/port.ts";
+import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Consent, ServerKind } from "./schema.ts";
+import type { Consent, ServerKind, TestState, TrialOutcome } from "./schema.ts";
 
 /** The school's chat model and its web search. */
 export interface ModelServersTable {
@@ -64,12 +66,47 @@ export interface ModelRequestsTable {
   sent_at: number;
 }
 
+/** The latest test of a chat model. */
+export interface ModelTestsTable {
+  /** Which model exactly: see `modelKey`. */
+  model: string;
+  /** New for each run. */
+  id: string;
+  /** For the model in the node's settings, which can change and keep its name. Otherwise empty. */
+  fingerprint: string;
+  /** `paused`: the model didn't answer, and the test continues later. */
+  state: TestState;
+  /** Why it's paused, and what the server said. */
+  failure: FailureKind | null;
+  detail: string;
+  /** Stays the same when a paused test continues. */
+  started_at: number;
+  ended_at: number | null;
+}
+
+/** How a chat model did in the trial of one ability. */
+export interface ModelTrialsTable {
+  model: string;
+  ability: string;
+  /** Of the trial. A result with another version counts until it's replaced. */
+  version: number;
+  outcome: TrialOutcome;
+  /** The number of cases that were tried. */
+  tried: number;
+  /** A JSON list with a sentence for each case that went wrong. */
+  mistakes: string;
+  /** The model's time for all cases, without waiting in the queue. */
+  duration_ms: number;
+}
+
 export interface ModelsTables {
   model_servers: ModelServersTable;
   model_rules: ModelRulesTable;
   model_consents: ModelConsentsTable;
   model_usage: ModelUsageTable;
   model_requests: ModelRequestsTable;
+  model_tests: ModelTestsTable;
+  model_trials: ModelTrialsTable;
 }
 
 /** All tables, with the columns that contain personal data. */
@@ -79,7 +116,12 @@ export const modelsTables: Readonly<Record<keyof ModelsTables, TableFacts>> = {
   model_consents: { personal: ["person_id", "consent"] },
   model_usage: { personal: ["person_id"] },
   model_requests: { personal: ["person_id", "text"] },
+  model_tests: { personal: [] },
+  model_trials: { personal: [] },
 };
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ModelsTables>();
+
+/** Declares a job with these tables. */
+export const job = jobFor<ModelsTables>();

@@ -8,15 +8,26 @@ import "./messages.ts";
 
 type Reason = NonNullable<ReadOutput<"models.getCourseModel">["reason"]>;
 
-/** False until it's known. */
-export function useHasChatModel(courseId: string): boolean {
-  return useRead("models.getCourseModel", { courseId }).data?.reason === null;
+function useCourseModel(courseId: string, ability: string | undefined) {
+  return useRead("models.getCourseModel", { courseId, ...(ability !== undefined && { ability }) }).data;
 }
 
-/** `without` says what the feature does without a chat model. */
-export function ModelNotice({ courseId, without }: { readonly courseId: string; readonly without: string }) {
+/** Whether there is a chat model that has passed the trial of `ability`. False until it's known. */
+export function useHasChatModel(courseId: string, ability?: string): boolean {
+  return useCourseModel(courseId, ability)?.reason === null;
+}
+
+interface ModelNoticeProps {
+  readonly courseId: string;
+  /** What the model must have passed in its test. */
+  readonly ability?: string;
+  /** What the feature does without a chat model. */
+  readonly without: string;
+}
+
+export function ModelNotice({ courseId, ability, without }: ModelNoticeProps) {
   const text = useText();
-  const model = useRead("models.getCourseModel", { courseId }).data;
+  const model = useCourseModel(courseId, ability);
   const { run, error, isPending } = useCommand("models.setConsent");
   if (model === undefined) return null;
   const { host, reason } = model;

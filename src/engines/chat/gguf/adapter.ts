@@ -7,8 +7,6 @@ import { Inbox } from "../relay.ts";
 import type { ChatAnswer, ChatCall } from "./chat-process.ts";
 
 export const idleMs = 900_000;
-/** The model writes one answer at a time. Behind a longer line, a quotation now is better. */
-const callsMax = 6;
 
 /** Nothing is read or started before the first call. */
 export function ggufAdapter(
@@ -18,7 +16,6 @@ export function ggufAdapter(
   // The other half is for the school itself.
   const threads = Math.max(1, Math.floor(availableParallelism() / 2));
   let running: ReturnType<typeof start> | null = null;
-  let calls = 0;
   let cancelEnd = () => {};
 
   function start() {
@@ -61,18 +58,15 @@ export function ggufAdapter(
 
   return {
     async *complete(completion, signal) {
-      if (calls >= callsMax) throw new ModelFailure("rate_limited");
       running ??= start();
       const { inbox, send } = running;
       let stop = () => {};
-      calls++;
       try {
         yield* inbox.receive((id) => {
           send({ id, completion });
           stop = () => send({ id, completion: null });
         }, signal);
       } finally {
-        calls--;
         stop();
       }
     },

@@ -15,7 +15,7 @@ export const messageBytesMax = 32 * 1024 * 1024;
 
 export function encodeRequest(
   server: OpenAiServer | null,
-  { system, messages, tokensMax, temperature = 0, tools = [], jsonSchema }: Completion,
+  { system, messages, tokensMax, temperature = 0, tools = [], jsonSchema, caller }: Completion,
 ): MessageInitShape<typeof CompleteRequestSchema> {
   return {
     server: server === null ? undefined : { ...server, key: server.key ?? undefined },
@@ -29,17 +29,18 @@ export function encodeRequest(
     temperature,
     tools: tools.map((tool) => ({ ...tool, input: JSON.stringify(tool.input) })),
     jsonSchema: jsonSchema === undefined ? "" : JSON.stringify(jsonSchema),
+    caller,
   };
 }
 
 export function decodeRequest(request: CompleteRequest): [OpenAiServer | null, Completion] {
-  const { server, system, tokensMax, temperature, jsonSchema } = request;
+  const { server, system, tokensMax, temperature, jsonSchema, caller } = request;
   const messages = request.messages.map(({ role, text, images, toolCalls, callId }): ChatMessage => {
     if (role === "tool") return { role, text, callId };
     return role === "assistant" ? { role, text, toolCalls } : { role: "user", text, images };
   });
   const tools = request.tools.map((tool) => ({ ...tool, input: JSON.parse(tool.input) }));
-  const completion = { system, messages, tokensMax, temperature, tools };
+  const completion = { system, messages, tokensMax, temperature, tools, ...(caller && { caller }) };
   return [
     server === undefined ? null : { url: server.url, model: server.model, key: server.key ?? null },
     jsonSchema === "" ? completion : { ...completion, jsonSchema: JSON.parse(jsonSchema) },
@@ -48,6 +49,8 @@ export function decodeRequest(request: CompleteRequest): [OpenAiServer | null, C
 
 export function encodePiece(piece: Relayed): MessageInitShape<typeof CompleteResponseSchema> {
   switch (piece.type) {
+    case "queued":
+      return { piece: { case: "queued", value: piece.place } };
     case "text":
     case "thought":
       return { piece: { case: piece.type, value: piece.text } };
@@ -65,6 +68,8 @@ export function encodePiece(piece: Relayed): MessageInitShape<typeof CompleteRes
 /** Throws if the piece is a failure. */
 export function decodePiece({ piece }: CompleteResponse): ChatPiece {
   switch (piece.case) {
+    case "queued":
+      return { type: "queued", place: piece.value };
     case "text":
     case "thought":
       return { type: piece.case, text: piece.value };

@@ -15,7 +15,7 @@ import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2
 export const file_lyceum_peer_v1_tutor: GenFile =
   /*@__PURE__*/
   fileDesc(
-    "ChpseWNldW0vcGVlci92MS90dXRvci5wcm90bxIObHljZXVtLnBlZXIudjEixgQKD0NvbXBsZXRlUmVxdWVzdBI2CgZzZXJ2ZXIYASABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuU2VydmVyEg4KBnN5c3RlbRgCIAEoCRI2CghtZXNzYWdlcxgDIAMoCzIkLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5UdXJuEhIKCnRva2Vuc19tYXgYBCABKA0SEwoLdGVtcGVyYXR1cmUYBSABKAESMwoFdG9vbHMYBiADKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuVG9vbBITCgtqc29uX3NjaGVtYRgHIAEoCRo+CgZTZXJ2ZXISCwoDdXJsGAEgASgJEg0KBW1vZGVsGAIgASgJEhAKA2tleRgDIAEoCUgAiAEBQgYKBF9rZXkaKwoFSW1hZ2USEgoKbWVkaWFfdHlwZRgBIAEoCRIOCgZiYXNlNjQYAiABKAkamAEKBFR1cm4SDAoEcm9sZRgBIAEoCRIMCgR0ZXh0GAIgASgJEjUKBmltYWdlcxgDIAMoCzIlLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5JbWFnZRIsCgp0b29sX2NhbGxzGAQgAygLMhgubHljZXVtLnBlZXIudjEuVG9vbENhbGwSDwoHY2FsbF9pZBgFIAEoCRo4CgRUb29sEgwKBG5hbWUYASABKAkSEwoLZGVzY3JpcHRpb24YAiABKAkSDQoFaW5wdXQYAyABKAkiMwoIVG9vbENhbGwSCgoCaWQYASABKAkSDAoEbmFtZRgCIAEoCRINCgVpbnB1dBgDIAEoCSKSAwoQQ29tcGxldGVSZXNwb25zZRIOCgR0ZXh0GAEgASgJSAASEQoHdGhvdWdodBgCIAEoCUgAEi0KCXRvb2xfY2FsbBgDIAEoCzIYLmx5Y2V1bS5wZWVyLnYxLlRvb2xDYWxsSAASMwoDZW5kGAQgASgLMiQubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXNwb25zZS5FbmRIABI7CgdmYWlsdXJlGAUgASgLMigubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXNwb25zZS5GYWlsdXJlSAAaNAoFVXNhZ2USFAoMaW5wdXRfdG9rZW5zGAEgASgNEhUKDW91dHB1dF90b2tlbnMYAiABKA0aUgoDRW5kEhQKDGlzX3RydW5jYXRlZBgBIAEoCBI1CgV1c2FnZRgCIAEoCzImLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVzcG9uc2UuVXNhZ2UaJwoHRmFpbHVyZRIMCgRraW5kGAEgASgJEg4KBmRldGFpbBgCIAEoCUIHCgVwaWVjZSIUChJGaW5kU2VydmVyc1JlcXVlc3QiigEKE0ZpbmRTZXJ2ZXJzUmVzcG9uc2USOwoHc2VydmVycxgBIAMoCzIqLmx5Y2V1bS5wZWVyLnYxLkZpbmRTZXJ2ZXJzUmVzcG9uc2UuU2VydmVyGjYKBlNlcnZlchIPCgdwcm9ncmFtGAEgASgJEgsKA3VybBgCIAEoCRIOCgZtb2RlbHMYAyADKAkyugEKD1R1dG9yaW5nU2VydmljZRJPCghDb21wbGV0ZRIfLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdBogLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVzcG9uc2UwARJWCgtGaW5kU2VydmVycxIiLmx5Y2V1bS5wZWVyLnYxLkZpbmRTZXJ2ZXJzUmVxdWVzdBojLmx5Y2V1bS5wZWVyLnYxLkZpbmRTZXJ2ZXJzUmVzcG9uc2ViBnByb3RvMw",
+    "ChpseWNldW0vcGVlci92MS90dXRvci5wcm90bxIObHljZXVtLnBlZXIudjEivAUKD0NvbXBsZXRlUmVxdWVzdBI2CgZzZXJ2ZXIYASABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuU2VydmVyEg4KBnN5c3RlbRgCIAEoCRI2CghtZXNzYWdlcxgDIAMoCzIkLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5UdXJuEhIKCnRva2Vuc19tYXgYBCABKA0SEwoLdGVtcGVyYXR1cmUYBSABKAESMwoFdG9vbHMYBiADKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuVG9vbBITCgtqc29uX3NjaGVtYRgHIAEoCRI2CgZjYWxsZXIYCCABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuQ2FsbGVyGj4KBlNlcnZlchILCgN1cmwYASABKAkSDQoFbW9kZWwYAiABKAkSEAoDa2V5GAMgASgJSACIAQFCBgoEX2tleRorCgVJbWFnZRISCgptZWRpYV90eXBlGAEgASgJEg4KBmJhc2U2NBgCIAEoCRqYAQoEVHVybhIMCgRyb2xlGAEgASgJEgwKBHRleHQYAiABKAkSNQoGaW1hZ2VzGAMgAygLMiUubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXF1ZXN0LkltYWdlEiwKCnRvb2xfY2FsbHMYBCADKAsyGC5seWNldW0ucGVlci52MS5Ub29sQ2FsbBIPCgdjYWxsX2lkGAUgASgJGjgKBFRvb2wSDAoEbmFtZRgBIAEoCRITCgtkZXNjcmlwdGlvbhgCIAEoCRINCgVpbnB1dBgDIAEoCRo8CgZDYWxsZXISCgoCaWQYASABKAkSEAoIaXNfYmF0Y2gYAiABKAgSFAoMcGFyYWxsZWxfbWF4GAMgASgNIjMKCFRvb2xDYWxsEgoKAmlkGAEgASgJEgwKBG5hbWUYAiABKAkSDQoFaW5wdXQYAyABKAkipAMKEENvbXBsZXRlUmVzcG9uc2USDgoEdGV4dBgBIAEoCUgAEhEKB3Rob3VnaHQYAiABKAlIABItCgl0b29sX2NhbGwYAyABKAsyGC5seWNldW0ucGVlci52MS5Ub29sQ2FsbEgAEjMKA2VuZBgEIAEoCzIkLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVzcG9uc2UuRW5kSAASOwoHZmFpbHVyZRgFIAEoCzIoLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVzcG9uc2UuRmFpbHVyZUgAEhAKBnF1ZXVlZBgGIAEoDUgAGjQKBVVzYWdlEhQKDGlucHV0X3Rva2VucxgBIAEoDRIVCg1vdXRwdXRfdG9rZW5zGAIgASgNGlIKA0VuZBIUCgxpc190cnVuY2F0ZWQYASABKAgSNQoFdXNhZ2UYAiABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlLlVzYWdlGicKB0ZhaWx1cmUSDAoEa2luZBgBIAEoCRIOCgZkZXRhaWwYAiABKAlCBwoFcGllY2UiFAoSRmluZFNlcnZlcnNSZXF1ZXN0IooBChNGaW5kU2VydmVyc1Jlc3BvbnNlEjsKB3NlcnZlcnMYASADKAsyKi5seWNldW0ucGVlci52MS5GaW5kU2VydmVyc1Jlc3BvbnNlLlNlcnZlcho2CgZTZXJ2ZXISDwoHcHJvZ3JhbRgBIAEoCRILCgN1cmwYAiABKAkSDgoGbW9kZWxzGAMgAygJMroBCg9UdXRvcmluZ1NlcnZpY2USTwoIQ29tcGxldGUSHy5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QaIC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlMAESVgoLRmluZFNlcnZlcnMSIi5seWNldW0ucGVlci52MS5GaW5kU2VydmVyc1JlcXVlc3QaIy5seWNldW0ucGVlci52MS5GaW5kU2VydmVyc1Jlc3BvbnNlYgZwcm90bzM",
   );
 
 /**
@@ -60,6 +60,11 @@ export type CompleteRequest = Message<"lyceum.peer.v1.CompleteRequest"> & {
    * @generated from field: string json_schema = 7;
    */
   jsonSchema: string;
+
+  /**
+   * @generated from field: lyceum.peer.v1.CompleteRequest.Caller caller = 8;
+   */
+  caller?: CompleteRequest_Caller | undefined;
 };
 
 /**
@@ -192,6 +197,34 @@ export const CompleteRequest_ToolSchema: GenMessage<CompleteRequest_Tool> =
   messageDesc(file_lyceum_peer_v1_tutor, 0, 3);
 
 /**
+ * @generated from message lyceum.peer.v1.CompleteRequest.Caller
+ */
+export type CompleteRequest_Caller = Message<"lyceum.peer.v1.CompleteRequest.Caller"> & {
+  /**
+   * @generated from field: string id = 1;
+   */
+  id: string;
+
+  /**
+   * @generated from field: bool is_batch = 2;
+   */
+  isBatch: boolean;
+
+  /**
+   * @generated from field: uint32 parallel_max = 3;
+   */
+  parallelMax: number;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.CompleteRequest.Caller.
+ * Use `create(CompleteRequest_CallerSchema)` to create a new message.
+ */
+export const CompleteRequest_CallerSchema: GenMessage<CompleteRequest_Caller> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 0, 4);
+
+/**
  * @generated from message lyceum.peer.v1.ToolCall
  */
 export type ToolCall = Message<"lyceum.peer.v1.ToolCall"> & {
@@ -259,6 +292,15 @@ export type CompleteResponse = Message<"lyceum.peer.v1.CompleteResponse"> & {
          */
         value: CompleteResponse_Failure;
         case: "failure";
+      }
+    | {
+        /**
+         * The place in the queue. Only for calls with a caller.
+         *
+         * @generated from field: uint32 queued = 6;
+         */
+        value: number;
+        case: "queued";
       }
     | { case: undefined; value?: undefined };
 };

@@ -84,7 +84,7 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
         await command(settleCall, { ...account, answers, cost }, everyTime).catch(nullIfUnavailable);
     });
 
-  /** A call that is canceled or cut off costs its whole reservation, because the provider may have finished it. */
+  /** A call that is canceled or cut off after the queue costs its whole reservation: the provider may have finished it. */
   function metered(server: Server, complete: Complete): Complete {
     return async function* (completion, signal) {
       signal.throwIfAborted();
@@ -93,11 +93,13 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
       const cost = costOf(server, usage);
       await begin(server, { prompt: completion.prompt ?? "", text, removed: countPlaceholders(text), cost });
       let hasStarted = false;
+      let isQueued = false;
       let isFree = false;
       let isTurnedAway = false;
       try {
         for await (const piece of complete(completion, signal)) {
-          hasStarted = true;
+          isQueued = piece.type === "queued" && piece.place > 0;
+          hasStarted ||= piece.type !== "queued";
           if (piece.type === "thought")
             usage = { ...usage, outputTokens: usage.outputTokens + tokensIn(piece.text) };
           if (piece.type === "end") usage = piece.usage ?? usage;
@@ -105,13 +107,13 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
         }
       } catch (error) {
         if (!hasStarted && error instanceof ModelFailure) {
-          isTurnedAway = isOutage(error) && error.kind !== "slow";
+          isTurnedAway = error.kind === "busy" || (isOutage(error) && error.kind !== "slow");
           // A rejected request still counts as an answer, or someone could send them without end.
           isFree = isTurnedAway || error.kind === "rejected";
         }
         throw error;
       } finally {
-        await settle((isFree ? 0 : costOf(server, usage)) - cost, isTurnedAway);
+        await settle((isFree || isQueued ? 0 : costOf(server, usage)) - cost, isTurnedAway);
       }
     };
   }

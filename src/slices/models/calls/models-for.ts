@@ -10,9 +10,16 @@ import { everEnrolledQuery } from "#slices/courses/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { hasTables, refusingIn, rulesOf } from "../rules/rules.ts";
 import type { NoModelReason } from "../schema.ts";
-import { chatServerOf, costOf, type Server, searchServerOf, serverInUse } from "../servers/servers.ts";
+import {
+  chatServerOf,
+  completeOn,
+  costOf,
+  type Server,
+  searchServerOf,
+  serverInUse,
+} from "../servers/servers.ts";
 import type { ModelsTables } from "../tables.ts";
-import { inBatchTurns } from "./batch-turns.ts";
+import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
 import { createMeter } from "./meter.ts";
 import { redacted } from "./redacted.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
@@ -25,6 +32,8 @@ export interface ModelUse {
   readonly purpose: string;
   /** For text with other people's words. The record doesn't keep it, because it couldn't be erased with them. */
   readonly quotesOthers?: true;
+  /** For a feature that needs one ability: it gets no chat model unless that has passed the trial. */
+  readonly ability?: string;
 }
 
 export interface ModelsInUse {
@@ -32,6 +41,8 @@ export interface ModelsInUse {
   readonly webSearch: WebSearch | null;
   /** Why there is no chat model. Then there is no web search either. */
   readonly reason: NoModelReason | null;
+  /** Whether the chat model has passed the trial of this ability. An untested model can do nothing. */
+  can(ability: string): boolean;
   /** The people of the course who don't allow this chat model now. Their words must not be sent. */
   refusing(): Promise<ReadonlySet<string>>;
 }
@@ -46,9 +57,10 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   const plan = await context.read((database) => planFor(tablesOf<ModelsTables>(database), context, use));
   const isHosted = typeof plan === "string" || plan.chat.isHosted;
   const refusing = () => context.read((database) => refusingIn(tablesOf(database), use.courseId, isHosted));
-  if (typeof plan === "string") return { chat: null, webSearch: null, reason: plan, refusing };
-  const { chat, search, account } = plan;
-  const keepsText = plan.keepsText && !use.quotesOthers;
+  if (typeof plan === "string")
+    return { chat: null, webSearch: null, reason: plan, can: () => false, refusing };
+  const { chat, search, account, rules, results } = plan;
+  const keepsText = rules.keepsText && !use.quotesOthers;
   const models = context.services.languageModels;
   const meter = createMeter({ command: context.command, account, purpose: use.purpose, keepsText });
   let redactor: Promise<Redactor> | null = null;
@@ -66,12 +78,13 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
       await meter.begin(server, { prompt: "", text, removed: countPlaceholders(hidden), cost: 0 });
       return models.search(searchServerOf(server))(text, signal);
     };
-  const metered = meter.metered(chat, models.chat(chatServerOf(chat), chat.waitSeconds * 1_000));
-  const complete = context.isBatch ? inBatchTurns(metered, chat, use.courseId) : metered;
+  const caller = context.isBatch ? { id: use.courseId, isBatch: true } : { id: use.personId, isBatch: false };
+  const complete = meter.metered(chat, completeOn(models, chat, { ...caller, rules }));
   return {
     chat: chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, chat),
     webSearch: search === null ? null : searchOn(search),
     reason: null,
+    can: (ability) => whyUnable(results, ability) === null,
     refusing,
   };
 }
@@ -91,7 +104,7 @@ export function modelsForJob(
 async function planFor(
   db: Kysely<ModelsTables>,
   { services, now, isBatch }: Context,
-  { personId, courseId }: ModelUse,
+  { personId, courseId, ability }: ModelUse,
 ) {
   const chat = (await hasTables(db)) ? await serverInUse(db, services, "chat") : null;
   if (chat === null) return "not_set_up";
@@ -104,10 +117,13 @@ async function planFor(
   const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };
   const obstacle = await obstacleTo(db, charge, chat.isHosted);
   if (obstacle !== null) return obstacle;
+  const results = await trialResults(db, modelKey(chat));
+  const unable = whyUnable(results, ability);
+  if (unable !== null) return unable;
   if (services.languageModels.isDown(chatServerOf(chat))) return "down";
   const search = await serverInUse(db, services, "search");
   const maySearch = search !== null && (await obstacleTo(db, charge, search.isHosted)) === null;
-  return { chat, search: maySearch ? search : null, account, keepsText: (await rulesOf(db)).keepsText };
+  return { chat, search: maySearch ? search : null, account, results, rules: await rulesOf(db) };
 }
 
 /** The names of the person and of everyone who is or was in the course. */

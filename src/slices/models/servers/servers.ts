@@ -3,12 +3,13 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { chatUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
 import { firstPieceMsDefault } from "#engines/chat/guard.ts";
+import type { Models } from "#engines/chat/models.ts";
 import type { OpenAiServer } from "#engines/chat/openai.ts";
-import type { Usage } from "#engines/chat/port.ts";
+import type { Complete, Usage } from "#engines/chat/port.ts";
 import { type SearchServer, searchProviders } from "#engines/web-search/search.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
-import type { ModelServer, ServerInput, ServerKind } from "../schema.ts";
+import type { ModelRules, ModelServer, ServerInput, ServerKind } from "../schema.ts";
 import type { ModelServersTable, ModelsTables } from "../tables.ts";
 import { openKey } from "./sealed-key.ts";
 
@@ -42,7 +43,7 @@ export function shownServer(row: ModelServersTable): ModelServer {
   };
 }
 
-/** The saved server, or else the default model, or null. */
+/** The saved server with its key, or else the default model, or null. */
 export async function serverInUse(
   db: Kysely<ModelsTables>,
   { tokens, languageModels: models }: Pick<Services, "tokens" | "languageModels">,
@@ -50,11 +51,21 @@ export async function serverInUse(
 ): Promise<Server | null> {
   const row = await savedServer(db, kind);
   if (row !== undefined) return { ...shownServer(row), key: openKey(tokens, row.url, row.sealed_key) };
-  if (kind === "search" || models.defaultName === null) return null;
+  return kind === "search" ? null : chatModelInUse(db, models.defaultName);
+}
+
+/** The school's chat model, without its key. `defaultName` is the model in the node's settings. */
+export async function chatModelInUse(
+  db: Kysely<ModelsTables>,
+  defaultName: string | null,
+): Promise<Server | null> {
+  const row = await savedServer(db, "chat");
+  if (row !== undefined) return { ...shownServer(row), key: null };
+  if (defaultName === null) return null;
   return {
-    kind,
+    kind: "chat",
     url: "",
-    name: models.defaultName,
+    name: defaultName,
     key: null,
     isHosted: false,
     seesImages: false,
@@ -98,6 +109,20 @@ function defaultWaitSeconds(isHosted: boolean): number {
 /** The server as the chat engine takes it. */
 export function chatServerOf({ url, name, key }: Server): OpenAiServer | null {
   return url === "" ? null : { url, model: name, key };
+}
+
+/** Hosted servers take many calls. This only keeps a rush from using up the provider's rate limit at once. */
+const hostedParallelMax = 64;
+
+/** Calls the chat model through its queue, without consent, limits or redaction. */
+export function completeOn(
+  models: Models,
+  server: Server,
+  { id, isBatch, rules }: { id: string; isBatch: boolean; rules: ModelRules },
+): Complete {
+  const complete = models.chat(chatServerOf(server), server.waitSeconds * 1_000);
+  const caller = { id, isBatch, parallelMax: server.isHosted ? hostedParallelMax : rules.parallelCalls };
+  return (completion, signal) => complete({ ...completion, caller }, signal);
 }
 
 /** The server as the search engine takes it. */

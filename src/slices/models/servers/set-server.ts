@@ -2,10 +2,11 @@ import { managesModels } from "../policy.ts";
 import { requireTables } from "../rules/rules.ts";
 import { ModelServer, ServerInput } from "../schema.ts";
 import { type ModelServersTable, operation } from "../tables.ts";
+import { testIfNeeded } from "../trials/tests.ts";
 import { sealKey } from "./sealed-key.ts";
 import { enteredServer, shownServer } from "./servers.ts";
 
-/** Replaces the server of its kind. The next question uses it, on every node. */
+/** Replaces the server of its kind. A chat model is tested first, and used for what it passes. */
 export const setServer = operation({
   name: "models.setServer",
   summary: "Chooses the school's chat model or web search.",
@@ -34,12 +35,14 @@ export const setServer = operation({
       output_price: server.outputPrice,
     };
   },
-  async handle({ tx, facts: row }) {
+  async handle(context) {
+    const { tx, facts: row } = context;
     await tx
       .insertInto("model_servers")
       .values(row)
       .onConflict((conflict) => conflict.column("kind").doUpdateSet(row))
       .execute();
+    if (row.kind === "chat") await testIfNeeded(context);
     return shownServer(row);
   },
 });

@@ -1,0 +1,67 @@
+/** The chat model as trials get it. It's timed, and an outage is never taken for a mistake of the model. */
+import { type Clock, systemClock } from "#base/clock.ts";
+import { isOutage } from "#engines/chat/breaker.ts";
+import { chatModel } from "#engines/chat/chat-model.ts";
+import { type ChatModel, type Complete, ModelFailure } from "#engines/chat/port.ts";
+
+/** The model can't be tested now. It isn't a `ModelFailure`, which a trial would count as a mistake. */
+export class TestPaused extends Error {
+  override readonly name = "TestPaused";
+  readonly failure: ModelFailure;
+
+  constructor(failure: ModelFailure) {
+    super(failure.message);
+    this.failure = failure;
+  }
+}
+
+export class TestedModel {
+  readonly chat: ChatModel;
+  /** The time of all calls so far, without waiting in the queue. */
+  workedMs = 0;
+  readonly #complete: Complete;
+  readonly #clock: Clock;
+  #failure: ModelFailure | null = null;
+
+  constructor(complete: Complete, about: Pick<ChatModel, "name" | "seesImages">, clock = systemClock) {
+    this.#complete = complete;
+    this.#clock = clock;
+    this.chat = chatModel(this.#watched.bind(this), about);
+  }
+
+  /** Loads the model, so that this isn't counted as its speed. Throws `TestPaused` if it doesn't answer. */
+  async greet(signal: AbortSignal): Promise<void> {
+    const messages = [{ role: "user", text: "Hello" }] as const;
+    try {
+      await Array.fromAsync(this.#complete({ system: "Be brief.", messages, tokensMax: 4 }, signal));
+    } catch (error) {
+      if (!(error instanceof ModelFailure)) throw error;
+      if (error.kind !== "malformed" && error.kind !== "endless") throw new TestPaused(error);
+    }
+  }
+
+  /** Throws `TestPaused` if the server has failed since the last call. Features often hide that, and carry on. */
+  async requireNoOutage(signal: AbortSignal): Promise<void> {
+    const failure = this.#failure;
+    this.#failure = null;
+    if (failure === null) return;
+    if (failure.kind !== "slow") throw new TestPaused(failure);
+    // If it still answers a greeting, the prompt was too much for it on this machine. That is a result.
+    await this.greet(signal);
+  }
+
+  async *#watched(...call: Parameters<Complete>): ReturnType<Complete> {
+    let startedAt = this.#clock.monotonic();
+    try {
+      for await (const piece of this.#complete(...call)) {
+        if (piece.type === "queued") startedAt = this.#clock.monotonic();
+        yield piece;
+      }
+    } catch (error) {
+      if (error instanceof ModelFailure && isOutage(error)) this.#failure = error;
+      throw error;
+    } finally {
+      this.workedMs += this.#clock.monotonic() - startedAt;
+    }
+  }
+}
