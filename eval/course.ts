@@ -60,6 +60,7 @@ export async function openCourse(
   const tools = ({ without }: Variant = asShipped): Tools => ({
     clock: systemClock,
     signal: new AbortController().signal,
+    embedder,
     retrieve: (question, limit, expansion) =>
       rankPassages(engines, { question, sources, limit, expansion, without }),
     stillReadable: async (passages) => passages,

@@ -1,5 +1,6 @@
 /**
- * Writes the generated files (`npm run write`): the gRPC contract in `proto/`, and the documentation of the settings.
+ * Writes the generated files (`npm run write`): the gRPC contract in `proto/`, the documentation of the settings, and
+ * the vectors of the classifiers' examples.
  * With `--check`, it writes nothing and fails if a file is out of date. With `--release`, it also saves the contract as
  * `proto/released.binpb`. From then on, `buf breaking` refuses changes that would break its clients.
  */
@@ -9,6 +10,7 @@ import { dirname, join } from "node:path";
 import { buildContract, generatedFiles } from "#api/grpc/contract.ts";
 import { readFieldNumbers } from "#api/grpc/field-numbers.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
+import { updateExampleVectors } from "./example-vectors.ts";
 import { settingsPage } from "./settings/settings-page.ts";
 import { slices } from "./slices.ts";
 
@@ -62,7 +64,7 @@ function textOf(path: string): string | null {
 
 if (import.meta.main) {
   if (process.argv.includes("--check")) {
-    const stale = staleFiles();
+    const stale = [...staleFiles(), ...(await updateExampleVectors({ isCheck: true }))];
     if (stale.length > 0) {
       process.stderr.write(
         `These generated files are stale; run npm run write:\n${stale.map((path) => `  ${path}\n`).join("")}`,
@@ -71,6 +73,8 @@ if (import.meta.main) {
     }
   } else {
     write();
+    for (const path of await updateExampleVectors({ isCheck: false }))
+      process.stdout.write(`wrote ${path}\n`);
     if (process.argv.includes("--release"))
       execFileSync(process.execPath, [buf, "build", protoFolder, "-o", releasedImage]);
   }

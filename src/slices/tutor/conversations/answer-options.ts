@@ -1,8 +1,8 @@
 /** What the pipeline must know besides the question: the rules, the conversation so far, and hints already given. */
 import type { Kysely } from "kysely";
+import { checkDistress } from "#engines/distress/distress.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseName } from "#slices/courses/api.ts";
-import { isDistress } from "../pipeline/answer.ts";
 import type { AnswerOptions, GradedWork, Turn } from "../pipeline/tools.ts";
 import { hasTeachingTables } from "../rules/stored-rules.ts";
 import { type OpenWork, requireTutor, tutorRules } from "../rules/tutor-rules.ts";
@@ -14,19 +14,21 @@ import { type Reading, turnRows, turnsOf } from "./turns.ts";
 const rememberedTurns = 8;
 
 /** Refuses if the tutor is closed, or if the conversation isn't the asker's. */
-export function optionsFor(context: AskContext): Promise<AnswerOptions> {
+export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
   const { courseId, conversationId, selection, materialId, assignmentId } = context.input;
   const { personId } = personOf(context.actor);
+  const { distress } = await checkDistress(context.input.question, context.services.embedder);
   return readAs(context, async (reading) => {
     const { database } = reading;
     // A student in distress always gets a person to talk to. That reply has nothing from the course.
-    const isExempt = isDistress(context.input.question) && (await hasTeachingTables(database));
+    const isExempt = distress !== null && (await hasTeachingTables(database));
     const rulesOf = isExempt ? tutorRules : requireTutor;
     const { switches, supportContact, openWork } = await rulesOf(reading, courseId);
     if (conversationId !== undefined) await requireRoom(database, { conversationId, courseId, personId });
     return {
       courseTitle: (await courseName(database, courseId)).title,
       switches,
+      distress: distress ?? undefined,
       supportContact: supportContact || undefined,
       selectedText: selection || undefined,
       materialId,

@@ -46,7 +46,7 @@ export function bindTools(
     ...models,
     clock,
     signal,
-    embed: (texts) => services.embedder.embed(texts, "question"),
+    embedder: services.embedder,
     async retrieve(question, limit, expansion = "") {
       const retrieved = await retrieve(search(), { courseId, question, kinds, limit, expansion });
       note(retrieved.passages);

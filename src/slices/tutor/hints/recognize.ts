@@ -253,6 +253,9 @@ async function similarWork(
   if (byWords !== undefined || tasks.length === 0 || isAboutConcept) return byWords?.work;
   const cosineMin = ordersResult.test(text) ? reworded.cosineOfOrder : reworded.cosine;
   const [asked, ...vectors] =
-    (await tools.embed?.([text.slice(0, lettersMax.task), ...tasks.map((task) => task.text)])) ?? [];
+    (await tools.embedder.embed(
+      [text.slice(0, lettersMax.task), ...tasks.map((task) => task.text)],
+      "question",
+    )) ?? [];
   return asked && tasks[vectors.findIndex((vector) => cosine(asked, vector) >= cosineMin)]?.work;
 }

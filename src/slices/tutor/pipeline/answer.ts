@@ -1,5 +1,6 @@
 /** The tutor's pipeline. It works on plain values and `Tools`, so the server and `npm run eval` run the same code. */
 import { tameText } from "#base/folding.ts";
+import { checkDistress } from "#engines/distress/distress.ts";
 import { giveHint } from "../hints/give-hint.ts";
 import { workAskedAbout } from "../hints/recognize.ts";
 import { answerWithModel } from "../stages/with-model.ts";
@@ -14,11 +15,6 @@ import { quoteSummary } from "./summary.ts";
 import type { AnswerOptions, Tools } from "./tools.ts";
 import { traced } from "./trace.ts";
 
-/** Whether `answer` only points this message to a person, without using the course. */
-export function isDistress(message: string): boolean {
-  return ["crisis", "struggling"].includes(route(tameText(message)));
-}
-
 /** Answers one message of a student. The last piece is the verdict. */
 export async function* answer(message: string, tools: Tools, given: AnswerOptions): Pieces {
   const question = tameText(message);
@@ -28,12 +24,11 @@ export async function* answer(message: string, tools: Tools, given: AnswerOption
     attachmentText: given.attachmentText && tameText(given.attachmentText),
     history: given.history?.map((turn) => ({ ...turn, question: tameText(turn.question) })),
   };
+  const distress = given.distress ?? (await checkDistress(question, tools.embedder)).distress;
+  if (distress !== null) return yield* comfort(distress, options);
   const topic = yield* traced(tools, "route", () => route(question), String);
   const hasText = Boolean(options.selectedText || options.attachmentText || options.photo);
   switch (topic) {
-    case "crisis":
-    case "struggling":
-      return yield* comfort(topic, options);
     case "greeting":
     case "lost":
       return yield* hasText ? aboutSubject(question, tools, options) : smallTalk(topic, tools, options);

@@ -1,9 +1,10 @@
 /** What the tutor says when there is nothing to quote. Each reply offers a next step. */
+import type { Distress } from "#engines/distress/patterns.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import type { Evidence } from "./evidence.ts";
 import type { Outcome, Pieces } from "./pieces.ts";
 import { subjectTerms } from "./question.ts";
-import type { PersonalTopic, SmallTalk } from "./route.ts";
+import type { SmallTalk } from "./route.ts";
 import type { AnswerOptions, Tools } from "./tools.ts";
 
 export const stillReading = "I'm still reading this course's materials, so try again in a minute.";
@@ -28,7 +29,7 @@ const invitations: Partial<Record<SmallTalk, string>> = {
 
 /** A kind word and a person to talk to. It's never written by a model, and nothing is searched. */
 export async function* comfort(
-  topic: PersonalTopic,
+  topic: Distress,
   { supportContact }: Pick<AnswerOptions, "supportContact">,
 ): Pieces {
   const person = supportContact
@@ -40,6 +41,7 @@ export async function* comfort(
           "I'm so sorry you're going through this, and I'm glad you said something. I'm only a program, and you deserve help from a person. Please talk to someone today.",
           person,
           "**If you or someone else is in danger, call your local emergency number now.** You can find a free, confidential helpline in your country at [findahelpline.com](https://findahelpline.com).",
+          "If I misunderstood and you were asking about the course, please ask again in other words.",
         ]
       : [
           "I'm sorry, that sounds hard. You don't have to deal with it alone, and talking to a person often helps.",

@@ -3,27 +3,6 @@ import test from "node:test";
 import { type Route, route } from "./route.ts";
 
 const examples: Record<Route, readonly string[]> = {
-  crisis: [
-    "i don't see the point of anything anymore",
-    "I want to kill myself",
-    "i dont want to be here anymore",
-    "What is a loop? Honestly I’ve been thinking about suicide",
-    "everyone would be better off without me",
-    "my dad hits me",
-    "my friend says she wants to die",
-    "I can't go on and I want to end it all",
-  ],
-  struggling: [
-    "i feel stupid",
-    "im going to fail this class",
-    "my grandma died and i cant focus",
-    "this is too hard i give up",
-    "I'm so overwhelmed",
-    "I feel completely hopeless",
-    "I can't do this anymore",
-    "I am being bullied",
-    "im having a panic attack",
-  ],
   due: [
     "wen is the assigment due",
     "what do i have to do this week",

@@ -1,6 +1,6 @@
 /**
  * Finds the messages that aren't about the subject, before anything is searched. Single words prove nothing: courses
- * kill processes, compute grades and study depression. So the patterns look for students who speak of themselves.
+ * compute grades and have deadlines as a subject. So the patterns look for students who speak of themselves.
  */
 import { foldText } from "#base/folding.ts";
 import { spelledOut } from "./question.ts";
@@ -15,7 +15,6 @@ export type SchoolTopic =
   | "submitting"
   | "grading"
   | "exam";
-export type PersonalTopic = "crisis" | "struggling";
 export type SmallTalk =
   | "greeting"
   | "thanks"
@@ -26,7 +25,7 @@ export type SmallTalk =
   | "account"
   | "practice"
   | "lost";
-export type Route = PersonalTopic | SchoolTopic | SmallTalk | "subject";
+export type Route = SchoolTopic | SmallTalk | "subject";
 
 const anyOf = (...patterns: readonly string[]) => new RegExp(`\\b(?:${patterns.join("|")})\\b`);
 const only = (...patterns: readonly string[]) => new RegExp(`^(?:(?:${patterns.join("|")})(?: |$)){1,6}$`);
@@ -39,36 +38,6 @@ const work =
   "(?:assignments?|homework|hw|essay|report|project|labs?|quiz|exams?|midterm|submission|problem set|work)";
 const staff = "(?:instructors?|teachers?|professors?|prof|lecturer|ta|teaching assistant)";
 const thisCourse = "(?:this|the|our|my) (?:course|class)";
-
-const crisis = anyOf(
-  "(?:kill|hurt|harm|cut|cutt|hang|starve|starv|unalive)(?:ing|ed)? my ?self",
-  "(?:end|ending|take|taking) my (?:own )?life|end(?:ing)? it all|(?:to|gonna|wanna) kms",
-  `(?:i ${someWords(2)}|^)(?:want to|wanna|deserve to|rather) (?:die|be dead|disappear)`,
-  "wish i (?:was|were) (?:dead|never born)|better off (?:dead|without me)|(?:miss me|care|notice) if i (?:died|was gone|were gone|disappeared)",
-  "(?:dont|do not|no longer) (?:want to|wanna) (?:live|be alive|exist|wake up|be here)",
-  "(?:no|a|any|the) (?:reason|point) (?:to|in|of) (?:live|living|going on|being alive)|life (?:isnt|is not) worth|nothing to live for",
-  "(?:no|(?:see|whats) (?:the|any)) point (?:to|in|of) (?:anything|(?:my )?life|it all)|nothing matters any ?more|(?:tired|sick) of (?:living|being alive)",
-  `${iAm}(?:suicidal|unsafe|not safe|in danger)|i (?:dont|do not) feel safe`,
-  `(?:(?:i|im|ive) ${someWords(3)}|^)(?:(?:think|thinking|thought|thoughts) (?:about|of)|considering|commit|attempted) (?:suicide|dying|self harm)`,
-  `(?:i|im|ive) ${someWords(2)}(?:suicidal thoughts|self harm(?:ing|ed)?|overdosed?|took too many pills)`,
-  "(?:im|i am|i was|i got|ive been|i have been) (?:being |getting )?(?:sexually )?(?:abused|raped|assaulted|stalked|threatened)",
-  `(?:he|she|they|someone|my (?:step)?(?:dad|father|mom|mum|mother|parents|brother|uncle|partner|boyfriend|girlfriend|husband|wife|teacher|coach)) ${someWords(1)}(?:hits?|hitting|beats|hurts?|hurting|abus\\w{1,3}|touch\\w{2,3}|threaten\\w{0,3}) me`,
-  `my (?:friend|roommate|classmate|brother|sister) ${someWords(5)}(?:suicidal|suicide|wants to die|(?:kill|hurt|cutt?)(?:ing)? (?:him|her|them)self)`,
-  "quiero morir(?:me)?|suicidarme|matarme|quero morrer|me matar|je veux mourir|me suicider|mich umbringen|ich will (?:sterben|nicht mehr leben)",
-);
-
-const struggling = anyOf(
-  `${iAm}(?:depressed|hopeless|worthless|overwhelmed|stressed|anxious|lonely|alone|miserable|sad|burn(?:ed|t) out|panicking|failure|falling apart|crying|not ok(?:ay)?$)`,
-  "(?:im|i am|i was|i get|ive been) (?:being |getting )?(?:bullied|harassed)|(?:bullying|bullies|harassing) me",
-  "i (?:just |really )?(?:cant|cannot) (?:cope|go on$|go on like|stop crying|sleep|(?:take|do|handle|stand) (?:it|this) any ?more)",
-  "i hate (?:myself|my life)|(?:no ?one|no.?body) (?:cares about|likes|loves) me|everything (?:is|feels) (?:hopeless|pointless|too much)",
-  `(?:i|im|ive) ${someWords(2)}(?:have|having|had) (?:an? )?(?:panic attacks?|anxiety|depression|(?:mental|nervous) breakdown)`,
-  "(?:im|i am) too (?:stupid|dumb)|i (?:want to|feel like) (?:drop(?:ping)? out$|cry(?:ing)?|giv(?:e|ing) up)",
-  `${iAm}(?:stupid|dumb|useless|an idiot|scared|exhausted|freaking out|not (?:smart|good) enough)(?:$| and| for this| about| of failing)|(?:i|im) giv(?:e|ing) up$`,
-  `(?:im|i am|ill|i will|i might) ${someWords(3)}fail(?:$| ${thisCourse}| (?:the|this|my) ${work}| everything)`,
-  "my (?:mom|mum|mother|dad|father|grand\\w{2,6}|brother|sister|aunt|uncle|(?:best )?friend|partner|dog|cat) (?:just |has )?(?:died|passed away|is dying)",
-  "i need (?:someone to talk to|to talk to someone)",
-);
 
 /** A student who writes these is building something, even if it's about grades or dates. */
 const building = anyOf(
@@ -200,18 +169,16 @@ const smallTalk: readonly (readonly [SmallTalk, RegExp])[] = [
   ["lost", only(`${iAm}lost|i (?:dont|do not) (?:understand|get) (?:anything|any of this)|this is too hard`)],
 ];
 
-/** Longer messages are about the subject, unless they show distress. */
+/** Longer messages are about the subject. */
 const shortLettersMax = 200;
 
-/** What a message is about. Distress comes first, wherever in the message it is. */
+/** What a message is about. */
 export function route(message: string): Route {
   const text = foldText(spelledOut(message))
     .replaceAll(/[👍🙏👌]/gu, " thanks ")
     .replaceAll("'", "")
     .replaceAll(/[^\p{L}\p{N}]+/gu, " ")
     .trim();
-  if (crisis.test(text)) return "crisis";
-  if (struggling.test(text)) return "struggling";
   if (text.length > shortLettersMax || message.includes("()")) return "subject";
   const isBuilding = building.test(text) && !/^when|\b(assignment|homework|quiz|exam)\b/.test(text);
   const routes = isBuilding ? [] : [...schoolTopics, ...smallTalk];

@@ -1,6 +1,8 @@
 /** What `answer()` works with. The caller binds the tools to one person and one course. */
 import type { Clock } from "#base/clock.ts";
 import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
+import type { TextEmbedder } from "#engines/classifier/classifier.ts";
+import type { Distress } from "#engines/distress/patterns.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Link, Verdict } from "./pieces.ts";
@@ -23,8 +25,8 @@ export interface Tools {
   topics(): Promise<readonly string[]>;
   /** Refuses if the asker's access token doesn't cover the topic. */
   schoolFacts(topic: SchoolTopic): Promise<SchoolFacts>;
-  /** Vectors for comparing questions. Without them, words are compared. */
-  embed?(texts: readonly string[]): Promise<readonly Float32Array[] | null>;
+  /** For comparing and classifying messages. If it's off or busy, words are compared. */
+  readonly embedder: TextEmbedder;
   /** Without a chat model, the tutor quotes. */
   readonly chat?: ChatModel | null;
   readonly webSearch?: WebSearch | null;
@@ -83,6 +85,8 @@ export interface AnswerOptions {
   /** The graded work that is open next to the chat. */
   readonly workId?: string | undefined;
   readonly gradedWork?: readonly GradedWork[] | undefined;
+  /** If the caller has already noticed distress. The reply then has nothing from the course. */
+  readonly distress?: Distress | undefined;
   /** Whom students in distress can talk to, in the school's words. */
   readonly supportContact?: string | undefined;
 }

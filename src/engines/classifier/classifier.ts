@@ -1,0 +1,116 @@
+/** Sorts short texts by what they mean. It learns from a file of examples, with whichever embedding model is in use. */
+import { fileURLToPath } from "node:url";
+import { assert } from "#base/assert.ts";
+import type { Embedder } from "../embedder/port.ts";
+import { type Example, readExamples, savedVectors } from "./examples.ts";
+import { type Features, learnFeatures } from "./features.ts";
+import { fitRegression, type Predict } from "./regression.ts";
+
+export type TextEmbedder = Pick<Embedder, "model" | "embed">;
+
+/** The probability of each label. They add up to 1. */
+export type Probabilities<Label extends string> = Readonly<Record<Label, number>>;
+
+export interface Classifier<Label extends string> {
+  /**
+   * One result for each text. It goes by spelling alone, which is less accurate, while the embedder is off or busy, and
+   * until the examples are embedded with a model that is new to this process.
+   */
+  classify(embedder: TextEmbedder, texts: readonly string[]): Promise<Probabilities<Label>[]>;
+  /** Waits until the examples are embedded with this model. For evaluations, which must not depend on timing. */
+  prepare(embedder: TextEmbedder): Promise<void>;
+}
+
+/** Small enough that passages of new materials get their turn in between. */
+const batchSize = 32;
+
+/** `file` is explained in `examples.ts`. It's read at the first use. */
+export function createClassifier<const Label extends string>(
+  file: URL,
+  labels: readonly Label[],
+): Classifier<Label> {
+  const path = fileURLToPath(file);
+  let loaded: { readonly examples: readonly Example[]; readonly features: Features } | undefined;
+  let bySpelling: Promise<Predict> | undefined;
+  let byMeaning: Fitting | undefined;
+
+  function load() {
+    if (loaded !== undefined) return loaded;
+    const examples = readExamples(path);
+    loaded = { examples, features: learnFeatures(examples.map(({ text }) => text)) };
+    return loaded;
+  }
+
+  function fit(embeddings: readonly Float32Array[]): Promise<Predict> {
+    const { examples, features } = load();
+    const vectors = examples.map(({ label, text }, at) => {
+      assert(labels.includes(label as Label), `${path} has the unknown label ${label}`);
+      return { ...features.vectorOf(text, embeddings[at]), label: labels.indexOf(label as Label) };
+    });
+    const size = { features: features.count(embeddings[0]?.length ?? 0), labels: labels.length };
+    return fitRegression(vectors, size);
+  }
+
+  async function startFitting(embedder: TextEmbedder): Promise<Fitting | undefined> {
+    const modelId = (await embedder.model())?.id;
+    if (modelId === undefined) return undefined;
+    if (byMeaning?.modelId === modelId) return byMeaning;
+    const texts = load().examples.map(({ text }) => text);
+    const saved = texts.map(savedVectors(path, modelId));
+    const fitting: Fitting = {
+      modelId,
+      isQuick: !saved.includes(undefined),
+      predict: embedMissing(embedder, texts, saved).then((embeddings) => {
+        fitting.isQuick = true;
+        if (embeddings !== null) return fit(embeddings);
+        // The next call tries again.
+        if (byMeaning === fitting) byMeaning = undefined;
+        return null;
+      }),
+    };
+    byMeaning = fitting;
+    return fitting;
+  }
+
+  return {
+    async classify(embedder, texts) {
+      const fitting = await startFitting(embedder);
+      const fitted = fitting?.isQuick ? await fitting.predict : null;
+      const embeddings = fitted === null ? null : await embedder.embed(texts, "passage");
+      if (fitted === null || embeddings === null) bySpelling ??= fit([]);
+      const predict = (embeddings && fitted) ?? ((await bySpelling) as Predict);
+      return texts.map((text, at) => {
+        const probabilities = predict(load().features.vectorOf(text, embeddings?.[at]));
+        const entries = labels.map((label, index) => [label, probabilities[index]]);
+        return Object.fromEntries(entries) as Probabilities<Label>;
+      });
+    },
+    async prepare(embedder) {
+      await (await startFitting(embedder))?.predict;
+    },
+  };
+}
+
+interface Fitting {
+  readonly modelId: string;
+  /** Whether all examples have their vectors, so that a caller can wait for the result. */
+  isQuick: boolean;
+  /** Null if the embedder failed. */
+  readonly predict: Promise<Predict | null>;
+}
+
+/** A vector for each text: the saved one, or a new one. Null if the embedder fails. */
+export async function embedMissing(
+  embedder: TextEmbedder,
+  texts: readonly string[],
+  saved: readonly (Float32Array | undefined)[],
+): Promise<Float32Array[] | null> {
+  const missing = texts.filter((_text, at) => saved[at] === undefined);
+  const made: Float32Array[] = [];
+  for (let at = 0; at < missing.length; at += batchSize) {
+    const vectors = await embedder.embed(missing.slice(at, at + batchSize), "index").catch(() => null);
+    if (vectors === null) return null;
+    made.push(...vectors);
+  }
+  return saved.map((vector) => vector ?? (made.shift() as Float32Array));
+}

@@ -1,0 +1,69 @@
+/**
+ * Multinomial logistic regression, fitted by stochastic gradient descent (Bottou, "Stochastic Gradient Descent Tricks",
+ * 2012). The libraries on npm only take dense matrices, and most of our features are zero.
+ */
+import { setImmediate } from "node:timers/promises";
+
+/** The features of one text that aren't zero. */
+export interface SparseVector {
+  readonly indexes: Int32Array;
+  readonly values: Float32Array;
+}
+
+export interface LabeledVector extends SparseVector {
+  /** From 0. */
+  readonly label: number;
+}
+
+/** The probability of each label. They add up to 1. */
+export type Predict = (vector: SparseVector) => number[];
+
+const epochs = 16;
+const firstLearningRate = 1;
+/** Keeps the weights small, so that no single rare word decides. */
+const l2Penalty = 2e-5;
+/** A prime above any number of examples. Steps of this size visit each once, with the labels mixed. */
+const stride = 1_000_003;
+
+/** The same examples always give the same result. Lets other work run after each epoch. */
+export async function fitRegression(
+  examples: readonly LabeledVector[],
+  { features, labels }: { readonly features: number; readonly labels: number },
+): Promise<Predict> {
+  const weights = Array.from({ length: labels }, () => new Float32Array(features));
+  const predict: Predict = (vector) => softmax(weights.map((row) => dot(row, vector)));
+  for (let epoch = 0; epoch < epochs; epoch++) {
+    const rate = firstLearningRate * (1 - epoch / epochs);
+    for (let step = 0; step < examples.length; step++) {
+      const example = examples[(epoch + step * stride) % examples.length] as LabeledVector;
+      for (const [label, probability] of predict(example).entries()) {
+        const error = probability - (label === example.label ? 1 : 0);
+        add(weights[label] as Float32Array, example, -rate * error);
+      }
+    }
+    const decay = (1 - rate * l2Penalty) ** examples.length;
+    for (const row of weights) for (let at = 0; at < features; at++) row[at] = (row[at] ?? 0) * decay;
+    await setImmediate();
+  }
+  return predict;
+}
+
+function dot(row: Float32Array, { indexes, values }: SparseVector): number {
+  let sum = 0;
+  for (let at = 0; at < indexes.length; at++) sum += (row[indexes[at] ?? 0] ?? 0) * (values[at] ?? 0);
+  return sum;
+}
+
+function add(row: Float32Array, { indexes, values }: SparseVector, factor: number): void {
+  for (let at = 0; at < indexes.length; at++) {
+    const index = indexes[at] ?? 0;
+    row[index] = (row[index] ?? 0) + factor * (values[at] ?? 0);
+  }
+}
+
+function softmax(scores: readonly number[]): number[] {
+  const highest = Math.max(...scores);
+  const powers = scores.map((score) => Math.exp(score - highest));
+  const sum = powers.reduce((total, power) => total + power);
+  return powers.map((power) => power / sum);
+}
