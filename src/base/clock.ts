@@ -7,6 +7,8 @@ export interface Clock {
   monotonic(): number;
   /** Calls `action` once after `delayMs`. Returns a function that cancels it. Never keeps the process running. */
   after(delayMs: number, action: () => void): () => void;
+  /** The CPU time that this thread has used, in milliseconds. Missing if time is simulated. */
+  threadCpuMs?(): number;
 }
 
 export const systemClock: Clock = {
@@ -16,6 +18,10 @@ export const systemClock: Clock = {
     const timer = setTimeout(action, delayMs);
     timer.unref();
     return () => clearTimeout(timer);
+  },
+  threadCpuMs() {
+    const { user, system } = process.threadCpuUsage();
+    return (user + system) / 1_000;
   },
 };
 

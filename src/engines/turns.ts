@@ -3,6 +3,7 @@
  * that one person's slow tasks don't hold up the others.
  */
 import { Unavailable } from "./errors.ts";
+import { FairQueue } from "./fair-queue.ts";
 
 export interface Turns {
   /** Runs `work` when it's `owner`'s turn. */
@@ -13,16 +14,16 @@ export function createTurns({
   atOnceMax,
   waitingMax,
   busy,
+  ownMax = Math.max(1, atOnceMax - 1),
 }: {
   readonly atOnceMax: number;
   readonly waitingMax: number;
   /** What people are told if too many tasks wait. */
   readonly busy: string;
+  /** How many of one owner's tasks run at a time. By default, one place is left for the others. */
+  readonly ownMax?: number;
 }): Turns {
-  const ownMax = Math.max(1, atOnceMax - 1);
-  const ownWaitingMax = Math.ceil(waitingMax / 2);
-  /** The owners with waiting tasks. Whose turn is next comes first. */
-  const waiting = new Map<string, (() => void)[]>();
+  const waiting = new FairQueue<PromiseWithResolvers<void> & { readonly owner: string }>(waitingMax);
   const running: string[] = [];
 
   const mayStart = (owner: string) =>
@@ -33,24 +34,17 @@ export function createTurns({
       running.push(owner);
       return;
     }
-    const own = waiting.get(owner) ?? [];
-    const count = [...waiting.values()].reduce((sum, each) => sum + each.length, 0);
-    if (count >= waitingMax || own.length >= ownWaitingMax)
-      throw new Unavailable(busy, { retryAfterMs: 5_000 });
-    waiting.set(owner, own);
-    await new Promise<void>((resolve) => own.push(resolve));
+    const place = { owner, ...Promise.withResolvers<void>() };
+    waiting.push(owner, place)?.reject(new Unavailable(busy, { retryAfterMs: 5_000 }));
+    await place.promise;
   }
 
   function handOn(owner: string): void {
     running.splice(running.indexOf(owner), 1);
-    const next = [...waiting.keys()].find(mayStart);
-    if (next === undefined) return;
-    const own = waiting.get(next) ?? [];
-    const begin = own.shift();
-    waiting.delete(next);
-    if (own.length > 0) waiting.set(next, own);
-    running.push(next);
-    begin?.();
+    const next = waiting.shift(mayStart);
+    if (next === null) return;
+    running.push(next.owner);
+    next.resolve();
   }
 
   return {

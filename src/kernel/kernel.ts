@@ -8,6 +8,7 @@ import { createIdSource } from "#base/ids.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Random } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import { asCaller, background as lyceumItself } from "#engines/caller.ts";
 import { localHost } from "#engines/chat/host.ts";
 import { createModels, type Models } from "#engines/chat/models.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
@@ -49,9 +50,11 @@ import {
   whoIs,
   whoUploads,
 } from "./run/call.ts";
+import { createFairShare } from "./run/fair-share.ts";
 import type { HeavyReader } from "./run/read.ts";
 import type { GivenFile, StillGiven, TicketedRead } from "./run/read-tickets.ts";
 import { createRegistry, type RegisteredOperation, type Registry } from "./run/registry.ts";
+import { createKnownCallers, screenBody } from "./run/screening.ts";
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
@@ -111,6 +114,12 @@ export interface Kernel {
   drainStreams(): Promise<void>;
   /** Checks who asks and whether they may, without doing it. For doors that accept files first. */
   admit(request: CallRequest): Promise<Actor>;
+  /** Doors call this before they parse a body of `bytes`. Refuses a large one from someone who needs to sign in. */
+  screenBody(
+    operation: RegisteredOperation,
+    sender: Pick<CallRequest, "token" | "origin" | "signal">,
+    bytes: number,
+  ): Promise<void>;
   /** Who a token belongs to. */
   authenticate(token: string | null): Promise<Actor>;
   /** The same, but refuses people who can only read. For doors that accept files before a call. */
@@ -221,20 +230,28 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     demandStillGiven: (file) => demandStillGiven(kernel, callParts, file),
     redeem: (ticket, asked) => redeem(kernel, callParts, ticket, asked),
     countDownload: createOpenDownloads(),
+    screenBody: (operation, sender, bytes) => screenBody(callParts, operation, sender, bytes),
     authenticate: (token) => whoIs(callParts, token),
     identify: (token) => whoUploads(callParts, token),
-    readInstants: (operation, input) =>
-      readInstants(operation.input, input, () => timeZoneOf(parts, input as JsonObject)),
+    readInstants(operation, input) {
+      let timeZone: Promise<string> | undefined;
+      return readInstants(operation.input, input, () => {
+        timeZone ??= timeZoneOf(parts, input as JsonObject);
+        return timeZone;
+      });
+    },
     callAs: (actor, operation, input) =>
-      callAs(kernel, callParts, actor, {
-        operation,
-        input,
-        token: null,
-        idempotencyKey: null,
-        atLeast: null,
-        requestId: `internal:${actor.name}`,
-        origin: { door: "internal", address: null, agent: null },
-      }),
+      asCaller(lyceumItself, () =>
+        callAs(kernel, callParts, actor, {
+          operation,
+          input,
+          token: null,
+          idempotencyKey: null,
+          atLeast: null,
+          requestId: `internal:${actor.name}`,
+          origin: { door: "internal", address: null, agent: null },
+        }),
+      ),
     forHelpers: { command: (asked) => command(kernel, callParts, asked), nodeReports },
     unready: () => readiness?.unready() ?? (restoredCopy.closedSince() === null ? null : closedMessage),
     start() {
@@ -251,8 +268,12 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
       leadership?.close();
     },
   };
+  const fairShare = createFairShare(store, clock);
   const callParts: CallParts = {
     ...parts,
+    store: fairShare.store,
+    fairShare,
+    knownCallers: createKnownCallers(),
     restoredCopy,
     authenticator: notingUse(parts.authenticator, lastUse),
     sight,

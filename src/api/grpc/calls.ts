@@ -1,7 +1,8 @@
 /** Answers the calls that reach the gRPC door: operations, health checks and reflection. */
+
 import { randomUUID } from "node:crypto";
 import { constants, Http2ServerRequest, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
-import type { DescService } from "@bufbuild/protobuf";
+import type { DescMessage, DescService } from "@bufbuild/protobuf";
 import {
   type ConnectRouter,
   createContextKey,
@@ -14,16 +15,20 @@ import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import type { CallFrame } from "./call-metadata.ts";
+import { smallBodyBytesMax } from "#kernel/run/screening.ts";
+import { type CallFrame, callFrame } from "./call-metadata.ts";
 import { buildContract } from "./contract.ts";
+import { connectErrorOf } from "./failures.ts";
 import { type FieldNumbers, readFieldNumbers } from "./field-numbers.ts";
 import { createHealthService } from "./health.ts";
-import { messageBytesMaxOf, pieceBytesMax } from "./message-size.ts";
+import { messageBytesMaxOf } from "./message-size.ts";
 import { createMethods } from "./methods.ts";
 import { reflectionRoutes } from "./reflection.ts";
+import { type MessageChecks, ScreenedRequest } from "./screened-request.ts";
 import { createSlowCalls } from "./slow-calls.ts";
 import { GrpcResponse } from "./status-message.ts";
 import { createUnaryCalls } from "./unary-calls.ts";
+import type { WireMethod } from "./wire-model.ts";
 import { packageName } from "./wire-model.ts";
 
 export interface GrpcCallsOptions {
@@ -77,10 +82,12 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
     countCall,
     newRequestId: randomUUID,
   });
+  const methodsByPath = new Map<string, { readonly method: WireMethod; readonly input: DescMessage }>();
   const handler = connectNodeAdapter({
     connect: false,
     grpcWeb: false,
-    readMaxBytes: pieceBytesMax,
+    // For health checks and reflection. Each operation has its own limit.
+    readMaxBytes: smallBodyBytesMax,
     contextValues: (request) =>
       createContextValues().set(remoteAddress, request.socket.remoteAddress ?? null),
     routes(router: ConnectRouter) {
@@ -92,6 +99,7 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
             described.find((each) => each.name === method.name),
             method.name,
           );
+          methodsByPath.set(`/${packageName}.${name}/${method.name}`, { method, input: descriptor.input });
           router.rpc(descriptor, implementation[descriptor.localName] as never, {
             readMaxBytes: messageBytesMaxOf(kernel.registry, method),
           });
@@ -108,6 +116,29 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
       .filter(({ methodKind }) => methodKind === "client_streaming" || methodKind === "bidi_streaming")
       .map(({ parent, name }) => `/${parent.typeName}/${name}`),
   );
+
+  function requestOf(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, rawHeaders: string[]) {
+    const known = methodsByPath.get(headers[":path"] ?? "");
+    if (known === undefined) return new Http2ServerRequest(stream, headers, {}, rawHeaders);
+    const operation = present(kernel.registry.byName(known.method.operation), known.method.operation);
+    const caller = { address: stream.session?.socket.remoteAddress ?? null, requestId: randomUUID() };
+    const metadata = { get: (name: string) => headers[name]?.toString() ?? null };
+    const checks: MessageChecks = {
+      type: known.input,
+      limits: operation.inputLimits,
+      messageBytesMax: messageBytesMaxOf(kernel.registry, known.method),
+      screen: (bytes) => kernel.screenBody(operation, callFrame(metadata, caller, kernel.store), bytes),
+      failed: (error) =>
+        connectErrorOf(error, {
+          files: contract.linked,
+          requestId: caller.requestId,
+          method: operation.name,
+          log,
+        }),
+    };
+    return new ScreenedRequest(stream, headers, rawHeaders, checks);
+  }
+
   return {
     answer(stream, headers, rawHeaders) {
       slowCalls(stream, { sendsMany: sendingMany.has(headers[":path"] ?? "") });
@@ -115,7 +146,7 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
       if (timeoutMs !== "unreadable" && unaryCalls(stream, headers, timeoutMs)) return;
       // The library reads the header itself, and would set a timer for any deadline.
       if (timeoutMs === null) delete headers["grpc-timeout"];
-      handler(new Http2ServerRequest(stream, headers, {}, rawHeaders), new GrpcResponse(stream));
+      handler(requestOf(stream, headers, rawHeaders), new GrpcResponse(stream));
       // After the response, the client's remaining data isn't read. Without a reset, the stream would stay open.
       stream.once("wantTrailers", () => setImmediate(() => stream.close(constants.NGHTTP2_NO_ERROR)));
     },

@@ -3,6 +3,10 @@ import { present } from "#base/assert.ts";
 import type { Registry } from "#kernel/run/registry.ts";
 import type { WireMethod } from "./wire-model.ts";
 
+/** Each message starts with one byte for flags and four for the length. */
+export const headBytes = 5;
+export const compressedFlag = 1;
+
 /** 4 MiB of a file, which is the default limit of gRPC libraries, and some space for the rest. */
 export const pieceBytesMax = 4 * 1024 * 1024 + 1024;
 

@@ -3,6 +3,7 @@
  * library's general way costs several times as much as the call itself. Unusual requests (JSON, compression, unreadable
  * deadlines) are left to the library.
  */
+
 import { constants, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
 import { create, type DescMessage, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
@@ -12,6 +13,7 @@ import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
+import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import {
   answerMetadata,
   type CallFrame,
@@ -22,7 +24,8 @@ import {
 import { type Codec, createCodec, type MessageValue } from "./codec.ts";
 import type { GrpcContract } from "./contract.ts";
 import { connectErrorOf } from "./failures.ts";
-import { messageBytesMaxOf } from "./message-size.ts";
+import { compressedFlag, headBytes, messageBytesMaxOf } from "./message-size.ts";
+import { requireFewValues } from "./message-values.ts";
 import { messageOf } from "./methods.ts";
 import { withPlainMessage } from "./status-message.ts";
 import { packageName, type WireMethod } from "./wire-model.ts";
@@ -45,15 +48,13 @@ export type UnaryCalls = (
 
 interface UnaryMethod {
   readonly messageBytesMax: number;
+  readonly operation: RegisteredOperation;
   readonly wire: WireMethod;
   readonly input: DescMessage;
   readonly output: DescMessage;
 }
 
 const contentType = "application/grpc+proto";
-/** Each message starts with one byte for flags and four for the length. */
-const headBytes = 5;
-const compressedFlag = 1;
 /** The same limit as in the library. Smaller messages aren't worth compressing. */
 const compressBytesMin = 1_024;
 
@@ -71,7 +72,8 @@ export function createUnaryCalls(parts: UnaryCallsParts): UnaryCalls {
         `descriptor of ${method.name}`,
       );
       const messageBytesMax = messageBytesMaxOf(parts.kernel.registry, method);
-      methods.set(`/${name}/${method.name}`, { wire: method, input, output, messageBytesMax });
+      const operation = present(parts.kernel.registry.byName(method.operation), method.operation);
+      methods.set(`/${name}/${method.name}`, { operation, wire: method, input, output, messageBytesMax });
     }
   }
   return (stream, headers, timeoutMs) => {
@@ -194,11 +196,13 @@ class UnaryCall {
 
   async #answer(message: Uint8Array): Promise<void> {
     const { kernel, codec, countCall } = this.#parts;
-    const { wire, input, output } = this.#method;
+    const { operation, wire, input, output } = this.#method;
     try {
       const caller = { address: this.#address(), requestId: this.#requestId };
       const frame = callFrame(this.#metadata, caller, kernel.store);
       countCall(frame);
+      await kernel.screenBody(operation, frame, message.length);
+      requireFewValues(input, message, operation.inputLimits);
       const answer = await kernel.call({
         ...frame,
         signal: this.#abandoned.signal,

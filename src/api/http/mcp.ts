@@ -2,12 +2,15 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
+import type { InputLimits } from "#kernel/run/input-limits.ts";
 import type { ToolServerParts } from "../mcp/tool-server.ts";
 import { originOf } from "./routes.ts";
 import { clientLeft } from "./send-stream.ts";
 import type { SessionCookies } from "./session-cookie.ts";
 
 export const mcpPath = "/mcp";
+/** The SDK validates a tool's input before its policy is asked, so a message must be cheap to validate. */
+const inputLimits: InputLimits = { bytesMax: 256 * 1024, depthMax: 16, valuesMax: 1_000 };
 
 interface McpParts {
   readonly kernel: Kernel;
@@ -20,11 +23,16 @@ interface McpParts {
 /** Adds the endpoint. Cookies don't count here, so no other site can use it through someone's browser. */
 export function addMcp(app: FastifyInstance, parts: McpParts): void {
   const { kernel, cookies, version } = parts;
-  app.post(mcpPath, { compress: false }, async (request, reply) => {
+  async function authenticate(request: FastifyRequest) {
     const { token, fromCookie } = cookies.credentialsOf(request);
     const actor = await kernel.authenticate(fromCookie ? null : token);
     if (actor.kind !== "person")
       throw new Refusal("unauthenticated", "Send an access token in the header Authorization: Bearer TOKEN.");
+    return { actor, token };
+  }
+  const config = { inputLimits, screenBody: authenticate };
+  app.post(mcpPath, { compress: false, bodyLimit: inputLimits.bytesMax, config }, async (request, reply) => {
+    const { actor, token } = await authenticate(request);
     // A batch would count as one request for the rate limit. MCP dropped batches in its version 2025-06-18.
     if (Array.isArray(request.body)) throw new Refusal("invalid_input", "Send one message per request.");
     const { createMcpHandler } = await import("@modelcontextprotocol/server");

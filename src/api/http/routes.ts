@@ -55,7 +55,13 @@ export function addOperationRoutes(app: FastifyInstance, parts: RouteParts): voi
       method: operation.method,
       url: operation.path,
       bodyLimit: operation.inputLimits.bytesMax,
-      config: { inputLimits: operation.inputLimits },
+      config: {
+        inputLimits: operation.inputLimits,
+        screenBody(request, bytes) {
+          const token = tokenFor(parts, operation, parts.cookies.credentialsOf(request));
+          return parts.kernel.screenBody(operation, { token, origin: originOf(request) }, bytes);
+        },
+      },
       handler: answer,
       onResponse: (_request, reply, done) => {
         observe(reply.statusCode, reply.elapsedTime);
@@ -69,6 +75,8 @@ declare module "fastify" {
   interface FastifyContextConfig {
     /** The limits for the body of this route. */
     inputLimits?: InputLimits;
+    /** Runs before a large body is parsed, and refuses people who may not send one. */
+    screenBody?(request: FastifyRequest, bytes: number): Promise<unknown>;
   }
 }
 

@@ -15,6 +15,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { largestInput, requireModest } from "#kernel/run/input-limits.ts";
+import { smallBodyBytesMax } from "#kernel/run/screening.ts";
 import { silenceMsMax, silentConnections } from "../silent-connections.ts";
 import { addArchives } from "./files/archives.ts";
 import { cachedFileUrls } from "./files/file-urls.ts";
@@ -272,14 +273,7 @@ function openFastify({ settings, clock, random, log }: HttpDoorOptions, data: He
     done();
   });
   app.removeAllContentTypeParsers();
-  app.addContentTypeParser("application/json", { parseAs: "string" }, (request, body, done) => {
-    try {
-      requireModest(body as string, request.routeOptions.config.inputLimits ?? largestInput);
-      done(null, parseJson(body as string));
-    } catch (error) {
-      done(error as Error);
-    }
-  });
+  app.addContentTypeParser("application/json", { parseAs: "string" }, readJson);
   return app;
 }
 
@@ -288,6 +282,15 @@ function requestIds(clock: Clock, random: Random): () => string {
   const start = uuidv7(clock.now(), random);
   let requests = 0;
   return () => `${start}-${++requests}`;
+}
+
+/** Routes that don't set limits for a body don't use one. */
+async function readJson(request: FastifyRequest, body: string): Promise<unknown> {
+  const { inputLimits, screenBody } = request.routeOptions.config;
+  if (inputLimits === undefined) return {};
+  if (body.length > smallBodyBytesMax) await screenBody?.(request, body.length);
+  requireModest(body, inputLimits);
+  return parseJson(body);
 }
 
 /** A command without input can have no body, whatever its Content-Type is. */

@@ -1,12 +1,15 @@
 /**
  * Runs long reads in a few separate processes, one at a time in each, so that a slow query blocks no one and can be
  * stopped, which `node:sqlite` doesn't support. The processes start when needed, end when idle, and never outlive the
- * node.
+ * node. They are shared through a fair queue, and one caller never has all of them.
  */
+
 import { type ChildProcess, fork } from "node:child_process";
 import { Socket } from "node:net";
 import { fileURLToPath } from "node:url";
 import { type Clock, systemClock } from "#base/clock.ts";
+import { background, currentCaller } from "#engines/caller.ts";
+import { FairQueue } from "#engines/fair-queue.ts";
 import { type Failure, refusalOf, Unavailable } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
@@ -17,7 +20,7 @@ import type { FromReader, ToReader } from "./reader.ts";
 export interface HeavyReaderLimits {
   /** How many reads run at the same time. Each has its own process. */
   readonly processesMax: number;
-  /** How many reads can wait for a process. */
+  /** How many reads can wait for a process. One caller can have half of them. */
   readonly waitingMax: number;
   readonly waitMsMax: number;
   /** The time limit, starting when a process gets the read. Includes the start of a new process. */
@@ -30,7 +33,7 @@ export interface HeavyReaderLimits {
 export const heavyReaderLimits: HeavyReaderLimits = {
   processesMax: 2,
   waitingMax: 100,
-  waitMsMax: 10_000,
+  waitMsMax: 30_000,
   readMsMax: 30_000,
   idleMsMax: 60_000,
   heapMebibytesMax: 512,
@@ -60,6 +63,7 @@ const ownSlices = import.meta.resolve("../slices.ts");
 
 /** A read that someone is waiting for. */
 interface Job {
+  readonly caller: string;
   readonly read: PlannedRead;
   readonly answered: (answer: CallAnswer) => void;
   readonly failed: (error: unknown) => void;
@@ -85,17 +89,17 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
       ? options.source
       : { ...options.source, statementMsMax: limits.readMsMax };
   const readers = new Set<Reader>();
-  const waiting = new Set<Job>();
+  const waiting = new FairQueue<Job>(limits.waitingMax);
   let closed = false;
 
   async function read(planned: PlannedRead, signal?: AbortSignal): Promise<CallAnswer> {
     if (closed) throw stopping();
     if (signal?.aborted === true) throw abandoned();
-    if (waiting.size >= limits.waitingMax) throw crowded();
     const { promise, resolve, reject } = Promise.withResolvers<CallAnswer>();
-    const job: Job = { read: planned, answered: resolve, failed: reject, cancelTimer: () => {} };
+    const caller = currentCaller();
+    const job: Job = { caller, read: planned, answered: resolve, failed: reject, cancelTimer: () => {} };
     job.cancelTimer = clock.after(limits.waitMsMax, () => stop(job, crowded()));
-    waiting.add(job);
+    waiting.push(caller, job)?.failed(crowded());
     const onAbort = () => stop(job, abandoned());
     signal?.addEventListener("abort", onAbort, { once: true });
     handOut();
@@ -109,10 +113,11 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
 
   /** Gives waiting reads to free or new processes. */
   function handOut(): void {
-    for (const job of waiting) {
+    for (;;) {
       const free = [...readers].find(({ state }) => state === "idle");
       if (free === undefined && readers.size >= limits.processesMax) return;
-      waiting.delete(job);
+      const job = waiting.shift(mayStart);
+      if (job === null) return;
       job.cancelTimer();
       try {
         give(free ?? start(), job);
@@ -120,6 +125,12 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
         job.failed(new Unavailable("Couldn't start a process for this request.", { cause }));
       }
     }
+  }
+
+  /** A process that is ending still counts for its caller, so canceling reads can't end all of them. */
+  function mayStart(caller: string): boolean {
+    const own = [...readers].filter(({ job }) => job?.caller === caller);
+    return caller === background || own.length < Math.max(1, limits.processesMax - 1);
   }
 
   function give(reader: Reader, job: Job): void {
@@ -142,7 +153,7 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
 
   /** Answers a read with an error and ends its process. */
   function stop(job: Job, error: Unavailable): void {
-    waiting.delete(job);
+    waiting.delete(job.caller, job);
     job.failed(error);
     const reader = [...readers].find((each) => each.job === job);
     if (reader === undefined) return;
@@ -211,8 +222,7 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
     processes: () => [...readers].flatMap(({ process: { pid } }) => (pid === undefined ? [] : [pid])),
     async close() {
       closed = true;
-      for (const job of waiting) job.failed(stopping());
-      waiting.clear();
+      for (const job of waiting.clear()) job.failed(stopping());
       const going = [...readers];
       for (const reader of going) {
         reader.job?.failed(stopping());

@@ -1,6 +1,8 @@
 /** Lets two processes of a node call each other's objects. Errors keep their kind, and signals still abort. */
+
 import type { EventEmitter } from "node:events";
 import { BlobError } from "#engines/blobs/port.ts";
+import { asCaller, currentCaller } from "#engines/caller.ts";
 import { NotLeader, Unavailable } from "#engines/errors.ts";
 import { type Failure, refusalOf, toFailure } from "#kernel/declare/errors.ts";
 
@@ -18,6 +20,8 @@ interface Call {
   readonly args: unknown[];
   /** Which argument is a signal, or -1. */
   readonly signalAt: number;
+  /** Whose share of the other process's pools it uses. */
+  readonly caller: string;
 }
 
 type Message =
@@ -76,7 +80,8 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
     const id = ++lastId;
     const signalAt = given.findIndex((each) => each instanceof AbortSignal);
     const signal = given[signalAt] as AbortSignal | undefined;
-    send({ type: "call", id, part, method, args: signal ? given.with(signalAt, null) : given, signalAt });
+    const args = signal ? given.with(signalAt, null) : given;
+    send({ type: "call", id, part, method, args, signalAt, caller: currentCaller() });
     const result = Promise.withResolvers<unknown>();
     waiting.set(id, result);
     const abort = () => send({ type: "abort", id });
@@ -91,7 +96,7 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
   }
 
   endpoint.on("message", (message: Message) => {
-    if (message.type === "call") void answer(message);
+    if (message.type === "call") void asCaller(message.caller, () => answer(message));
     else if (message.type === "abort") running.get(message.id)?.abort();
     else if (message.type === "result") waiting.get(message.id)?.resolve(message.value);
     else if (message.type === "error") waiting.get(message.id)?.reject(decodeError(message.error));
@@ -107,7 +112,9 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
   return {
     remote: (part, local = {}) => proxy(local, (method, args) => call(part, method, args)),
     oneWay: (part) =>
-      proxy({}, (method, args) => send({ type: "call", id: null, part, method, args, signalAt: -1 })),
+      proxy({}, (method, args) =>
+        send({ type: "call", id: null, part, method, args, signalAt: -1, caller: currentCaller() }),
+      ),
   };
 }
 

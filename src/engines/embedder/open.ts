@@ -2,12 +2,15 @@
  * Runs an embedding model in a process that starts when it's needed and ends when it's idle. Texts go there one by one,
  * so a question waits for at most one passage. After a failure, it rests for a while and then tries again.
  */
+
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
 import { type Clock, systemClock } from "#base/clock.ts";
+import { currentCaller } from "../caller.ts";
+import { FairQueue } from "../fair-queue.ts";
 import type { ModelFile } from "./built-in.ts";
 import type { ModelCall } from "./model-process.ts";
 import { type Embedder, type EmbeddingModel, type EmbeddingUse, embeddingUses } from "./port.ts";
@@ -24,7 +27,8 @@ export interface EmbedderOptions {
 /** People who have asked once often ask again, and a start takes about a second. */
 export const idleMs = { question: 600_000, passage: 600_000, index: 10_000 } as const;
 export const restMs = 300_000;
-const waitingMax = 1_000;
+/** Texts of each use. One caller can have half of them. */
+const waitingMax = 4_000;
 /** In a crowd, an answer by words alone is better than a later one. */
 const waitMsMax = 15_000;
 /** A running model that needs longer for one text is frozen or overloaded. */
@@ -45,7 +49,8 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
   const { clock = systemClock, onProblem } = options;
   const threads = options.threads ?? Math.max(1, Math.min(4, Math.floor(availableParallelism() / 2)));
   const name = basename(file.path, ".gguf");
-  const waiting: Record<EmbeddingUse, Task[]> = { question: [], passage: [], index: [] };
+  const newQueue = () => new FairQueue<Task>(waitingMax);
+  const waiting = { question: newQueue(), passage: newQueue(), index: newQueue() };
   const cache = new LRUCache<string, Promise<Outcome | null>>({ max: cachedMax });
   let identified: Promise<EmbeddingModel | null> | null = null;
   let failure: { readonly problem: string; readonly retryAt: number } | null = null;
@@ -102,7 +107,7 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
   async function runWatched(task: Task): Promise<Outcome | null> {
     const cancel = clock.after(running === null ? waitMsMax : stalledAfterMs, () => {
       isStalled = true;
-      for (const { use, resolve } of [task, ...waiting.question.splice(0), ...waiting.passage.splice(0)])
+      for (const { use, resolve } of [task, ...waiting.question.clear(), ...waiting.passage.clear()])
         if (use !== "index") resolve(null);
     });
     const outcome = await run(task.call).catch((error) => fail(`The model can't start (${error}).`));
@@ -112,14 +117,10 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
   }
 
   async function work(): Promise<void> {
-    const next = () =>
-      embeddingUses
-        .map((use) => waiting[use])
-        .find((tasks) => tasks.length > 0)
-        ?.shift();
+    const next = () => embeddingUses.reduce<Task | null>((task, use) => task ?? waiting[use].shift(), null);
     isWorking = true;
     cancelEnd();
-    for (let task = next(); task !== undefined; task = next()) {
+    for (let task = next(); task !== null; task = next()) {
       const isLate = task.use !== "index" && clock.monotonic() - task.askedAt > waitMsMax;
       task.resolve(isLate ? null : await runWatched(task));
       neededUntil = Math.max(neededUntil, clock.monotonic() + idleMs[task.use]);
@@ -131,7 +132,7 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
   function ask(call: ModelCall, use: EmbeddingUse): Promise<Outcome | null> {
     if (isStalled && use !== "index") return Promise.resolve(null);
     return new Promise((resolve) => {
-      waiting[use].push({ call, use, askedAt: clock.monotonic(), resolve });
+      waiting[use].push(currentCaller(), { call, use, askedAt: clock.monotonic(), resolve })?.resolve(null);
       if (!isWorking) void work();
     });
   }
@@ -147,17 +148,15 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
     return null;
   }
 
-  const accepts = async (use: EmbeddingUse) => (await model()) !== null && waiting[use].length < waitingMax;
-
   return {
     model,
     async embed(texts, use) {
-      if (!(await accepts(use))) return null;
+      if ((await model()) === null) return null;
       const vectors = await Promise.all(texts.map((text) => vectorOf(text, use)));
       return vectors.every((vector) => vector !== null) ? vectors : null;
     },
     async knownWords(words) {
-      if (!(await accepts("question"))) return null;
+      if ((await model()) === null) return null;
       const outcome = words.length === 0 ? { known: [] } : await ask({ words }, "question");
       return outcome !== null && "known" in outcome ? outcome.known : null;
     },

@@ -1,6 +1,8 @@
 /** Decides how each file is read, a few at a time, and tells people what is wrong with it. */
+
 import { readFile, stat } from "node:fs/promises";
 import { type Clock, systemClock } from "#base/clock.ts";
+import { currentCaller } from "#engines/caller.ts";
 import { createTurns } from "#engines/turns.ts";
 import { deliverPassages } from "./passages/passages.ts";
 import { blocksOfText } from "./passages/texts.ts";
@@ -92,7 +94,7 @@ export function createFileInspector(
         `This PDF has ${pages} pages. The limit is ${limits.pagesMax}. Split it into smaller files.`,
       );
     },
-    async readPassages(localPath, type, { purpose, sentBy = "", onPassages, signal }) {
+    async readPassages(localPath, type, { purpose, sentBy = currentCaller(), onPassages, signal }) {
       if (readableKindOf(type) === "closed document")
         throw new UnreadableFile(
           "file_locked",
@@ -120,7 +122,7 @@ export function createFileInspector(
     },
     async readWith(localPath, reader, signal) {
       const task: Task = { does: "read", type: "", durationMsMax: limits.readMsMax, reader, signal };
-      const outcome = await lanes.own.turns.take("", () => run(localPath, task));
+      const outcome = await lanes.own.turns.take(currentCaller(), () => run(localPath, task));
       signal.throwIfAborted();
       if (outcome.kind !== "read") throw problemOf(outcome, task.type);
     },
@@ -131,7 +133,7 @@ export function createFileInspector(
         durationMsMax: limits.documentMsMax,
         signal,
       };
-      const outcome = await lanes.text.turns.take("", () => run(localPath, task));
+      const outcome = await lanes.text.turns.take(currentCaller(), () => run(localPath, task));
       if (outcome.kind !== "document") throw problemOf(outcome, task.type);
       return outcome.document;
     },
@@ -140,7 +142,7 @@ export function createFileInspector(
         return seenInText(await readFile(localPath), type).visible;
       const { turns, pdfMsMax } = lanes.submissions;
       const durationMsMax = type === pdf ? pdfMsMax : limits.documentMsMax;
-      const outcome = await turns.take("", () =>
+      const outcome = await turns.take(currentCaller(), () =>
         run(localPath, { does: "see", type, durationMsMax, signal }),
       );
       if (outcome.kind !== "seen") throw problemOf(outcome, type);

@@ -4,9 +4,11 @@
  * and has to be rebuilt; so does a file that someone has deleted. A full disk does no harm: searches still work, and
  * everything else waits.
  */
+
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { type Clock, systemClock } from "#base/clock.ts";
+import { currentCaller } from "../caller.ts";
 import { Unavailable } from "../errors.ts";
 import { createTurns } from "../turns.ts";
 import { indexFileName, isIndexFileWhole, removeIndexFile } from "./index-file.ts";
@@ -55,7 +57,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
    */
   const ask: Far<IndexReader> = async (name, ...values) => {
     const before = timesThrownAway;
-    return turns.take("", async () => {
+    return turns.take(currentCaller(), async () => {
       // The index is empty until it has been rebuilt, so a search that was waiting would wrongly find nothing.
       if (timesThrownAway !== before) throw beingBuiltAgain();
       return guarded(() => answer(name, values));

@@ -6,11 +6,21 @@ const problemsMax = 20;
 /** Unknown field names come from outside, so long ones are cut in error messages. */
 const fieldLengthMax = 100;
 
-/** Parses `input` by `schema`. Refuses with `invalid_input` and a problem for each invalid field. */
-export function parseInput<Schema extends z.ZodObject>(schema: Schema, input: unknown): z.output<Schema> {
-  const parsed = schema.safeParse(input, { reportInput: true });
+/**
+ * Parses `input` by `schema`. Refuses with `invalid_input` and a problem for each invalid field. `stopsEarly` is for
+ * large inputs: it stops at the first value that is missing or has the wrong type.
+ */
+export function parseInput<Schema extends z.ZodObject>(
+  schema: Schema,
+  input: unknown,
+  { stopsEarly = false } = {},
+): z.output<Schema> {
+  const options = { reportInput: true, abortEarly: stopsEarly };
+  const parsed = schema.safeParse(input, options);
   const problems = (
-    parsed.success ? nullCharactersIn("", parsed.data) : parsed.error.issues.flatMap(problemsOf)
+    parsed.success
+      ? nullCharactersIn("", parsed.data)
+      : parsed.error.issues.slice(0, problemsMax).flatMap(problemsOf)
   )
     .slice(0, problemsMax)
     .map(({ field, message }) => ({ field: shortened(field), message }));

@@ -2,8 +2,10 @@
  * A check is a read that this node repeats whenever a commit touches what it depends on. People take turns, and
  * requests get their turn in between, so a change that affects thousands of pages doesn't stop the node.
  */
+
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#base/clock.ts";
+import { asCaller } from "#engines/caller.ts";
 import type { Changes } from "#engines/store/changes.ts";
 import type { Dependency } from "./dependencies.ts";
 import { DependencyIndex, type Touched, touchedBy } from "./dependency-index.ts";
@@ -136,7 +138,7 @@ export class Checks {
     check.timer?.cancel();
     check.timer = null;
     this.#meanwhile.set(check, commits);
-    await check.read(found).catch((error: unknown) => {
+    await asCaller(check.owner, () => check.read(found)).catch((error: unknown) => {
       if (!check.isEnded) check.failed(error);
     });
     this.#meanwhile.delete(check);

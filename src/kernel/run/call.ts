@@ -4,8 +4,10 @@
  * This node answers reads from one snapshot: it checks who asks and whether they may, then reads. Commands go to the
  * leader (`router.ts`) and run there (`run-command.ts`).
  */
+
 import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import { asCaller } from "#engines/caller.ts";
 import { OutcomeUnknown } from "#engines/errors.ts";
 import type { Database, ReadOptions } from "#engines/store/port.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
@@ -25,6 +27,7 @@ import { parseInput } from "../declare/problems.ts";
 import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel, KernelParts } from "../kernel.ts";
 import { refuseIfUpdating } from "./during-update.ts";
+import type { FairShare } from "./fair-share.ts";
 import { type Admitted, type Asker, admit, answerRead } from "./read.ts";
 import {
   demandSession,
@@ -36,6 +39,7 @@ import {
 } from "./read-tickets.ts";
 import type { RegisteredOperation } from "./registry.ts";
 import { isWritten, partsOfUpload, runCommand } from "./run-command.ts";
+import { authenticate, callerOf, type KnownCallers, screen } from "./screening.ts";
 
 export interface CallRequest {
   /** The operation's name: `courses.createCourse`. */
@@ -74,6 +78,9 @@ export interface CallParts extends KernelParts {
   readonly membership: Membership | null;
   /** What reads can find out about the cluster. Null as above. */
   readonly sight: ClusterSight | null;
+  /** Its `store` is the one that calls use. */
+  readonly fairShare: FairShare;
+  readonly knownCallers: KnownCallers;
 }
 
 export interface Membership {
@@ -88,13 +95,16 @@ export interface Call extends Asker {
   readonly request: CallRequest;
   readonly operation: RegisteredOperation;
   readonly input: JsonObject;
+  /** See `Screened`. */
+  readonly denial?: Refusal;
 }
 
 /** Answers a request. Throws `Refusal`, `Unavailable`, or anything else for a bug. */
 export async function call(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<CallAnswer> {
   const operation = operationOf(kernel, request);
   if (operation.kind === "command") return command(kernel, parts, { request, system: null, upload: null });
-  return answer(parts, { operation, request, ...(await understood(parts, operation, request)) });
+  const screened = await screen(parts, operation, request);
+  return asCaller(screened.caller, () => answer(parts, { operation, request, ...screened }));
 }
 
 /** The same for Lyceum itself: no token, but an actor that the caller vouches for. Doors never call it. */
@@ -138,19 +148,21 @@ export async function demandStillGiven(
   const operation = operationOf(kernel, read);
   const asked = { claims, input, internalActor: null, now: parts.clock.now() };
   demandSession(read, asked.now);
-  return asSeen(parts, asked, undefined, async (options) => {
+  const origin = { door: "http", address: null, agent: null } as const;
+  const check = async (options: Pick<ReadOptions, "strong">) => {
     const seen = { ...(atLeast === null ? {} : { atLeast }), ...options };
     const { position, value } = await parts.store.read(
       (database) => admit(parts, database, operation, asked),
       seen,
     );
     if (position === knownAt) return { actor: value.actor, position };
-    const origin = { door: "http", address: null, agent: null } as const;
     const planned = { ...asked, operation: operation.name, atLeast: position, origin };
     const answer = await answerRead(parts, operation, planned);
     if (!JSON.stringify(answer.output).includes(sha256)) throw linkExpired();
     return { actor: value.actor, position: answer.position };
-  });
+  };
+  const caller = await callerOf(parts, claims, { origin });
+  return asCaller(caller, () => asSeen(parts, asked, undefined, check));
 }
 
 /** Answers the read of a ticket, with the session's current rights. */
@@ -166,7 +178,10 @@ export async function redeem(
   const operation = operationOf(kernel, read);
   const request = { ...read, token: null, idempotencyKey: null, ...asked };
   const one = { operation, request, input: read.input, claims, internalActor: null, now };
-  return { ...(await answer(parts, one)), actor: (await admitted(parts, one)).actor };
+  return asCaller(await callerOf(parts, claims, asked), async () => ({
+    ...(await answer(parts, one)),
+    actor: (await admitted(parts, one)).actor,
+  }));
 }
 
 /** Runs a command on this node. Throws `NotLeader` if another node is the leader. */
@@ -177,11 +192,10 @@ export async function callHere(
 ): Promise<CallAnswer> {
   const operation = operationOf(kernel, request);
   if (operation.kind !== "command") throw new Error(`${operation.name} is not a command`);
-  const one = { operation, request, ...(await understood(parts, operation, request)) };
-  const internalActor: Actor | null = system === null ? null : { kind: "system", name: system };
-  return runCommand(parts, kernel, { ...one, internalActor }, upload).catch((error: unknown) =>
-    refuseIfUpdating(parts, error),
-  );
+  const screened = await screen(parts, operation, request, system);
+  return asCaller(screened.caller, () =>
+    runCommand(parts, kernel, { operation, request, ...screened }, upload),
+  ).catch((error: unknown) => refuseIfUpdating(parts, error));
 }
 
 /**
@@ -190,10 +204,13 @@ export async function callHere(
  */
 export async function admission(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<Admitted> {
   const operation = operationOf(kernel, request);
-  return admitted(parts, { operation, request, ...(await understood(parts, operation, request)) });
+  const screened = await screen(parts, operation, request);
+  return asCaller(screened.caller, () => admitted(parts, { operation, request, ...screened }));
 }
 
-function admitted(parts: CallParts, one: Call): Promise<Admitted> {
+/** Checks the policy for a call that has been screened. */
+export async function admitted(parts: CallParts, one: Call): Promise<Admitted> {
+  if (one.denial !== undefined) throw one.denial;
   const { operation, request } = one;
   const seen = request.atLeast === null ? {} : { atLeast: request.atLeast };
   return asSeen(parts, one, request.signal, async (options) => {
@@ -226,13 +243,6 @@ export async function whoUploads(parts: CallParts, token: string | null): Promis
   return actor;
 }
 
-/** Checks the input against the operation's schema, and the token. */
-export async function understood(parts: CallParts, operation: RegisteredOperation, request: CallRequest) {
-  const now = parts.clock.now();
-  const claims = request.token === null ? null : await parts.authenticator.verify(request.token, now);
-  return { claims, internalActor: null, now, input: inputOf(operation, request) };
-}
-
 async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
   const { operation, request, input, claims, internalActor, now } = one;
   assert(operation.kind === "read", `${operation.name} is a stream: use kernel.stream()`);
@@ -244,15 +254,13 @@ async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
   const attempt = async ({ atLeast = null, strong = false }: Freshness): Promise<CallAnswer> => {
     if (!operation.heavy || parts.heavyReader === null)
       return answerRead(parts, operation, { ...read, atLeast }, strong);
-    if (parts.restoredCopy.closedSince() !== null)
-      // The separate process doesn't know that the school is closed.
-      await parts.store.read((database) => admit(parts, database, operation, one));
-    if (membership === null) return parts.heavyReader({ ...read, atLeast }, signal);
+    // Only those who may do the read get a place in its queue.
+    const { position } = await parts.store.read((database) => admit(parts, database, operation, one), {
+      ...(atLeast === null ? {} : { atLeast }),
+      ...(strong ? { strong } : {}),
+    });
     // The separate process doesn't know the cluster, so it's told which position to wait for.
-    const seen = strong
-      ? (await parts.store.read(async () => null, { strong })).position
-      : parts.store.status().position;
-    return parts.heavyReader({ ...read, atLeast: Math.max(atLeast ?? 0, seen) }, signal);
+    return parts.heavyReader({ ...read, atLeast: membership === null ? atLeast : position }, signal);
   };
   const atLeast = request.atLeast;
   if (!isStrong) return asSeen(parts, one, signal, (options) => attempt({ atLeast, ...options }));
@@ -271,7 +279,7 @@ interface Freshness {
  * Reads what this node has. If it doesn't know the session, it reads again with everything that the cluster knows: the
  * session may just have been opened on another node.
  */
-async function asSeen<T>(
+export async function asSeen<T>(
   { membership, clock }: CallParts,
   { claims }: Pick<Asker, "claims">,
   signal: AbortSignal | undefined,
@@ -307,6 +315,7 @@ export async function command(kernel: Kernel, parts: CallParts, asked: Forwarded
   }
   const operation = operationOf(kernel, asked.request);
   try {
+    if (!leadership.isLeader && asked.system === null) await authenticate(parts, operation, asked.request);
     if (operation.accepts === null || leadership.isLeader) return await router.run(asked);
     return await router.run({ ...asked, upload: await lookUpUpload(kernel, parts, operation, asked) });
   } catch (error) {
@@ -324,14 +333,14 @@ async function lookUpUpload(
   operation: RegisteredOperation,
   { request, system }: ForwardedCall,
 ): Promise<UploadFacts> {
-  const one = await understood(parts, operation, request);
-  const internalActor: Actor | null = system === null ? null : { kind: "system", name: system };
+  const one = await screen(parts, operation, request, system);
   try {
+    if (one.denial !== undefined) throw one.denial;
     const actor = await throughFailover(
       { clock: parts.clock, leadership: present(parts.membership, "a group to ask").leadership },
       request.signal,
       async () => {
-        const read = (database: Database) => admit(parts, database, operation, { ...one, internalActor });
+        const read = (database: Database) => admit(parts, database, operation, one);
         return (await parts.store.read(read, { strong: true })).value.actor;
       },
     );

@@ -3,6 +3,7 @@
  * megabyte of nested lists sent to sign-in doesn't keep a node busy.
  */
 import type { z } from "zod";
+import type { JsonValue } from "#base/json.ts";
 import { Refusal } from "../declare/errors.ts";
 
 export interface InputLimits {
@@ -110,6 +111,20 @@ function larger(one: InputLimits, other: InputLimits): InputLimits {
 
 function within({ bytesMax, depthMax, valuesMax }: InputLimits, count: number): InputLimits {
   return { bytesMax: count * (bytesMax + 1) + 2, depthMax: depthMax + 1, valuesMax: count * valuesMax + 1 };
+}
+
+/** Whether `input` has more than `count` fields and list entries. Stops counting there. */
+export function hasMoreValues(input: JsonValue, count: number): boolean {
+  const open = [input];
+  let values = 0;
+  for (let value = open.pop(); value !== undefined; value = open.pop()) {
+    if (value === null || typeof value !== "object") continue;
+    const inner = Object.values(value);
+    values += inner.length;
+    if (values > count) return true;
+    open.push(...inner.filter((each) => typeof each === "object"));
+  }
+  return false;
 }
 
 const [quote, backslash, comma] = [0x22, 0x5c, 0x2c];

@@ -80,14 +80,15 @@ export async function answerRead(
       const { actor, found } = await admit(parts, database, operation, read);
       const db = tablesOf<never>(database);
       const context = { input, actor, found, origin, now, db, cluster: sight, slices, facts };
-      return operation.handle({
+      const output = await operation.handle({
         ...context,
         sendsMail: mailer?.kind === "smtp",
         closedSince: restoredCopy?.closedSince() ?? null,
       } as never);
+      return operation.output.parse(output) as JsonValue;
     }, options)
     .catch(refuse);
-  return { output: operation.output.parse(value) as JsonValue, position, replayed: false };
+  return { output: value, position, replayed: false };
 }
 
 /** What the read finds out before its snapshot, after the policy. The policy then decides again. */

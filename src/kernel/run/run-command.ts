@@ -35,7 +35,8 @@ export async function runCommand(
   upload: UploadFacts | null,
 ): Promise<CallAnswer> {
   const { operation, request, now } = one;
-  const key = request.idempotencyKey;
+  // An input that was never validated can't be compared with that of a retry.
+  const key = one.denial === undefined ? request.idempotencyKey : null;
   if (key !== null && (key.length === 0 || key.length > idempotencyKeyLengthMax))
     throw invalidField(
       "idempotencyKey",
@@ -105,6 +106,7 @@ async function prepare(
 ): Promise<Prepared> {
   const { operation, request, input, now } = one;
   let blob: UploadedBlob | null = null;
+  if (one.denial !== undefined) return { facts: undefined, blob, refusal: one.denial };
   if (operation.prepare === null && operation.accepts === null)
     return { facts: undefined, blob, refusal: null };
   // A new leader may not have applied everything that was confirmed before. This read waits for it. A single node has

@@ -2,7 +2,9 @@
  * A loop of background work. It runs step after step while there is something to do, then waits for a signal or a
  * timer. Failures are reported and retried with growing delays. Only one step runs at a time.
  */
+
 import type { Clock } from "#base/clock.ts";
+import { asCaller, background } from "#engines/caller.ts";
 
 export interface WorkLoopOptions {
   readonly clock: Clock;
@@ -57,7 +59,8 @@ export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLo
   function run(): void {
     woken = true;
     if (closed || running !== null) return;
-    running = work().finally(() => {
+    // Someone's command may have woken the loop, but the work isn't theirs.
+    running = asCaller(background, work).finally(() => {
       running = null;
     });
   }

@@ -2,15 +2,18 @@
  * Runs a stream on the node that was asked. It holds no snapshot while it waits, so the policy decides again and again:
  * for each read, each command, and before pieces.
  */
+
 import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import { asCaller } from "#engines/caller.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { callerKey } from "../declare/actor.ts";
 import { toFailure } from "../declare/errors.ts";
 import type { StreamContext } from "../declare/stream.ts";
 import type { Kernel } from "../kernel.ts";
-import { admission, type CallParts, type CallRequest, callAs, operationOf, understood } from "../run/call.ts";
+import { admitted, type CallParts, type CallRequest, callAs, operationOf } from "../run/call.ts";
 import { admit } from "../run/read.ts";
+import { screen } from "../run/screening.ts";
 import type { OpenStreams } from "./open-streams.ts";
 
 /** No piece is sent on a decision that is older than this. */
@@ -39,8 +42,9 @@ export async function runStream(
   const operation = operationOf(kernel, request);
   const { deadlineMs, commands } = present(operation.stream, `${operation.name} is a stream`);
   parts.membership?.readiness.demandReadable();
-  const asked = await understood(parts, operation, request);
-  const { actor, found } = await admission(kernel, parts, request);
+  const asked = await screen(parts, operation, request);
+  const forCaller = <T>(work: () => T) => asCaller(asked.caller, work);
+  const { actor, found } = await forCaller(() => admitted(parts, { operation, request, ...asked }));
   const caller = callerKey(actor, origin.address);
   let decidedAt = clock.monotonic();
   let position = Math.max(request.atLeast ?? 0, store.status().position);
@@ -86,7 +90,7 @@ export async function runStream(
     caller,
     deadlineMs,
     signal: request.signal,
-    cleanUp: () => handler.return().catch(logIfBug),
+    cleanUp: () => forCaller(() => handler.return()).catch(logIfBug),
   });
   const { signal } = life;
   const { input, now } = asked;
@@ -118,8 +122,7 @@ export async function runStream(
     return new Promise((resolve, reject) => {
       const abort = () => reject(signal.reason);
       signal.addEventListener("abort", abort);
-      handler
-        .next()
+      forCaller(() => parts.fairShare.charged(() => handler.next()))
         .finally(() => signal.removeEventListener("abort", abort))
         .then(resolve, (error: unknown) => {
           if (signal.aborted) logIfBug(error);
@@ -131,7 +134,7 @@ export async function runStream(
   async function* pieces(): AsyncIterable<JsonObject> {
     try {
       for (let step = await next(); step.done !== true; step = await next()) {
-        if (clock.monotonic() - decidedAt >= decisionMsMax) await decideAgain();
+        if (clock.monotonic() - decidedAt >= decisionMsMax) await forCaller(decideAgain);
         yield operation.output.parse(step.value) as JsonObject;
       }
     } finally {

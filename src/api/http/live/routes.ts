@@ -63,7 +63,10 @@ export function addLive(
     );
   });
 
-  const limits = { bodyLimit: requestLimits.bytesMax, config: { inputLimits: requestLimits } };
+  const limits = {
+    bodyLimit: requestLimits.bytesMax,
+    config: { inputLimits: requestLimits, screenBody: admit },
+  };
   // The body is the only request. To follow something else, clients connect again, so any node will do.
   app.post(livePath, limits, async (request, reply) => {
     cookies.refuseForgery(request, cookies.credentialsOf(request));

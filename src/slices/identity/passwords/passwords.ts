@@ -2,9 +2,12 @@
  * Passwords, hashed with argon2id and stored as PHC strings, which contain their parameters. So we can use stronger
  * ones, while old hashes still work and are replaced at the next sign-in.
  */
+
 import crypto from "node:crypto";
 import { promisify } from "node:util";
-import { Refusal, Unavailable } from "#kernel/declare/errors.ts";
+import { currentCaller } from "#engines/caller.ts";
+import { createTurns } from "#engines/turns.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { passwordLengthMin } from "../schema.ts";
 import { commonPasswords } from "./common-passwords.ts";
 
@@ -19,7 +22,13 @@ const lanesMax = 16;
 
 /** Node uses the same few threads for hashing and reading files. This keeps some of them free. */
 const atOnceMax = 2;
-const waitingMax = 256;
+const hashing = createTurns({
+  atOnceMax,
+  // A hash is quick, and a whole school can sign in from one address.
+  ownMax: atOnceMax,
+  waitingMax: 512,
+  busy: "Too many people are signing in right now. Try again in a moment.",
+});
 
 interface Phc {
   readonly memoryKib: number;
@@ -79,18 +88,9 @@ export function requireStrong(password: string, email: string): void {
     );
 }
 
-let running = 0;
-const waiting: (() => void)[] = [];
-
-async function derive(password: string, phc: Phc): Promise<Buffer> {
-  if (running >= atOnceMax) {
-    if (waiting.length >= waitingMax)
-      throw new Unavailable("Too many people are signing in right now. Try again in a moment.");
-    // The one that finishes passes on its place, so `running` doesn't change here.
-    await new Promise<void>((resolve) => waiting.push(resolve));
-  } else running++;
-  try {
-    return await promisify(crypto.argon2)("argon2id", {
+function derive(password: string, phc: Phc): Promise<Buffer> {
+  return hashing.take(currentCaller(), () =>
+    promisify(crypto.argon2)("argon2id", {
       // The same password typed on two keyboards can have different code points (NIST SP 800-63B §3.1.1.2).
       message: password.normalize("NFKC"),
       nonce: phc.salt,
@@ -98,12 +98,8 @@ async function derive(password: string, phc: Phc): Promise<Buffer> {
       tagLength: phc.hash.length,
       memory: phc.memoryKib,
       passes: phc.passes,
-    });
-  } finally {
-    const next = waiting.shift();
-    if (next === undefined) running--;
-    else next();
-  }
+    }),
+  );
 }
 
 function parsePhc(text: string): Phc {

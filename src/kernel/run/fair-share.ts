@@ -1,0 +1,136 @@
+/**
+ * Shares the main thread and the store between callers. Without it, one person could send a hundred allowed requests of
+ * 200 ms each, from as many sessions as they like, and everyone else would wait behind them.
+ *
+ * - Slow work is charged to its caller. Those who have used more than half of the thread's time wait until they haven't.
+ * - A caller has only a few reads and commands in the store's queues. The rest wait in the caller's own line.
+ */
+import type { Clock } from "#base/clock.ts";
+import { background, currentCaller } from "#engines/caller.ts";
+import type { Store } from "#engines/store/port.ts";
+import { Refusal } from "../declare/errors.ts";
+
+/** Work up to this long is free, so that ordinary requests never wait. Their number is limited at the doors. */
+const freeMs = 4;
+/** Each millisecond of slow work takes this many to pay off. */
+const payOffFactor = 2;
+/** How much slow work a caller can do before the first wait. */
+export const burstMs = 300;
+/** How many of a caller's reads and commands are in the store at a time. PostgreSQL has only a few connections. */
+export const inStoreMax = { sqlite: 64, postgres: 8 } as const;
+/** How many more can wait. */
+const waitingMax = 1_024;
+
+export interface FairShare {
+  /** The same store, but each read and command waits for its caller's share and is charged to it. */
+  readonly store: Store;
+  /** Resolves when the caller is within their share. */
+  wait(): Promise<void>;
+  /** Runs `work` and charges the caller for what it does before it returns. */
+  charged<T>(work: () => T): T;
+  /** Charges the caller for work that can't be measured. */
+  charge(usedMs: number): void;
+}
+
+/** Thrown by work whose caller has used up their share while it was queued. It's tried again later. */
+class OverShare extends Error {}
+
+/** Time is only charged if the clock can tell the thread's CPU time. */
+export function createFairShare(store: Store, clock: Clock): FairShare {
+  const cpuMs = () => clock.threadCpuMs?.() ?? 0;
+  /** By caller: when their slow work will be paid off. */
+  const paidOffAt = new Map<string, number>();
+  const lines = new Map<string, { inStore: number; readonly waiting: (() => void)[] }>();
+  let sweepAt = 0;
+
+  const pauseMs = (caller: string) =>
+    paidOffAt.has(caller) ? (paidOffAt.get(caller) ?? 0) - clock.monotonic() - burstMs * payOffFactor : 0;
+
+  function charge(caller: string, usedMs: number): void {
+    if (usedMs <= freeMs || caller === background || clock.threadCpuMs === undefined) return;
+    const now = clock.monotonic();
+    if (now >= sweepAt) {
+      for (const [each, at] of paidOffAt) if (at <= now) paidOffAt.delete(each);
+      sweepAt = now + 60_000;
+    }
+    const from = Math.max(now - usedMs, paidOffAt.get(caller) ?? 0);
+    paidOffAt.set(caller, from + (usedMs - freeMs) * payOffFactor);
+  }
+
+  async function wait(caller: string): Promise<void> {
+    while (pauseMs(caller) > 0) await new Promise<void>((resolve) => clock.after(pauseMs(caller), resolve));
+  }
+
+  /** Runs `use` when there is room for the caller in the store. */
+  async function inLine<T>(caller: string, use: () => Promise<T>): Promise<T> {
+    const line = lines.get(caller) ?? { inStore: 0, waiting: [] };
+    lines.set(caller, line);
+    if (line.inStore < inStoreMax[store.engine]) line.inStore++;
+    else if (line.waiting.length < waitingMax) await new Promise<void>((start) => line.waiting.push(start));
+    else
+      throw new Refusal("rate_limited", "You have too many requests in progress. Send fewer at a time.", {
+        retryAfterMs: 1_000,
+      });
+    try {
+      return await use();
+    } finally {
+      // The place goes straight to the next in line.
+      const start = line.waiting.shift();
+      if (start !== undefined) start();
+      else if (--line.inStore === 0) lines.delete(caller);
+    }
+  }
+
+  function shared<Access, Value, Result>(
+    submit: (work: (access: Access) => Promise<Value>) => Promise<Result>,
+    work: (access: Access) => Promise<Value>,
+  ): Promise<Result> {
+    const caller = currentCaller();
+    if (caller === background) return submit(work);
+    // Work on PostgreSQL waits for the network, and the time in between belongs to others.
+    if (store.engine === "postgres") return inLine(caller, () => wait(caller).then(() => submit(work)));
+    const chargedWork = async (access: Access) => {
+      if (pauseMs(caller) > 0) throw new OverShare();
+      const began = cpuMs();
+      try {
+        return await work(access);
+      } finally {
+        charge(caller, cpuMs() - began);
+      }
+    };
+    return inLine(caller, async () => {
+      for (;;) {
+        if (pauseMs(caller) > 0) await wait(caller);
+        try {
+          return await submit(chargedWork);
+        } catch (error) {
+          if (!(error instanceof OverShare)) throw error;
+        }
+      }
+    });
+  }
+
+  const own: Pick<Store, "read" | "write"> = {
+    read: (work, options) => shared((each: typeof work) => store.read(each, options), work),
+    write: (work) => shared((each: typeof work) => store.write(each), work),
+  };
+  return {
+    store: new Proxy(store, {
+      get(target, name) {
+        if (name === "read" || name === "write") return own[name];
+        const member: unknown = Reflect.get(target, name);
+        return typeof member === "function" ? member.bind(target) : member;
+      },
+    }),
+    wait: () => wait(currentCaller()),
+    charge: (usedMs) => charge(currentCaller(), usedMs),
+    charged(work) {
+      const began = cpuMs();
+      try {
+        return work();
+      } finally {
+        charge(currentCaller(), cpuMs() - began);
+      }
+    },
+  };
+}

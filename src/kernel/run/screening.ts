@@ -1,0 +1,206 @@
+/**
+ * The cheap checks that come before anything costly: who is calling, and whether they may. Only then is a large input
+ * parsed and validated, or anything queued. The call checks again on its own snapshot, so nothing is allowed here.
+ */
+import { LRUCache } from "lru-cache";
+import { z } from "zod";
+import type { JsonObject, JsonValue } from "#base/json.ts";
+import { asCaller, currentCaller } from "#engines/caller.ts";
+import { Unavailable } from "#engines/errors.ts";
+import type { SessionClaims } from "../access/authenticator.ts";
+import { anonymous, callerKey } from "../declare/actor.ts";
+import { asRefusal, Refusal } from "../declare/errors.ts";
+import { anyone } from "../declare/policy.ts";
+import { parseInput } from "../declare/problems.ts";
+import { asSeen, type CallParts, type CallRequest } from "./call.ts";
+import { hasMoreValues } from "./input-limits.ts";
+import { type Asker, admit } from "./read.ts";
+import type { RegisteredOperation } from "./registry.ts";
+
+/** Validating up to this many values costs about as much as asking the policy twice. */
+const smallValuesMax = 200;
+/** Above this many values, validation stops at the first mistake. Describing thousands takes longer than finding them. */
+const explainedValuesMax = 5_000;
+/** Bodies up to this size are parsed without asking who sent them. */
+export const smallBodyBytesMax = 4_096;
+/** What we charge for parsing a large body. Its number of values is limited, so the time is too. */
+const parsing = { bytesPerMs: 2_000, msMax: 100 };
+
+/** The `callerKey` of recent sessions, by their id. It never changes. */
+export type KnownCallers = LRUCache<string, string>;
+
+/** Starts empty. */
+export function createKnownCallers(): KnownCallers {
+  return new LRUCache({ max: 50_000 });
+}
+
+/** A request whose token and input have been checked. */
+export interface Screened extends Asker {
+  /** Whose share of the pools the call uses. */
+  readonly caller: string;
+  /** With a `denial`, only the fields that the policy looked at. */
+  readonly input: JsonObject;
+  /** Why the policy refused a command before its input was validated. The audit trail still needs to record it. */
+  readonly denial?: Refusal;
+}
+
+type Sender = Pick<CallRequest, "token" | "origin" | "signal">;
+
+/**
+ * Checks the token, then the policy if the input is large, then the input. Throws like `call`. `system` names the part
+ * of Lyceum that makes the call, if it's one of its own.
+ */
+export async function screen(
+  parts: CallParts,
+  operation: RegisteredOperation,
+  request: CallRequest,
+  system: string | null = null,
+): Promise<Screened> {
+  if (system !== null) {
+    const input = parseInput(operation.input, request.input) as JsonObject;
+    const internalActor = { kind: "system", name: system } as const;
+    return { claims: null, internalActor, now: parts.clock.now(), caller: currentCaller(), input };
+  }
+  const sender = await authenticate(parts, operation, request);
+  return asCaller(sender.caller, async () => {
+    if (hasMoreValues(request.input, smallValuesMax)) {
+      const { input, validated } = lazyInput(operation, request.input);
+      const denial = await earlyDenial(parts, operation, request, { ...sender, input });
+      if (denial !== null && operation.kind !== "command") throw denial;
+      if (denial !== null) return { ...sender, input: validated, denial };
+      await parts.fairShare.wait();
+    }
+    const stopsEarly = hasMoreValues(request.input, explainedValuesMax);
+    const input = parts.fairShare.charged(() => parseInput(operation.input, request.input, { stopsEarly }));
+    return { ...sender, input: input as JsonObject };
+  });
+}
+
+/** What a door does before it parses a body. Refuses a large one unless its sender is known and within their share. */
+export async function screenBody(
+  parts: CallParts,
+  operation: RegisteredOperation,
+  request: Sender,
+  bytes: number,
+): Promise<void> {
+  if (bytes <= smallBodyBytesMax) return;
+  const { caller } = await authenticate(parts, operation, request, { checksSession: true });
+  await asCaller(caller, async () => {
+    await parts.fairShare.wait();
+    parts.fairShare.charge(Math.min(parsing.msMax, bytes / parsing.bytesPerMs));
+  });
+}
+
+/** Finds out who is calling. Refuses an invalid token, and a missing one if the operation needs it. */
+export async function authenticate(
+  parts: CallParts,
+  operation: RegisteredOperation,
+  request: Sender,
+  { checksSession = false } = {},
+): Promise<Asker & { readonly caller: string }> {
+  const now = parts.clock.now();
+  const claims = request.token === null ? null : await parts.authenticator.verify(request.token, now);
+  const asker = { claims, internalActor: null, now };
+  if (claims !== null && checksSession) parts.knownCallers.delete(claims.sessionId);
+  const caller = await callerOf(parts, claims, request);
+  if (claims === null && operation.policy !== anyone)
+    await asCaller(caller, () => requireOpenToAnonymous(parts, operation, asker));
+  return { ...asker, caller };
+}
+
+/** The person behind a session, because anyone can open more sessions. Refuses a session that it sees has ended. */
+export async function callerOf(
+  parts: CallParts,
+  claims: SessionClaims | null,
+  { origin, signal }: Pick<Sender, "origin" | "signal">,
+): Promise<string> {
+  // Calls from within Lyceum are part of whatever started them.
+  if (origin.door === "internal") return currentCaller();
+  if (claims === null) return callerKey(anonymous, origin.address);
+  const known = parts.knownCallers.get(claims.sessionId);
+  if (known !== undefined) return known;
+  const session = `session:${claims.sessionId}`;
+  try {
+    const { value: actor } = await asCaller(session, () =>
+      asSeen(parts, { claims }, signal, (options) =>
+        parts.store.read((db) => parts.authenticator.actorOf(db, claims, parts.clock.now()), options),
+      ),
+    );
+    const caller = callerKey(actor, origin.address);
+    parts.knownCallers.set(claims.sessionId, caller);
+    return caller;
+  } catch (error) {
+    // A node that can't read right now can still pass a command on.
+    if (error instanceof Unavailable) return session;
+    throw error;
+  }
+}
+
+/** Asks the policy without an input. Nearly all of them turn anonymous callers away before they look at it. */
+async function requireOpenToAnonymous(
+  parts: CallParts,
+  operation: RegisteredOperation,
+  asker: Asker,
+): Promise<void> {
+  const input = new Proxy(
+    {},
+    {
+      get() {
+        throw new NeedsInput();
+      },
+    },
+  );
+  try {
+    await parts.store.read((database) => admit(parts, database, operation, { ...asker, input }));
+  } catch (error) {
+    // Everything else is for the call itself to find.
+    if (asRefusal(error)?.kind === "unauthenticated") throw error;
+  }
+}
+
+class NeedsInput extends Error {}
+
+/** The policy's refusal, or null. Throws if there is no valid session, or a mistake in a field that the policy needs. */
+async function earlyDenial(
+  parts: CallParts,
+  operation: RegisteredOperation,
+  request: CallRequest,
+  asked: Asker & { readonly input: JsonObject },
+): Promise<Refusal | null> {
+  // As in `prepare`: a new leader may not have applied everything that was confirmed before.
+  const isStrong =
+    request.strong === true || (operation.kind === "command" && parts.membership?.router != null);
+  const seen = {
+    ...(request.atLeast === null ? {} : { atLeast: request.atLeast }),
+    ...(isStrong ? { strong: true } : {}),
+  };
+  try {
+    await asSeen(parts, asked, request.signal, (options) =>
+      parts.store.read((database) => admit(parts, database, operation, asked), { ...seen, ...options }),
+    );
+    return null;
+  } catch (error) {
+    // A policy can fail on fields that don't fit together. The whole schema says why.
+    if (!(error instanceof Refusal)) return null;
+    if (error.kind === "forbidden" || error.kind === "not_found") return error;
+    if (["unauthenticated", "invalid_input", "rate_limited"].includes(error.kind)) throw error;
+    return null;
+  }
+}
+
+/** An input whose fields are validated when they are first read. Policies read only a few ids. */
+function lazyInput({ input: schema }: RegisteredOperation, given: JsonValue) {
+  const input: JsonObject = {};
+  const validated: JsonObject = {};
+  for (const [name, field] of Object.entries(schema.shape)) {
+    const get = () => {
+      const value = (given as JsonObject)[name];
+      const options = { stopsEarly: true };
+      if (!(name in validated))
+        Object.assign(validated, parseInput(z.object({ [name]: field }), { [name]: value }, options));
+      return validated[name];
+    };
+    Object.defineProperty(input, name, { get, enumerable: true });
+  }
+  return { input, validated };
+}
