@@ -8,6 +8,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import type { z } from "zod";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { passTrials } from "#slices/models/testing.ts";
 import { replyByKeyWords, seasonsRubric } from "#slices/proposals/fixtures.ts";
 import type { getTask } from "#slices/proposals/task/get-task.ts";
 import { say } from "../../web/test/app-text.ts";
@@ -27,6 +28,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const demo = cleanUp.adopt(await openDemo({}), (each) => each.close());
   const students = await buildClass(demo);
   const problems = await gradeClass(demo, students, "embeddings", print);
+  await passTrials(demo.kernel, { url: server.url, name: "test-model" });
   await demo.call("rowan", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
   problems.push(...(await gradeClass(demo, students, "chat", print)));
   assert.deepEqual(problems, []);

@@ -10,6 +10,7 @@ import { copyDemoSchool, demoPassword } from "../../src/app/testing/demo-school.
 import { withoutModel } from "../../src/app/testing/environment.ts";
 import { builtWeb } from "../../src/app/web-build.ts";
 import { isFree } from "../../src/base/free-ports.ts";
+import type { Kernel } from "../../src/kernel/kernel.ts";
 import { type Look, openTabs } from "./tabs.ts";
 
 export { demoPassword } from "../../src/app/testing/demo-school.ts";
@@ -18,6 +19,7 @@ export interface Demo {
   readonly url: string;
   readonly grpcAddress: string;
   readonly browser: Browser;
+  readonly kernel: Kernel;
   /** The id of "Measuring the Sky", where most tests take place. */
   readonly courseId: string;
   tokenOf(who: PersonKey): Promise<string>;
@@ -106,6 +108,7 @@ export async function openDemo(environment: Record<string, string> = withoutMode
     url,
     grpcAddress: `${addresses.grpc.host}:${addresses.grpc.port}`,
     browser: tabs.browser,
+    kernel: node.kernel,
     courseId: items.find(({ code }) => code === "SKY-101")?.courseId ?? "",
     tokenOf,
     post,

@@ -16,6 +16,7 @@ import { buildPerson } from "../identity/fixtures.ts";
 import { itemsSlice } from "../items/slice.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { modelsSlice } from "../models/slice.ts";
+import { passTrials } from "../models/testing.ts";
 import { buildAttempt, buildItem, buildQuiz } from "../quizzes/fixtures.ts";
 import { quizzesSlice } from "../quizzes/slice.ts";
 import { searchSlice } from "../search/slice.ts";
@@ -205,7 +206,17 @@ function gradeClass(built: () => BuiltCourse): void {
     ({ assignmentId, taskId } = before);
   });
 
+  test("a model that failed the test for grading never sees an answer", async () => {
+    const model = { url: server.url, name: "weak-model" };
+    await passTrials(built().test.kernel, model, ["grade"]);
+    await admin("models.setServer", { kind: "chat", ...model });
+    for (const step of ["calibrate", "mistakes"] as const)
+      assert.equal((await run(step, true)).problem, "failed_test");
+    assert.deepEqual(sent(), []);
+  });
+
   test("the school's own model gets no names, and no answer as its own example", async () => {
+    await passTrials(built().test.kernel, { url: server.url, name: "test-model" });
     await admin("models.setServer", { kind: "chat", url: server.url, name: "test-model" });
     const { trials, disagreements } = await run("calibrate", true);
     assert.equal(trials[0]?.meanDifference, -0.5);

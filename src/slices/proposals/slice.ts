@@ -8,6 +8,7 @@ import { getGradeOrigin } from "./decisions/get-grade-origin.ts";
 import { gradeGroup } from "./decisions/grade-group.ts";
 import { getMistakes } from "./findings/get-mistakes.ts";
 import { getSimilarity } from "./findings/get-similarity.ts";
+import { gradingTrial } from "./grader/model-trial.ts";
 import { proposals } from "./migrations/0001-proposals.ts";
 import { proposalsNotifications } from "./notifications.ts";
 import { proposalsPerson } from "./person-life.ts";
@@ -46,5 +47,5 @@ export const proposalsSlice = {
   schedules: [forgetIdleTasks],
   course: proposalsLife,
   person: proposalsPerson,
-  contributes: proposalsNotifications,
+  contributes: [...proposalsNotifications, gradingTrial],
 } as const satisfies Slice;

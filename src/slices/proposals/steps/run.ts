@@ -4,6 +4,7 @@ import { ModelFailure } from "#engines/chat/port.ts";
 import type { AnyNodeRun } from "#kernel/declare/job.ts";
 import { modelsForJob } from "#slices/models/api.ts";
 import { answerSpace } from "../grader/answer-space.ts";
+import { gradingTrial } from "../grader/model-trial.ts";
 import type { Answer } from "../grader/task.ts";
 import { StepName, type StepProblem } from "../schema.ts";
 import type { ProposalCopiesTable, ProposalReportsTable, ProposalsTables } from "../tables.ts";
@@ -67,13 +68,14 @@ export function spaceOf({ services, signal, progress }: Run, { grading }: Work, 
   return answerSpace(services.embedder, grading, copies, { signal, onProgress });
 }
 
-/** The chat model, with a filter for the answers whose authors all allow it at that moment. */
+/** The chat model, if it has passed the test for grading. It comes with a filter for the answers whose authors all allow it at that moment. */
 export async function chatFor(run: Run) {
   const { personId, courseId } = run.input;
   const { chat, reason, refusing } = await modelsForJob(run, {
     personId,
     courseId,
     purpose: "grading",
+    ability: gradingTrial.trial.ability,
     quotesOthers: true,
   });
   // A failed server is left alone for a while. The job's next attempts must outlast that.

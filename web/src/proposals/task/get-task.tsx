@@ -1,7 +1,8 @@
 /** The steps of grading with AI, from reading the answers to the release. */
 import type { ReactNode } from "react";
+import { useRead } from "../../data.ts";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
-import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
+import { ModelNotice } from "../../models/get-course-model.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
@@ -52,7 +53,10 @@ interface Step {
 
 function Steps({ task }: { readonly task: Task }) {
   const text = useText();
-  const hasModel = useHasChatModel(task.courseId);
+  const { reason } =
+    useRead("models.getCourseModel", { courseId: task.courseId, ability: "grade" }).data ?? {};
+  const hasModel = reason === null;
+  const isUntrusted = reason === "failed_test" || reason === "untested";
   const { answers, groups, examples, examplesNeeded, unread } = task;
   const count = (...states: Line["state"][]) => answers.filter(({ state }) => states.includes(state)).length;
   const [trial] = task.trials;
@@ -60,8 +64,10 @@ function Steps({ task }: { readonly task: Task }) {
   const toReview = count("flagged", "proposed");
   const isGraded = toPropose + toReview === 0;
   const hasExamples = examples >= examplesNeeded;
-  const hasPassed = task.isCalibrated && trial?.verdict === "passed";
-  const hasFailed = task.isCalibrated && !hasPassed;
+  // A check with a model that may no longer grade has to be repeated without it.
+  const isChecked = task.isCalibrated && !(isUntrusted && trial?.model);
+  const hasPassed = isChecked && trial?.verdict === "passed";
+  const hasFailed = isChecked && !hasPassed;
   const hasProposals = answers.some(({ state, runId }) => state !== "graded" && runId !== null);
   // A step that is running or was stopped isn't done, whatever an earlier run achieved.
   const unfinished = task.job !== null || (task.problem !== null && !isGraded) ? task.step : null;
@@ -84,6 +90,7 @@ function Steps({ task }: { readonly task: Task }) {
           ) : (
             <ModelNotice
               courseId={task.courseId}
+              ability="grade"
               without={text("ai.canDoWithoutModel", { needed: examplesNeeded })}
             />
           )}

@@ -26,7 +26,7 @@ export function StartStep({ task, step, label, isPrimary, withoutModel, children
   const start = useCommand("proposals.startStep");
   const cancel = useCommand("proposals.cancelStep");
   const { taskId, courseId } = task;
-  const hasModel = useHasChatModel(courseId);
+  const hasModel = useHasChatModel(courseId, "grade");
   const [wantsModel, setWantsModel] = useState(task.trials[0]?.model !== null);
   const { job, problem } = task.step === step ? task : { job: null, problem: null };
   // One button for both, so that it keeps the focus.
@@ -46,7 +46,7 @@ export function StartStep({ task, step, label, isPrimary, withoutModel, children
           {(hasModel && !wantsModel) || (!hasModel && step === "calibrate") ? (
             <p className="soft">{withoutModel}</p>
           ) : (
-            <ModelNotice courseId={courseId} without={withoutModel} />
+            <ModelNotice courseId={courseId} ability="grade" without={withoutModel} />
           )}
         </div>
       )}
