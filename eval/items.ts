@@ -139,23 +139,18 @@ async function throughKeyFirstModel(questions: readonly Question[], random: Rand
   const passed: Question[] = [];
   for (const { text, key, distractors, quote, passage } of questions) {
     const chat = chatModel(
-      async function* ({ prompt, messages }) {
-        const options = [...(messages[0]?.text ?? "").matchAll(/^([A-D])\. (.*?)(?:<\/question>)?$/gm)];
-        const reply = prompt?.startsWith("solve")
-          ? { correct: options.filter(([, , option]) => option === key).map(([, letter]) => letter) }
-          : {
-              quote,
-              question: text.replace(gapMark, "…"),
-              answer: key,
-              wrongAnswers: distractors,
-              explanation: "",
-            };
-        yield { type: "text", text: JSON.stringify(reply) };
+      async function* ({ prompt }) {
+        const lines = [
+          `Question: ${text.replace(gapMark, "…")}`,
+          `Correct: ${key}`,
+          ...distractors.map((each) => `False: ${each}`),
+        ];
+        yield { type: "text", text: prompt?.startsWith("solve") ? key : lines.join("\n") };
       },
       { name: "key-first", seesImages: false },
     );
     const { value } = await writeQuestions(
-      { passages: [passage], asked: [], embedder: noEmbedder, random, signal },
+      { passages: [{ ...passage, markdown: quote }], asked: [], embedder: noEmbedder, random, signal },
       { chat, count: 1 },
     ).next();
     if (value?.kind === "question" && value.model !== null) passed.push(value.question);

@@ -99,8 +99,7 @@ async function present(page: Page): Promise<void> {
 
 async function share(page: Page): Promise<void> {
   await press(page, "Download");
-  await press(page, "Create file");
-  await page.getByText(/is ready/).waitFor();
+  await page.getByRole("dialog").waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Download")]);
   assert.equal(download.suggestedFilename(), "The night sky.pptx");
   await press(page, "Close");

@@ -25,9 +25,14 @@ const boundary = new RegExp(
   "gi",
 );
 
+/** Text that can't open or close a tag, or start a new speaker. */
+export function defused(text: string): string {
+  return withoutHidden(text).replaceAll(boundary, "‹");
+}
+
 /** Text between tags that it can't close (Hines and others, "Spotlighting", 2024). Empty if there is no text. */
 export function tagged(tag: Tag, text: string | undefined): string {
-  return text ? `<${tag}>${withoutHidden(text).replaceAll(boundary, "‹")}</${tag}>` : "";
+  return text ? `<${tag}>${defused(text)}</${tag}>` : "";
 }
 
 /** Each text in its own tags, numbered from 1. */

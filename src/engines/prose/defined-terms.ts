@@ -48,6 +48,7 @@ export function definedTermsIn(markdown: string): DefinedTerm[] {
         term !== "" && term.split(" ").length <= wordsMax && !vague.test(term) && !stopWords.has(term),
     );
   const sentence = withoutBold(markdown);
+  if (isLabeledSample(sentence)) return [];
   const named = [...sentence.matchAll(naming)].map(([, term = ""]) => term).filter(isTerm);
   const code = codeSubject.exec(sentence)?.slice(1) ?? [];
   const marked = new Set(bold.length > 0 ? bold : [...named, ...code]);
@@ -66,6 +67,14 @@ export function definedTermsIn(markdown: string): DefinedTerm[] {
     ];
   }
   return found;
+}
+
+/** "Avoid: `x= 1` Better: `x = 1`". A label is followed by a sample or another label, a term by an explanation. */
+function isLabeledSample(sentence: string): boolean {
+  const [, , rest] = glossary.exec(sentence) ?? [];
+  if (rest === undefined || !/^[^`]*?[:：]/.test(sentence.split(rest)[0] ?? "")) return false;
+  const words = rest.replaceAll(/`[^`]*`|"[^"]*"|“[^“”]*”/g, "");
+  return 3 * words.length < rest.length || / \p{Lu}\p{Ll}+: /u.test(words.replace(/ Ex: .*/, ""));
 }
 
 /** Whether some words could be the name of a concept. */

@@ -1,8 +1,9 @@
 /** Objectives and exercises sound just like students' questions, so they match best, and explain nothing. */
 import type { Part } from "./parts.ts";
 
+const goalsHeading = /^[\d. ]{0,9}(?:(?:learning )?objectives|learning (?:goals|outcomes))$/i;
 const fillerHeading =
-  /^[\d. ]{0,9}(?:(?:learning )?objectives|learning (?:goals|outcomes)|exercises|exercise \d[\d.]{0,5}|(?:review|practice) (?:questions|problems)|references|(?:table of )?contents|further reading)$/i;
+  /^[\d. ]{0,9}(?:exercises|exercise \d[\d.]{0,5}|(?:review|practice) (?:questions|problems)|references|(?:table of )?contents|further reading)$/i;
 const announcesGoals = /\b(?:you|students) (?:should|will) be able to\b/i;
 const setsTask =
   /^(?:(?:given|using|then|next|in) ?[^.]{0,120}, )?(?:(?:write|implement|complete|improve|modify|update|rewrite|edit|fix|run) (?:an?|the|this|two) (?:\S{1,20} ){0,2}(?:program|functions?|class|code|script|essay)\b|(?:create|define) an? (?:\S{1,20} ){0,2}(?:program|function|class)(?:,| that| called| named))|\b(?:your task|(?:the|your) (?:program|output|answer) should)\b/i;
@@ -11,7 +12,7 @@ const pointsElsewhere =
 
 /** The parts of a passage that are only quoted if there is nothing else. */
 export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
-  if (fillerHeading.test(heading.split(" › ").at(-1) ?? "")) return new Set(parts);
+  if ([goalsHeading, fillerHeading].some((each) => each.test(lastOf(heading)))) return new Set(parts);
   const filler = parts.filter(
     ({ kind, text, markdown, block }, at) =>
       kind !== "code" &&
@@ -21,12 +22,7 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
         // Code from a table cell has lost its line breaks.
         markdown.includes("```")),
   );
-  const goals = parts.findIndex(({ text }) => announcesGoals.test(text));
-  if (goals >= 0) {
-    const end = parts.findIndex(({ kind }, at) => at > goals && kind !== "item");
-    const start = parts.findIndex(({ block }) => block === parts[goals]?.block);
-    filler.push(...parts.slice(start, end < 0 ? undefined : end));
-  }
+  filler.push(...announcedGoals(parts));
   const task = parts.findIndex(({ kind, text }) => kind !== "code" && setsTask.test(text));
   if (task >= 0) {
     // A few sentences before a task set its scene, unless they introduce a term.
@@ -36,3 +32,21 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
   }
   return new Set(filler);
 }
+
+/** The learning objectives that a passage lists, in Markdown. */
+export function objectivesIn(parts: readonly Part[], heading: string): string[] {
+  return (goalsHeading.test(lastOf(heading)) ? parts : announcedGoals(parts))
+    .filter(({ kind }) => kind === "item")
+    .map(({ markdown }) => markdown.replace(/^\S+\s+/, ""));
+}
+
+/** The paragraph that announces objectives, and the list after it. */
+function announcedGoals(parts: readonly Part[]): Part[] {
+  const goals = parts.findIndex(({ text }) => announcesGoals.test(text));
+  if (goals < 0) return [];
+  const end = parts.findIndex(({ kind }, at) => at > goals && kind !== "item");
+  const start = parts.findIndex(({ block }) => block === parts[goals]?.block);
+  return parts.slice(start, end < 0 ? undefined : end);
+}
+
+const lastOf = (heading: string) => heading.split(" › ").at(-1) ?? "";

@@ -22,6 +22,8 @@ export interface Statement {
   readonly opensParagraph: boolean;
   /** Whether it belongs to an example, or tells the reader to do something. */
   readonly isAside: boolean;
+  /** Whether its first words announce an example. */
+  readonly opensExample: boolean;
   readonly standsAlone: boolean;
 }
 
@@ -89,6 +91,7 @@ export function statementsOf(passage: Prose): Statement[] {
       const isAside = isInExample || instructs.test(text) || imperative.test(text) || label.test(markdown);
       return {
         isAside,
+        opensExample: /^(?:ex:|example:|for example,|for instance,)/i.test(text),
         markdown,
         text,
         quote: plainInlineText(sentence),

@@ -50,7 +50,8 @@ function denies(one: string, other: string): boolean {
   });
 }
 
-function numbersIn(text: string): number[] {
+/** The numbers of a text, in order. */
+export function numbersIn(text: string): number[] {
   return (text.match(/\d+(?:,\d{3})*(?:\.\d+)?/g) ?? []).map((typed) => Number(typed.replaceAll(",", "")));
 }
 

@@ -4,21 +4,25 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import JSZip from "jszip";
 import { present } from "#base/assert.ts";
+import { plainShortText } from "#base/short-text.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "../courses/testing.ts";
+import { passTrials } from "../models/testing.ts";
 import { Slide } from "./content/slide.ts";
+import { codeColors } from "./content/themes.ts";
 import { findDeck } from "./deck/decks.ts";
 import { outlineJob, slidesJob } from "./deck/writing-jobs.ts";
 import { exportedSlides } from "./exports/exported-slides.ts";
 import { assertSoundPackage, hardSlides, sampleImage } from "./fixtures.ts";
-import { widthOf } from "./layout/fonts.ts";
 import { layOut } from "./layout/lay-out.ts";
 import { heightOf, paragraphsIn, textOf } from "./layout/page.ts";
+import { trimSpans, widthOfSpans } from "./layout/text.ts";
 import { notesOf } from "./render/notes.ts";
 import { render } from "./render/render.ts";
 import { visualRuns } from "./render/visual-order.ts";
+import { slideIn } from "./slides/slides.ts";
 import type { DecksTables } from "./tables.ts";
 import { instructorOf, slicesForDecks } from "./testing.ts";
 
@@ -35,6 +39,9 @@ test("nothing overflows and no text is lost, even at the limits", () => {
     { cover: { subtitle: wide(300) } },
     { columns: { first: column, second: column } },
     { code: { text: wide(2_000) } },
+    { code: { text: "x = 1", caption: wide(200), points: column.points } },
+    { code: { text: wide(2_000), points: column.points } },
+    { bullets: { points: column.points, example: wide(300) } },
     { table: { header: cells, rows: [{ cells }] } },
     { quiz: { question: wide(300), options: Array(6).fill(wide(160)), answer: 5 } },
   ].map((part) => Slide.parse({ title: wide(150), ...part }));
@@ -44,15 +51,16 @@ test("nothing overflows and no text is lost, even at the limits", () => {
       assert(block.box.y + block.box.height <= 493, slide.title);
       if (block.kind !== "text") continue;
       assert(heightOf(block.paragraphs) <= block.box.height, slide.title);
-      for (const { lines, face, size, depth } of block.paragraphs)
+      for (const { lines, size, depth } of block.paragraphs)
         for (const line of lines)
-          assert((widthOf(line.trimEnd(), face) + depth) * size <= block.box.width, line);
+          assert((widthOfSpans(trimSpans(line)) + depth) * size <= block.box.width, slide.title);
     }
     const body = blocks
       .filter((block) => block.kind === "text" && block.role === "body")
       .flatMap(paragraphsIn);
     const points = slide.bullets?.points ?? Object.values(slide.columns ?? {}).flatMap((each) => each.points);
-    if (points.length > 0) assert.equal(body.map(textOf).join(""), points.map(({ text }) => text).join(""));
+    if (points.length > 0)
+      assert.equal(body.map(textOf).join(""), points.map(({ text }) => plainShortText(text)).join(""));
   }
 });
 
@@ -73,6 +81,37 @@ test("code of the usual width isn't wrapped, however long it is", () => {
     const paragraphs = blocksOf(Slide.parse({ title: "Code", code: { text } })).flatMap(paragraphsIn);
     assert(paragraphs.every(({ lines }) => lines.length <= 1));
   }
+});
+
+test("code is large and colored next to its points, which keep bold terms and inline code", () => {
+  const points = [{ text: "A **for loop** visits each `item`, and 2**3 * 4**5 stays a formula" }];
+  const code = { text: 'for item in range(3):\n  print("<b>", item)', points };
+  const slide = Slide.parse({ title: "Loops", code });
+  assert.equal(layOut(slide, images).pages.length, 1);
+  const [, point, ...lines] = blocksOf(slide).flatMap(paragraphsIn);
+  const spans = [point, ...lines].flatMap((each) => each?.lines.flat() ?? []);
+  const styleOf = (text: string) =>
+    spans.filter((each) => each.text === text).map(({ face, color }) => `${face} ${color}`);
+  assert.deepEqual(["for loop", "item", "for", '"<b>"'].flatMap(styleOf), [
+    "bold accent1",
+    "code accent1",
+    "code codeKeyword",
+    "code codeString",
+  ]);
+  assert.match(point ? textOf(point) : "", /2\*\*3 \* 4\*\*5/);
+  assert(lines.every(({ size }) => size >= 24));
+});
+
+test("slides from version 0.2 are still drawn", () => {
+  for (const body of [
+    { code: { text: "x = 1", caption: "" } },
+    { bullets: { points: [{ text: "Ebb", level: 0 }] } },
+  ])
+    assert.equal(
+      blocksOf(present(slideIn(JSON.stringify({ title: "Old", ...body })), "a slide")).flatMap(paragraphsIn)
+        .length,
+      2,
+    );
 });
 
 test("right-to-left lines keep their numbers, brackets and Latin words readable", () => {
@@ -96,8 +135,10 @@ test("PowerPoint files have native parts, and a PDF says which characters it lac
     'rtl="1"',
     'descr="Summer is',
     "<a:t>&lt;b&gt;Two",
+    codeColors.codeKeyword.slice(1),
   ])
     assert(xml.includes(part), part);
+  assert.doesNotMatch(xml, /<\/a:r><a:pPr/);
   assert(!xml.includes("a planet.") && !xml.includes("A & B"));
   assert.deepEqual((await render({ ...task, slides: hard.slice(-1), format: "pdf" })).missing, ["별"]);
 });
@@ -218,9 +259,12 @@ eachCourse("decks", slicesForDecks, (school) => {
     const { call, writeDeck } = instructorOf(school());
     const server = await startModelServer(() => ({ status: 429 }));
     t.after(() => server.close());
+    await passTrials(kernel.kernel, { url: server.url, name: "m" });
     await kernel.must(people.admin.token, "models.setServer", { kind: "chat", url: server.url, name: "m" });
     for (const title of ["The model fails", "The model has failed"]) {
-      const { slides } = await call("decks.getDeck", { deckId: await writeDeck({ title, outline }) });
+      const { slides } = await call("decks.getDeck", {
+        deckId: await writeDeck({ title, outline: "Ebb\nFlood\nSlack" }),
+      });
       assert.deepEqual(
         slides.map(({ repairs }) => repairs[0]?.what),
         Array(3).fill("Made this slide without the chat model"),

@@ -90,6 +90,22 @@ export function hardSlides(imageId: string): Slide[] {
         caption: "Indentation is kept",
       },
     },
+    {
+      title: "Code with points",
+      code: {
+        points: points("A **query** reads rows", "`WHERE` keeps those with `mag < 2`"),
+        text: "SELECT name -- bright\nFROM stars\nWHERE mag < 2\n  AND kind = 'giant'",
+        language: "sql",
+        caption: "The brightest giants",
+      },
+    },
+    {
+      title: "Points with an example",
+      bullets: {
+        points: points("**Parallax**: a shift against the background"),
+        example: "Hold up a thumb, and close each eye in turn.",
+      },
+    },
     { title: "Bars", chart: { ...seasons, type: "bar", alt: "Summer is warmest." } },
     { title: "Lines", chart: { ...seasons, type: "line" } },
     {

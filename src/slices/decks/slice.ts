@@ -26,6 +26,7 @@ import { regenerateSlides } from "./slides/regenerate-slides.ts";
 import { removeSlide } from "./slides/remove-slide.ts";
 import { updateSlide } from "./slides/update-slide.ts";
 import { decksTables } from "./tables.ts";
+import { slidesTrial } from "./trial.ts";
 
 export const decksSlice = {
   name: "decks",
@@ -58,5 +59,5 @@ export const decksSlice = {
   things: decksThings,
   course: decksLife,
   person: decksPerson,
-  contributes: decksContributions,
+  contributes: [...decksContributions, slidesTrial],
 } as const satisfies Slice;

@@ -3,7 +3,7 @@
 export { imagesFor } from "./bank/images.ts";
 export { currentItems, itemsInPool, itemVersions } from "./bank/look-ups.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
-export { explanationWithoutLetters, unmarkedOptions, visibleText } from "./generation/writing/model-text.ts";
+export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";
 export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";

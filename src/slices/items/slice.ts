@@ -27,6 +27,7 @@ import { listGenerations } from "./generation/list-generations.ts";
 import { draftsReady } from "./generation/notifications.ts";
 import { reviewDraft } from "./generation/review-draft.ts";
 import { stopGeneration } from "./generation/stop-generation.ts";
+import { questionsTrial } from "./generation/trial.ts";
 import { writeDrafts } from "./generation/write-drafts.ts";
 import { applyItemImport } from "./imports/apply-item-import.ts";
 import { cancelItemImport } from "./imports/cancel-item-import.ts";
@@ -84,5 +85,5 @@ export const itemsSlice = {
   schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],
   course: itemsLife,
   person: itemsPerson,
-  contributes: [copyChoice({ name: "items", isDefault: true }), draftsReady],
+  contributes: [copyChoice({ name: "items", isDefault: true }), draftsReady, questionsTrial],
 } as const satisfies Slice;

@@ -1,4 +1,4 @@
-/** A typed slide. People and models only fill these fields with plain text: nothing in them is markup, or is ever run. */
+/** A typed slide. People and models only fill these fields with text, with the marks of `marks.ts`. Nothing in them is ever run. */
 import { z } from "zod";
 import { withoutPiles } from "#base/folding.ts";
 
@@ -20,6 +20,7 @@ export type SlideKind = z.output<typeof SlideKind>;
 export const slidesMax = 500;
 export const titleLengthMax = 150;
 export const statementLengthMax = 600;
+export const exampleLengthMax = 300;
 /** As JSON. The limits of the single fields would add up to far more. */
 const slideLengthMax = 30_000;
 
@@ -52,7 +53,7 @@ export type SlideSource = z.output<typeof SlideSource>;
 
 export const SlidePoint = z
   .strictObject({
-    text: requiredText(statementLengthMax),
+    text: requiredText(statementLengthMax).meta({ description: "Can have **bold** and `code`." }),
     level: z.int().min(0).max(1).default(0).meta({ description: "1 is indented under the point before it." }),
   })
   .meta({ id: "SlidePoint" });
@@ -114,7 +115,14 @@ export const Slide = z
   .strictObject({
     title: requiredText(titleLengthMax),
     cover: z.strictObject({ subtitle: plainText(300).default("") }).optional(),
-    bullets: z.strictObject({ points }).optional(),
+    bullets: z
+      .strictObject({
+        points,
+        example: plainText(exampleLengthMax)
+          .default("")
+          .meta({ description: "Shown in a box below the points." }),
+      })
+      .optional(),
     columns: z.strictObject({ first: Column, second: Column }).optional(),
     figure: z
       .strictObject({
@@ -123,7 +131,14 @@ export const Slide = z
         caption,
       })
       .optional(),
-    code: z.strictObject({ text: plainText(8_000).min(1, "Can't be blank."), caption }).optional(),
+    code: z
+      .strictObject({
+        text: plainText(8_000).min(1, "Can't be blank."),
+        caption,
+        language: plainText(30).default("").meta({ description: "Such as python. If empty, it's guessed." }),
+        points: z.array(SlidePoint).max(40).default([]).meta({ description: "Shown next to the code." }),
+      })
+      .optional(),
     table: Table.optional(),
     chart: SlideChart.optional(),
     quote: z.strictObject({ text: requiredText(statementLengthMax), by: caption }).optional(),
@@ -144,6 +159,11 @@ export type Slide = z.output<typeof Slide>;
 
 export function kindOf(slide: Slide): SlideKind {
   return slideKinds.find((kind) => slide[kind] !== undefined) ?? "cover";
+}
+
+/** The points of a slide with bullets or code. */
+export function listedPoints({ bullets, code }: Slide): SlidePoint[] {
+  return (bullets ?? code)?.points ?? [];
 }
 
 export const SlideRepair = z

@@ -6,10 +6,28 @@ export type ThemeName = z.output<typeof ThemeName>;
 
 /** The first is the theme's main color. Charts use them in this order. */
 export const accents = ["accent1", "accent2", "accent3", "accent4", "accent5", "accent6"] as const;
-export type Color = "paper" | "panel" | "ink" | "muted" | (typeof accents)[number];
+
+/** Code looks the same in every theme. Each color has a contrast of at least 6:1 on the panel. */
+export const codeColors = {
+  codePanel: "#1E2736",
+  codeInk: "#EEF2F8",
+  codeKeyword: "#FF9EC4",
+  codeName: "#8CCBF5",
+  codeString: "#9BE0A8",
+  codeNumber: "#FFC777",
+  codeComment: "#A3B0C4",
+};
+
+export type Color = "paper" | "panel" | "ink" | "muted" | (typeof accents)[number] | keyof typeof codeColors;
 export type Theme = Readonly<Record<Color, string>>;
 
-const light = { accent3: "#3E9B8F", accent4: "#B5476B", accent5: "#7C86C9", accent6: "#7A7F45" };
+const light = {
+  ...codeColors,
+  accent3: "#3E9B8F",
+  accent4: "#B5476B",
+  accent5: "#7C86C9",
+  accent6: "#7A7F45",
+};
 
 export const themes: Readonly<Record<ThemeName, Theme>> = {
   ocean: {
@@ -49,6 +67,7 @@ export const themes: Readonly<Record<ThemeName, Theme>> = {
     accent2: "#F08A6C",
   },
   night: {
+    ...codeColors,
     paper: "#131A26",
     panel: "#222D3F",
     ink: "#EEF2F8",

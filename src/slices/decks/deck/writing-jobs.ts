@@ -11,6 +11,7 @@ import { passagesOfSources } from "#slices/search/api.ts";
 import { deckFailed, deckWritten } from "../events.ts";
 import { slideIn, slidesOf } from "../slides/slides.ts";
 import { type DeckRow, type DecksTables, job } from "../tables.ts";
+import { slidesTrial } from "../trial.ts";
 import type { Writer } from "../writing/writer.ts";
 import { findDeck } from "./decks.ts";
 
@@ -29,7 +30,12 @@ async function begin(run: Run): Promise<{ deck: DeckRow; writer: Writer } | null
     kind: materialSubject.kind,
     sourceIds: JSON.parse(deck.material_ids),
   });
-  const models = await modelsForJob(run, { personId, courseId, purpose: "slides" });
+  const models = await modelsForJob(run, {
+    personId,
+    courseId,
+    purpose: "slides",
+    ability: slidesTrial.trial.ability,
+  });
   const chat = models.chat ?? failingModel(models.reason);
   return { deck, writer: { chat, passages, prompt: deck.prompt, signal: run.signal } };
 }

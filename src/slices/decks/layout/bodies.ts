@@ -23,7 +23,7 @@ export interface Body {
 type Part<Kind extends SlideKind> = NonNullable<Slide[Kind]>;
 
 /** Fits one list, or several side by side, at the same size. Lists that are split anyway don't need the smallest. */
-function fitLists(
+export function fitLists(
   sizes: { readonly largest: number; readonly usual: number; readonly smallest: number },
   lists: readonly { readonly box: Box; set(size: number): Paragraph[] }[],
 ): Body {
@@ -37,7 +37,7 @@ function fitLists(
   return { pages, shrunkTo: size < sizes.usual ? size : null };
 }
 
-function listOf(points: readonly SlidePoint[], box: Box) {
+export function listOf(points: readonly SlidePoint[], box: Box) {
   const set = (size: number) =>
     points.map(({ text, level }) =>
       paragraph(text, box.width, {
@@ -49,8 +49,22 @@ function listOf(points: readonly SlidePoint[], box: Box) {
   return { box, set };
 }
 
-export function bulletsBody({ points }: Part<"bullets">): Body {
-  return fitLists({ largest: 28, usual: 22, smallest: 18 }, [listOf(points, bodyBox)]);
+/** The example is on the last page. */
+export function bulletsBody({ points, example }: Part<"bullets">): Body {
+  const sizes = { largest: 28, usual: 22, smallest: 18 };
+  if (example === "") return fitLists(sizes, [listOf(points, bodyBox)]);
+  const text = fitted(example, { ...inset(bodyBox, 28, 0), height: 100 }, { size: 22 });
+  const height = heightOf(text.paragraphs) + 32;
+  const panel = { ...bodyBox, y: bodyBox.y + bodyBox.height - height, height };
+  const callout = [
+    shape(panel, "panel"),
+    shape({ ...panel, width: 6 }, "accent2"),
+    { ...text, box: inset(panel, 28, 16) },
+  ];
+  const { pages, shrunkTo } = fitLists(sizes, [
+    listOf(points, { ...bodyBox, height: bodyBox.height - height - 16 }),
+  ]);
+  return { shrunkTo, pages: pages.with(-1, [...(pages.at(-1) ?? []), ...callout]) };
 }
 
 export function columnsBody({ first, second }: Part<"columns">): Body {
@@ -69,25 +83,10 @@ export function columnsBody({ first, second }: Part<"columns">): Body {
   return { ...body, pages: body.pages.map(framed) };
 }
 
-function withCaption(caption: string): { readonly rest: Box; readonly label: TextBlock } {
+export function withCaption(caption: string): { readonly rest: Box; readonly label: TextBlock } {
   const box = { ...bodyBox, y: bodyBox.y + bodyBox.height - 40, height: 40 };
   const label = fitted(caption, box, { size: 16, color: "muted", align: "center" });
   return { rest: caption === "" ? bodyBox : { ...bodyBox, height: bodyBox.height - 46 }, label };
-}
-
-export function codeBody({ text, caption }: Part<"code">): Body {
-  const { rest, label } = withCaption(caption);
-  const box = inset(rest, 24, 18);
-  const lines = text
-    .replaceAll("\t", "    ")
-    .replace(/\n{4,}/g, "\n\n\n")
-    .split("\n");
-  const set = (size: number) =>
-    lines.map((line) => paragraph(line.trimEnd(), box.width, { size, face: "code" }));
-  // A broken line of code is harder to read than a small one.
-  const largest = sizeThatFits(20, 14, (size) => set(size).every((each) => each.lines.length === 1)) ?? 16;
-  const body = fitLists({ largest, usual: 16, smallest: 14 }, [{ box, set }]);
-  return { ...body, pages: body.pages.map((blocks) => [shape(rest, "panel"), ...blocks, label]) };
 }
 
 export function figureBlocks({ imageId, alt, caption }: Part<"figure">, image: Size): Block[] {

@@ -11,11 +11,13 @@ import {
   lineHeight,
   type Page,
   pageSize,
+  type Span,
   shape,
   type TableBlock,
   type TextBlock,
   textOf,
 } from "./page.ts";
+import { trimSpans, widthOfSpans } from "./text.ts";
 
 /** From the top of a line to its baseline, as a multiple of the size. */
 const ascent = 0.97;
@@ -87,24 +89,25 @@ function pathsOf(mark: Mark, theme: Theme): DrawnPart["paths"] {
 function linesOf({ box, anchor, paragraphs }: TextBlock, theme: Theme): DrawnLine[] {
   const drawn: DrawnLine[] = [];
   let top = box.y + (box.height - heightOf(paragraphs)) * { top: 0, middle: 0.5, bottom: 1 }[anchor];
-  for (const [at, { lines, size, face, color, align, isRtl, depth, gap }] of paragraphs.entries()) {
-    const add = (text: string, indent: number) => {
-      const x = box.x + { left: indent, center: box.width / 2, right: box.width - indent }[align];
-      drawn.push({
-        text,
-        x: round(x),
+  for (const [at, { lines, size, color, align, isRtl, depth, gap }] of paragraphs.entries()) {
+    const add = (spans: readonly Span[], indent: number) => {
+      let x = box.x + { left: indent, center: box.width / 2, right: box.width - indent }[align];
+      const line = {
         y: round(top + size * ascent),
         size,
-        face,
-        color: theme[color],
-        align,
         isRtl,
-      });
+        align: spans.length > 1 ? "left" : align,
+      } as const;
+      if (spans.length > 1) x -= widthOfSpans(spans) * size * { left: 0, center: 0.5, right: 1 }[align];
+      for (const span of spans) {
+        if (span.text.trim() !== "") drawn.push({ ...line, ...span, x: round(x), color: theme[span.color] });
+        x += widthOfSpans([span]) * size;
+      }
     };
     if (at > 0) top += gap;
-    if (depth > 0) add("•", (depth - 1) * size);
+    if (depth > 0) add([{ text: "•", face: "regular", color }], (depth - 1) * size);
     for (const line of lines) {
-      if (line.trim() !== "") add(line.trimEnd(), depth * size);
+      add(trimSpans(line), depth * size);
       top += size * lineHeight;
     }
   }

@@ -5,12 +5,12 @@ import {
   type Body,
   bodyBox,
   bulletsBody,
-  codeBody,
   columnsBody,
   figureBlocks,
   quizBlocks,
   quoteBlocks,
 } from "./bodies.ts";
+import { codeBody } from "./code.ts";
 import { missingIn } from "./fonts.ts";
 import { type Block, type Page, pageSize, paragraphsIn, type Size, shape, textOf } from "./page.ts";
 import { tableBody } from "./table.ts";
@@ -46,7 +46,7 @@ export function layOut(slide: Slide, images: ReadonlyMap<string, Size>): LaidOut
   const paragraphs = pages.flatMap((page) => page.blocks.flatMap(paragraphsIn));
   const smallest = Math.min(...paragraphs.map(({ size }) => size));
   const missing = [
-    ...paragraphs.flatMap((each) => missingIn(textOf(each), each.face)),
+    ...paragraphs.flatMap(({ lines }) => lines.flat()).flatMap(({ text, face }) => missingIn(text, face)),
     ...(slide.chart === undefined ? [] : missingIn(dataOf(slide.chart), "regular")),
   ];
   return { pages, missing: [...new Set(missing)], repairs: repairsOf(body, parts, smallest) };

@@ -24,11 +24,18 @@ export interface Box extends Size {
   readonly y: number;
 }
 
+/** Text in one style. */
+export interface Span {
+  readonly text: string;
+  readonly face: Face;
+  readonly color: Color;
+}
+
 export interface Paragraph {
   /** Joined, they are the text again. */
-  readonly lines: readonly string[];
+  readonly lines: readonly (readonly Span[])[];
   readonly size: number;
-  readonly face: Face;
+  /** Of its bullet, and of text that is typed into it later. */
   readonly color: Color;
   readonly align: Align;
   readonly isRtl: boolean;
@@ -91,7 +98,8 @@ export function inset(box: Box, x: number, y: number): Box {
   return { x: box.x + x, y: box.y + y, width: box.width - 2 * x, height: box.height - 2 * y };
 }
 
-export const textOf = (paragraph: Paragraph) => paragraph.lines.join("");
+export const joinSpans = (spans: readonly Span[]) => spans.map(({ text }) => text).join("");
+export const textOf = (paragraph: Paragraph) => joinSpans(paragraph.lines.flat());
 
 export function heightOf(paragraphs: readonly Paragraph[]): number {
   return paragraphs.reduce(

@@ -1,5 +1,6 @@
 /** Lays out a table. Long ones continue on more pages, each with the header. */
 import { sum } from "simple-statistics";
+import { readMarks } from "../content/marks.ts";
 import type { Slide } from "../content/slide.ts";
 import { type Body, bodyBox } from "./bodies.ts";
 import { widthOf } from "./fonts.ts";
@@ -54,7 +55,11 @@ export function tableBody(table: NonNullable<Slide["table"]>, isRtl: boolean): B
 function columnWidths(columns: readonly (readonly string[])[], size: number): number[] {
   const padded = (width: number) => (width * size) / usableWidth + 2 * cellPadding.x + 1;
   const needs = columns.map((cells) => {
-    const words = cells.map((cell) => Array.from(wordsOf(cell), (word) => widthOf(word, "bold")));
+    const words = cells.map((cell) =>
+      readMarks(cell).flatMap(({ text, mark }) =>
+        Array.from(mark === "code" ? [text] : wordsOf(text), (word) => widthOf(word, mark ?? "bold")),
+      ),
+    );
     return {
       least: Math.min(padded(Math.max(1, ...words.flat())), bodyBox.width / columns.length),
       most: padded(Math.max(1, ...words.map((each) => sum(each)))),

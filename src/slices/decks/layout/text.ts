@@ -1,18 +1,30 @@
 /** Breaks text into lines (Unicode's UAX #14), and makes it fit: first smaller, then on more pages. */
 import { LineBreaker } from "linebreak";
+import { plainShortText } from "#base/short-text.ts";
+import { readMarks } from "../content/marks.ts";
 import { widthOf } from "./fonts.ts";
-import { type Box, type Face, heightOf, lineHeight, type Paragraph, type TextBlock } from "./page.ts";
+import {
+  type Box,
+  type Face,
+  heightOf,
+  joinSpans,
+  lineHeight,
+  type Paragraph,
+  type Span,
+  type TextBlock,
+} from "./page.ts";
 
 /** Office programs break lines themselves, and round differently. With this margin, they need no more lines. */
 export const usableWidth = 0.98;
+const rightToLeftLetters = /[\p{Script=Hebrew}\p{Script=Arabic}]/u;
 const graphemes = new Intl.Segmenter("en");
 
-export type Style = Pick<Paragraph, "size"> & Partial<Omit<Paragraph, "lines" | "isRtl">>;
+export type Style = Pick<Paragraph, "size"> & Partial<Omit<Paragraph, "lines" | "isRtl"> & { face: Face }>;
 
 /** Counts letters instead of looking at the first, because a Hebrew sentence can start with "Python". */
 export function isRightToLeft(text: string): boolean {
   const count = (letters: RegExp) => text.match(letters)?.length ?? 0;
-  return 3 * count(/[\p{Script=Hebrew}\p{Script=Arabic}]/gu) > count(/\p{L}/gu);
+  return 3 * count(new RegExp(rightToLeftLetters, "gu")) > count(/\p{L}/gu);
 }
 
 /** The pieces between which a line may break, each with the spaces after it. */
@@ -25,34 +37,65 @@ export function* wordsOf(text: string): Generator<string> {
   }
 }
 
-function linesOf(text: string, face: Face, room: number): string[] {
-  const lines: string[] = [];
-  let line = "";
-  let used = 0;
-  for (const word of wordsOf(text)) {
-    const isTooLong = widthOf(word.trimEnd(), face) > room;
-    const pieces = isTooLong ? Array.from(graphemes.segment(word), ({ segment }) => segment) : [word];
-    for (const [at, piece] of pieces.entries()) {
-      const visible = piece.trimEnd();
-      const width = widthOf(visible, face);
-      if (line !== "" && (used + width > room || (isTooLong && at === 0))) {
-        lines.push(line);
-        [line, used] = ["", 0];
-      }
-      line += piece;
-      used += width + widthOf(piece.slice(visible.length), face);
-    }
-  }
-  return [...lines, line];
+/** The part of some spans between two offsets in their text. */
+function sliceSpans(spans: readonly Span[], from: number, to: number): Span[] {
+  let end = 0;
+  return spans.flatMap((span) => {
+    const start = end;
+    end += span.text.length;
+    const text = span.text.slice(Math.max(0, from - start), Math.max(0, to - start));
+    return text === "" ? [] : { ...span, text };
+  });
 }
 
-/** Sets a text in lines of at most `width`. Only code keeps its spaces. */
-export function paragraph(text: string, width: number, style: Style): Paragraph {
-  const { size, face = "regular", color = "ink", depth = 0, gap = 0 } = style;
-  const isRtl = face !== "code" && isRightToLeft(text);
-  const clean = face === "code" ? text : text.replace(/[ \t\n\u2028\u2029]+/g, " ").trim();
-  const lines = linesOf(clean, face, (width * usableWidth) / size - depth);
-  return { lines, size, face, color, depth, gap, isRtl, align: style.align ?? (isRtl ? "right" : "left") };
+/** At size 1. */
+export function widthOfSpans(spans: readonly Span[]): number {
+  return spans.reduce((sum, { text, face }) => sum + widthOf(text, face), 0);
+}
+
+/** Spaces at the end of a line take no room. */
+export const trimSpans = (spans: readonly Span[]) => sliceSpans(spans, 0, joinSpans(spans).trimEnd().length);
+
+function linesOf(spans: readonly Span[], room: number): Span[][] {
+  const measure = (from: number, length: number) => widthOfSpans(sliceSpans(spans, from, from + length));
+  const starts = [0];
+  let offset = 0;
+  let used = 0;
+  for (const word of wordsOf(joinSpans(spans))) {
+    const isTooLong = measure(offset, word.trimEnd().length) > room;
+    const pieces = isTooLong ? Array.from(graphemes.segment(word), ({ segment }) => segment) : [word];
+    for (const [at, piece] of pieces.entries()) {
+      const visible = piece.trimEnd().length;
+      const width = measure(offset, visible);
+      if (offset !== starts.at(-1) && (used + width > room || (isTooLong && at === 0))) {
+        starts.push(offset);
+        used = 0;
+      }
+      used += width + measure(offset + visible, piece.length - visible);
+      offset += piece.length;
+    }
+  }
+  return starts.map((from, at) => sliceSpans(spans, from, starts[at + 1] ?? offset));
+}
+
+function spansOf(text: string, { face = "regular", color = "ink" }: Style): Span[] {
+  const clean = text.replace(/[ \t\n\u2028\u2029]+/g, " ").trim();
+  // Spans are placed from left to right, which would scramble Hebrew and Arabic.
+  if (rightToLeftLetters.test(clean)) return [{ text: plainShortText(clean), face, color }];
+  return readMarks(clean).map(({ text, mark }) => ({
+    text,
+    face: mark ?? face,
+    color: mark !== null && color === "ink" ? "accent1" : color,
+  }));
+}
+
+/** Sets a text with marks, or a line of highlighted code, in lines of at most `width`. */
+export function paragraph(text: string | readonly Span[], width: number, style: Style): Paragraph {
+  const { size, color = "ink", depth = 0, gap = 0 } = style;
+  const isProse = typeof text === "string";
+  const isRtl = isProse && isRightToLeft(text);
+  const lines = linesOf(isProse ? spansOf(text, style) : text, (width * usableWidth) / size - depth);
+  return { lines, size, color, depth, gap, isRtl, align: style.align ?? (isRtl ? "right" : "left") };
 }
 
 /** The largest size from `largest` down that fits, or null if not even `smallest` does. */

@@ -78,6 +78,8 @@ function slide(xml: string): string {
       .replace(/<p:cNvPr id="\d+"/g, () => `<p:cNvPr id="${++shapes}"`)
       // Programs look for the title at index 0.
       .replace(/<p:ph\s+idx="\d+"\s+type="title"/g, '<p:ph type="title"')
+      // A paragraph's properties are repeated before each of its runs.
+      .replace(/(?<=<\/a:r>)<a:pPr\b[^>]*(?:\/>|>.*?<\/a:pPr>)/gs, "")
       // The schema wants a percent sign here. It's the default anyway.
       .replaceAll('<a:buSzPct val="100000"/>', "")
       // Tells screen readers which row is the header.

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { present } from "#base/assert.ts";
 import { kindOf, type SlideKind } from "../content/slide.ts";
-import { accents, type Color, type Theme } from "../content/themes.ts";
+import { accents, type Color, codeColors, type Theme } from "../content/themes.ts";
 import { chartTextSize } from "../layout/chart.ts";
 import {
   type Block,
@@ -14,9 +14,9 @@ import {
   numberSize,
   type Page,
   type Paragraph,
+  type Span,
   type TableBlock,
   type TextBlock,
-  textOf,
 } from "../layout/page.ts";
 import { correctPackage } from "./correct-package.ts";
 import { notesOf } from "./notes.ts";
@@ -37,9 +37,15 @@ const placed = ({ x, y, width, height }: Box) => ({
   h: inches(height),
 });
 
-/** Colors refer to the theme, so that people can choose another in PowerPoint. */
-const themeNames: Partial<Record<Color, string>> = { paper: "bg1", panel: "bg2", ink: "tx1", muted: "tx2" };
-const colorOf = (color: Color) => themeNames[color] ?? color;
+/** Colors refer to the theme, so that people can choose another in PowerPoint. A theme has no room for those of code. */
+const themeNames: Partial<Record<Color, string>> = {
+  paper: "bg1",
+  panel: "bg2",
+  ink: "tx1",
+  muted: "tx2",
+  ...codeColors,
+};
+const colorOf = (color: Color) => (themeNames[color] ?? color).replace("#", "");
 
 export async function writePptx(
   slides: SlidePages,
@@ -116,7 +122,7 @@ function addBlock(slide: PptxSlide, block: Block, images: RenderTask["images"]):
       return slide.addShape("rect", { ...position, fill: { color: colorOf(block.color) } });
     case "text":
       return slide.addText(
-        block.paragraphs.map(textProps),
+        block.paragraphs.flatMap(textRuns),
         block.role === "label"
           ? { ...position, margin: 0, valign: block.anchor, isTextBox: true }
           : { placeholder: placeholderName(block) },
@@ -144,39 +150,50 @@ const languages = [
   ["zh-CN", /\p{Script=Han}/u],
 ] as const;
 
-function textProps(paragraph: Paragraph, at: number): TextProps {
-  const { size, face, color, align, isRtl, depth, gap } = paragraph;
-  const text = textOf(paragraph);
-  return {
-    // An empty line would lose its size.
-    text: text || " ",
+/** One run for each span. pptxgenjs wants the paragraph's options on each, and `correctPackage` keeps the first. */
+function textRuns(paragraph: Paragraph, at: number): TextProps[] {
+  const { size, color, align, isRtl, depth, gap } = paragraph;
+  const spans: Span[] = [];
+  for (const span of paragraph.lines.flat()) {
+    const last = spans.at(-1);
+    const goesOn = last?.face === span.face && last.color === span.color;
+    spans.push(goesOn ? { ...span, text: spans.pop()?.text + span.text } : span);
+  }
+  // An empty line would lose its size.
+  if (spans.length === 0) spans.push({ text: " ", face: "regular", color });
+  return spans.map((span, position) => ({
+    text: span.text,
     options: {
       fontSize: size,
-      bold: face === "bold",
-      color: colorOf(color),
+      bold: span.face === "bold",
+      color: colorOf(span.color),
       align,
       rtlMode: isRtl,
-      lang: languages.find(([, letters]) => letters.test(text))?.[0] ?? "en-US",
+      lang: languages.find(([, letters]) => letters.test(span.text))?.[0] ?? "en-US",
       lineSpacing: size * lineHeight,
       // pptxgenjs leaves out 0, and then the master's space applies.
       paraSpaceBefore: (at > 0 && gap) || 0.01,
-      breakLine: true,
-      ...(face === "code" ? { fontFace: "Courier New" } : {}),
+      breakLine: position === spans.length - 1,
+      ...(span.face === "code" ? { fontFace: "Courier New" } : {}),
       ...(depth > 0 ? { bullet: { indent: size }, indentLevel: depth - 1 } : { bullet: false }),
     },
-  };
+  }));
 }
 
 function addTable(slide: PptxSlide, { box, rows, widths }: TableBlock): PptxSlide {
   const [x, y] = [inches(cellPadding.x), inches(cellPadding.y)];
   const cells = rows.map((row) =>
-    row.cells.map((cell): TableCell => {
-      const { text = "", options } = textProps(cell, 0);
-      return {
-        text,
-        options: { ...options, fill: { color: colorOf(row.fill) }, valign: "middle", margin: [y, x, y, x] },
-      };
-    }),
+    row.cells.map(
+      (cell): TableCell => ({
+        text: textRuns(cell, 0),
+        options: {
+          fontSize: cell.size,
+          fill: { color: colorOf(row.fill) },
+          valign: "middle",
+          margin: [y, x, y, x],
+        },
+      }),
+    ),
   );
   return slide.addTable(cells, {
     ...placed(box),

@@ -47,7 +47,14 @@ export function summaryOf(
   };
 }
 
-export const slideIn = (column: string | null): Slide | null => JSON.parse(column ?? "null");
+/** Slides from version 0.2 get the fields that were added since. */
+export function slideIn(column: string | null): Slide | null {
+  const slide: Slide | null = JSON.parse(column ?? "null");
+  if (slide?.bullets) slide.bullets.example ??= "";
+  if (slide?.code) slide.code.points ??= [];
+  if (slide?.code) slide.code.language ??= "";
+  return slide;
+}
 
 /** The slides of a deck, in order. */
 export function slidesOf(db: Db, deckId: string) {

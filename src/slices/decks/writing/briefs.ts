@@ -1,8 +1,10 @@
 /**
  * Turns the lines of an outline entry into a slide, without a model. So what the instructor edits is what they get.
- * Cells are separated by "|", and "*" marks the correct option of a quiz.
+ * Cells are separated by "|", "*" marks the correct option of a quiz, and ">" an example. Code is fenced if points
+ * come before it, or a caption after it.
  */
-import { cellsOf } from "#base/markdown-blocks.ts";
+import { cellsOf, markdownBlocks } from "#base/markdown-blocks.ts";
+import { plainShortText } from "#base/short-text.ts";
 import { partsOf } from "#engines/prose/parts.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import { Slide, type SlideKind, statementLengthMax } from "../content/slide.ts";
@@ -24,7 +26,10 @@ export const needs: Readonly<Record<SlideKind, string>> = {
 
 const bodies: Readonly<Record<SlideKind, (lines: readonly string[], brief: string) => unknown>> = {
   cover: (lines) => ({ subtitle: lines.join(" · ") }),
-  bullets: (lines) => ({ points: pointsOf(lines) }),
+  bullets(lines) {
+    const example = lines.length > 1 ? /^> (\p{L}.*)/u.exec(lines.at(-1) ?? "")?.[1] : undefined;
+    return { points: pointsOf(example === undefined ? lines : lines.slice(0, -1)), example };
+  },
   columns(lines) {
     const headings = lines.flatMap((line, at) => (/^\S/.test(line) ? at : []));
     const hasHeadings = headings.length === 2 && lines.length > 3;
@@ -36,14 +41,28 @@ const bodies: Readonly<Record<SlideKind, (lines: readonly string[], brief: strin
     return { first: column(lines.slice(0, half)), second: column(lines.slice(half)) };
   },
   figure: () => null,
-  code: (lines, text) => (lines.every((line) => line.endsWith(".")) ? null : { text }),
+  code(lines, brief) {
+    const blocks = [...markdownBlocks(brief)];
+    const at = blocks.findIndex(({ kind }) => kind === "code");
+    const code = blocks[at];
+    if (code?.kind !== "code") return lines.every((line) => line.endsWith(".")) ? null : { text: brief };
+    const linesOf = (some: typeof blocks) => some.flatMap(({ source }) => source.split("\n"));
+    return {
+      text: code.code,
+      language: code.language,
+      points: pointsOf(linesOf(blocks.slice(0, at))),
+      caption: linesOf(blocks.slice(at + 1)).join(" "),
+    };
+  },
   table(lines) {
     const [header = [], ...rows] = rowsOf(lines);
     return header.length < 2 ? null : { header, rows: rows.map((cells) => ({ cells })) };
   },
   chart(lines) {
     const all = rowsOf(
-      lines.map((line) => (line.includes("|") ? line : line.replace(listMark, "").replace(": ", "|"))),
+      lines
+        .map(plainShortText)
+        .map((line) => (line.includes("|") ? line : line.replace(listMark, "").replace(": ", "|"))),
     );
     const hasHeader = all[0]?.length !== 2 || Number.isNaN(numberIn(all[0][1]));
     const [[, ...names] = [], ...rows] = hasHeader ? all : [["", "Value"], ...all];

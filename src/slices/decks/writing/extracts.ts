@@ -1,74 +1,33 @@
-/** Chooses what of some passages belongs on a slide, and writes it as a brief. */
-import { cellsOf } from "#base/markdown-blocks.ts";
-import { formulaPattern, plainInlineText, plainText } from "#base/plain-text.ts";
+/** Finds the examples, tables and questions in some passages, and writes them as briefs. */
+import { cellsOf, markdownBlocks } from "#base/markdown-blocks.ts";
+import { formulaPattern } from "#base/plain-text.ts";
 import { systemRandom } from "#base/random.ts";
-import { plainShortText } from "#base/short-text.ts";
+import { markdownToShortText } from "#base/short-text.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
-import { definedTermsIn } from "#engines/prose/defined-terms.ts";
-import { capitalized, statementsOf, teachingPartsOf } from "#engines/prose/statements.ts";
-import { sharedCount, shareIn, termsOf } from "#engines/prose/wording.ts";
+import { statementsOf, teachingPartsOf } from "#engines/prose/statements.ts";
 import { gapMark, optionsOf, questionsFromText } from "#slices/items/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
-import type { SlideKind } from "../content/slide.ts";
+import { exampleLengthMax, type SlideKind } from "../content/slide.ts";
 import { dedented } from "./briefs.ts";
+import { keyPoints, room } from "./key-points.ts";
 
 type Passages = readonly IndexedPassage[];
 
-/** What an audience can read while it listens. */
-const slideSize = { points: 5, letters: 430, pointLetters: 220, codeLines: 16 };
-const weakScore = 1.6;
-
-export interface Point {
+export interface Example {
+  readonly kind: "code" | "bullets";
+  /** The lines that follow the points in a brief. */
   readonly text: string;
-  readonly score: number;
+  readonly passage: IndexedPassage;
 }
 
-/** The sentences that say most about a topic, in their order. `shown` is text that shouldn't come again. */
-export function keyPointsOf(passages: Passages, topic: string, shown = ""): Point[] {
-  const wanted = termsOf(topic);
-  const statements = passages.flatMap((passage) => statementsOf(passage)).filter(({ isRow }) => !isRow);
-  const counts = Map.groupBy(
-    statements.flatMap(({ text }) => [...termsOf(text)]),
-    (term) => term,
-  );
-  const frequent = new Set([...counts].filter(([, same]) => same.length > 2).map(([term]) => term));
-  const candidates = statements.flatMap((statement) => {
-    const { markdown, isItem, standsAlone, opensParagraph } = statement;
-    const [defined] = definedTermsIn(markdown);
-    const whole =
-      defined?.isMarked && defined.meaning
-        ? plainInlineText(`${capitalized(defined.term)}: ${defined.meaning}.`)
-        : statement.text;
-    const text = whole.replaceAll(/ \([\p{L} ,.]{25,}\)/gu, "");
-    const terms = termsOf(text);
-    // A slide can't show TeX.
-    const fits =
-      text.length <= slideSize.pointLetters && !formulaPattern.test(markdown) && !shown.includes(text);
-    if (!fits || text.endsWith(":") || !(isItem || (standsAlone && terms.size >= 3))) return [];
-    const score =
-      (defined === undefined ? 0 : 1 + 2 * Number(defined.isMarked)) +
-      1.5 * shareIn(wanted, terms) +
-      0.2 * Math.min(4, sharedCount(terms, frequent)) +
-      0.7 * Number(opensParagraph || isItem) +
-      Number(standsAlone) -
-      0.7 * Number(terms.size < 5 || text.length > 160);
-    return [{ text, score, terms }];
-  });
-  const chosen = new Set<(typeof candidates)[number]>();
-  let letters = 0;
-  for (const point of candidates.toSorted((a, b) => b.score - a.score)) {
-    if (chosen.size === slideSize.points || letters + point.text.length / 2 > slideSize.letters) break;
-    if (chosen.size >= 3 && point.score < weakScore) break;
-    if ([...chosen].some(({ terms }) => shareIn(point.terms, terms) > 0.8)) continue;
-    chosen.add(point);
-    letters += point.text.length;
-  }
-  return candidates.filter((point) => chosen.has(point));
-}
+const codeLinesMax = 16;
+/** Beyond this, code next to points would be small. */
+const compactCode = { lines: 9, width: 42 };
+const commentLine = /^\s*(?:#|\/\/|--) /;
 
-/** One point on each line. */
-export function briefOf(points: readonly Point[]): string {
-  return points.map(({ text }) => text).join("\n");
+/** The points, one on each line, and then their example. */
+export function briefOf(points: readonly { readonly text: string }[], example?: Example): string {
+  return [...points, ...(example ? [example] : [])].map(({ text }) => text).join("\n");
 }
 
 /** A numbered procedure, whole: a selection of its steps would be wrong. Empty if there is none. */
@@ -78,35 +37,50 @@ export function stepsIn(passages: Passages): string {
     .filter(({ kind, markdown }) => kind === "item" && /^\d/.test(markdown));
   const isOneList = steps.every(({ markdown }, at) => Number.parseInt(markdown, 10) === at + 1);
   return isOneList && steps.length >= 3 && steps.length <= 8
-    ? steps.map(({ text }) => text.replaceAll(/\s+/g, " ")).join("\n")
+    ? steps.map(({ markdown }) => markdownToShortText(markdown.replaceAll(/\s+/g, " "))).join("\n")
     : "";
 }
 
-/** Examples of code that fit on a slide. */
-export function codeIn(passages: Passages): string[] {
-  return (
-    passages
-      .flatMap(teachingPartsOf)
-      .filter(({ kind }) => kind === "code")
-      .map(({ markdown }) => markdown.split("\n").slice(1, -1))
-      .filter(
-        (lines) => lines.length >= 3 && lines.length <= slideSize.codeLines && /[=({;]/.test(lines.join()),
-      )
-      .map((lines) => dedented(lines.join("\n")))
-      // A page break can cut an example short.
-      .filter((code) => code.split(/[([{]/).length === code.split(/[)\]}]/).length)
+/** The examples that fit on a slide: first code, then sentences that the author gave as an example. */
+export function examplesIn(passages: Passages): Example[] {
+  const code = passages.flatMap((passage) =>
+    teachingPartsOf(passage)
+      .flatMap(({ kind, markdown }) => (kind === "code" ? [...markdownBlocks(markdown)] : []))
+      .flatMap((block) => (block.kind === "code" ? fenced(block.code, block.language) : []))
+      .map((text): Example => ({ kind: "code", text, passage })),
   );
+  const sentences = passages.flatMap((passage) =>
+    statementsOf(passage)
+      .filter(({ opensExample, markdown }) => opensExample && !formulaPattern.test(markdown))
+      .map(({ markdown }) => `> ${markdownToShortText(markdown.replace(/^Ex:/, "Example:"))}`)
+      .filter((text) => text.length <= exampleLengthMax && !text.endsWith(":"))
+      .map((text): Example => ({ kind: "bullets", text, passage })),
+  );
+  return [...code, ...sentences];
+}
+
+/** Nothing if it's a program's output, too long, or cut short by a page break. */
+function fenced(code: string, language: string): string[] {
+  const all = dedented(code).split("\n");
+  const isCompact = all.length <= compactCode.lines && all.every(({ length }) => length <= compactCode.width);
+  // The speaker says what the comments say.
+  const lines = isCompact ? all : all.filter((line) => line !== "" && !commentLine.test(line));
+  const text = lines.join("\n");
+  const isWhole = text.split(/[([{]/).length === text.split(/[)\]}]/).length;
+  const fits = all.length >= 2 && lines.length <= codeLinesMax && !text.includes("```");
+  return isWhole && fits && /[=({;]/.test(text) ? [`\`\`\`${language}\n${text}\n\`\`\``] : [];
 }
 
 /** Tables, joined again if they run through several passages. */
 export function tablesIn(passages: Passages): string[] {
   const rows = passages
     .flatMap(teachingPartsOf)
-    .filter(({ kind, markdown }) => kind === "row" && !formulaPattern.test(markdown));
-  const line = (row: string) =>
-    `| ${cellsOf(row)
-      .map((cell) => plainInlineText(cell).trim().replaceAll("|", "\\|"))
-      .join(" | ")} |`;
+    .filter(({ kind, markdown }) => kind === "row" && !formulaPattern.test(markdown))
+    // Under merged cells, a row's own cells have moved to the wrong columns.
+    .filter(({ markdown }) => !/\|\s*\|\s*\|$/.test(markdown));
+  const cellText = (cell: string) =>
+    markdownToShortText(cell.trim().replaceAll(/(?<=^|\. )- (?=\p{L})/gu, "")).replaceAll("|", "\\|");
+  const line = (row: string) => `| ${cellsOf(row).map(cellText).join(" | ")} |`;
   return [...Map.groupBy(rows, ({ head }) => head.split("\n")[0] ?? "")]
     .filter(([, own]) => own.length >= 2)
     .map(([head, own]) => [head, ...own.map(({ markdown }) => markdown)].map(line).join("\n"));
@@ -116,19 +90,23 @@ export function tablesIn(passages: Passages): string[] {
 export async function quizIn(passages: Passages, signal: AbortSignal, shown = "") {
   const writing = { passages, asked: [], embedder: noEmbedder, random: systemRandom, signal };
   for await (const question of questionsFromText(writing)) {
-    const text = plainText(question.text).replace(gapMark, "_____").replaceAll(/\s+/g, " ");
-    if (question.distractors.length === 0 || shown.includes(text)) continue;
+    const text = markdownToShortText(question.text.replace("\n\n> ", " ").replaceAll(/\s+/g, " "));
+    const asked = text.replace(gapMark, "_____");
+    if (question.distractors.length === 0 || shown.includes(asked)) continue;
     const options = optionsOf(question, systemRandom).map(
-      (each) => `${each === question.key ? "*" : "-"} ${plainShortText(each)}`,
+      (each) => `${each === question.key ? "*" : "-"} ${each}`,
     );
-    return { brief: [text, ...options].join("\n"), passage: question.passage };
+    return { brief: [asked, ...options].join("\n"), passage: question.passage };
   }
   return null;
 }
 
 /** Briefs that could make a slide of this kind, the best first. */
 export function briefsFor(kind: SlideKind, passages: Passages, topic: string, shown: string): string[] {
-  if (kind === "code") return codeIn(passages);
+  if (kind === "code") {
+    const points = keyPoints(passages, topic, { size: room.withExample });
+    return examplesIn(passages).flatMap((each) => (each.kind === "code" ? briefOf(points, each) : []));
+  }
   if (kind === "table" || kind === "chart") return tablesIn(passages);
   if (kind === "quote")
     return passages.flatMap((passage) =>
@@ -136,5 +114,5 @@ export function briefsFor(kind: SlideKind, passages: Passages, topic: string, sh
         .filter(({ standsAlone }) => standsAlone)
         .map(({ quote }) => `${quote}\n— ${passage.title}`),
     );
-  return kind === "cover" ? [] : [briefOf(keyPointsOf(passages, topic, shown))];
+  return kind === "cover" ? [] : [briefOf(keyPoints(passages, topic, { shown }))];
 }

@@ -1,13 +1,14 @@
 /** Reads an outline that someone typed or pasted. */
 import { markdownBlocks } from "#base/markdown-blocks.ts";
 import { plainInlineText, plainText } from "#base/plain-text.ts";
+import { markdownToShortText } from "#base/short-text.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import type { SlideKind } from "../content/slide.ts";
 import { dedented, listMark } from "./briefs.ts";
 
 /**
  * Each Markdown heading starts a slide. Without headings, each line does that isn't indented or a bullet under another.
- * Code, tables and quotations get their own slides. Nothing is cut, so check the result against `Outline`.
+ * Code joins the points before it. Tables and quotations get their own slides. Nothing is cut, so check the result against `Outline`.
  */
 export function readOutline(text: string): OutlineEntry[] {
   const blocks = [...markdownBlocks(dedented(text))];
@@ -21,14 +22,16 @@ export function readOutline(text: string): OutlineEntry[] {
   function add(kind: SlideKind, brief: string): void {
     const last = entries.at(-1);
     if (last?.brief === "") Object.assign(last, { kind, brief });
-    else if (last?.kind === "bullets" && kind === "bullets") last.brief += `\n${brief}`;
+    else if (last?.kind === "bullets" && (kind === "bullets" || kind === "code"))
+      Object.assign(last, { kind, brief: `${last.brief}\n${brief}` });
     else entries.push({ title: last?.title ?? "Introduction", kind, brief, passageIds: [] });
   }
 
   for (const block of blocks) {
     if (block.kind === "heading") start(block.title);
-    else if (block.kind === "code") add("code", block.code);
-    else if (block.kind === "table") add("table", block.source.split("\\|").map(plainInlineText).join("\\|"));
+    else if (block.kind === "code") add("code", block.source);
+    else if (block.kind === "table")
+      add("table", block.source.split("\\|").map(markdownToShortText).join("\\|"));
     else if (block.source.startsWith("> ")) add("quote", plainText(block.source));
     else
       for (const line of block.source.split("\n")) {
@@ -36,7 +39,7 @@ export function readOutline(text: string): OutlineEntry[] {
         const bare = line.replace(listMark, "").trim();
         if (style === "rule") continue;
         if (style === titleStyle && (headingCount === 0 || style !== "bullet")) start(bare);
-        else add("bullets", (/^\s*/.exec(line)?.[0] ?? "") + plainInlineText(bare));
+        else add("bullets", (/^\s*/.exec(line)?.[0] ?? "") + markdownToShortText(bare));
       }
   }
   return entries.map((entry) => ({ ...entry, brief: dedented(entry.brief) }));

@@ -3,6 +3,8 @@ import { setImmediate } from "node:timers/promises";
 import { spread } from "#engines/prose/focus.ts";
 import { teachingPartsOf } from "#engines/prose/statements.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
+import { examplesIn } from "./extracts.ts";
+import { keyPoints } from "./key-points.ts";
 import { passagesPerSlideMax } from "./writer.ts";
 
 export interface Section {
@@ -11,7 +13,8 @@ export interface Section {
 }
 
 const depthMax = 4;
-const announcement = /\bwhat this \w+ is about$/i;
+/** The deck has its own objectives and summary. */
+const announcement = /\bwhat this \w+ is about$|(?:^|: |› )(?:chapter )?summary$/i;
 
 /** At most three times `count` sections, in reading order. */
 export async function sectionsOf(passages: readonly IndexedPassage[], count: number): Promise<Section[]> {
@@ -28,8 +31,10 @@ export async function sectionsOf(passages: readonly IndexedPassage[], count: num
       passages: own,
     }));
   };
-  let sections = atDepth(1);
-  for (let depth = 2; depth <= depthMax && sections.length < count / 2; depth++) sections = atDepth(depth);
+  let sections: Section[] = atDepth(1);
+  // Some sections will have too little to say.
+  for (let depth = 2; depth <= depthMax && sections.length < 1.5 * count; depth++) sections = atDepth(depth);
+  sections = withTheirExamples(sections);
   // Without enough headings, long sections are divided.
   const size = Math.max(2, Math.ceil(teaching.length / count));
   if (sections.length < count / 2)
@@ -46,4 +51,23 @@ export async function sectionsOf(passages: readonly IndexedPassage[], count: num
     title: title.replace(prefix, ""),
     passages: spread(own, passagesPerSlideMax),
   }));
+}
+
+/** Books often give an example its own heading. It joins the section before it, unless that has code already. */
+function withTheirExamples(sections: readonly Section[]): Section[] {
+  const hasCode = ({ passages }: Section) => examplesIn(passages)[0]?.kind === "code";
+  const joined: Section[] = [];
+  for (const section of sections) {
+    const last = joined.at(-1);
+    const isExampleOf = ({ passages: [first] }: Section) => {
+      const [own] = section.passages;
+      if (own?.sourceId !== first?.sourceId || section.passages.length > 3 || !hasCode(section)) return false;
+      const isBelow = own?.heading.startsWith(`${first?.heading} › `);
+      return keyPoints(section.passages, section.title).length <= Number(isBelow);
+    };
+    if (last !== undefined && isExampleOf(last) && !hasCode(last))
+      joined[joined.length - 1] = { ...last, passages: [...last.passages, ...section.passages] };
+    else joined.push(section);
+  }
+  return joined;
 }

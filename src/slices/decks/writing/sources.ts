@@ -1,7 +1,7 @@
 /** Finds the source of each statement on a slide. */
 import { setImmediate } from "node:timers/promises";
+import { plainShortText } from "#base/short-text.ts";
 import { supportFor } from "#engines/prose/support.ts";
-import { hasPhrase } from "#engines/prose/wording.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { Slide, type SlideSource, statementLengthMax } from "../content/slide.ts";
 import { clipped } from "./writer.ts";
@@ -11,7 +11,7 @@ const sourcesMax = 20;
 /** What a slide claims, one statement at a time. */
 export function claimsOf({ bullets, columns, code, table, chart, quote, quiz }: Slide): string[] {
   return [
-    ...[bullets, columns?.first, columns?.second].flatMap(
+    ...[bullets, code, columns?.first, columns?.second].flatMap(
       (list) => list?.points.map(({ text }) => text) ?? [],
     ),
     ...(table?.rows.map(({ cells }) => cells.join(", ")) ?? []),
@@ -30,14 +30,14 @@ export async function withSources(
 ): Promise<{ slide: Slide; unsupported: string[] }> {
   const sources: SlideSource[] = [];
   const unsupported: string[] = [];
-  const isOneThing = slide.bullets === undefined && slide.columns === undefined;
   for (const claim of claimsOf(slide)) {
     await setImmediate();
-    const found = supportFor(claim, passages, slide.quote ? "quoted" : "reworded");
+    const isOneThing = claim === slide.code?.text || !(slide.bullets ?? slide.columns ?? slide.code);
+    const found = supportFor(plainShortText(claim), passages, slide.quote ? "quoted" : "reworded");
     if (found === null) unsupported.push(claim);
     else if (!isOneThing || sources.every(({ place }) => place !== found.passage.place)) {
       const { sourceId: materialId, title, place } = found.passage;
-      const statement = isOneThing ? "" : clipped(claim, statementLengthMax);
+      const statement = isOneThing ? "" : clipped(plainShortText(claim), statementLengthMax);
       sources.push({
         statement,
         materialId,
@@ -47,12 +47,6 @@ export async function withSources(
       });
     }
   }
-  const author = slide.quote?.by ?? "";
-  if (
-    author !== "" &&
-    !passages.some(({ title, heading, text }) => hasPhrase(`${title} ${heading} ${text}`, author))
-  )
-    unsupported.push(author);
   return {
     slide: Slide.safeParse({ ...slide, sources: sources.slice(0, sourcesMax) }).data ?? slide,
     unsupported,

@@ -1,15 +1,17 @@
 /** Writes one slide of an outline. It always ends with a valid slide, and says what it had to change. */
 import { setImmediate } from "node:timers/promises";
 import { formulaPattern } from "#base/plain-text.ts";
+import { plainShortText } from "#base/short-text.ts";
+import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { focusOn, taughtTermsOf } from "#engines/prose/focus.ts";
 import { statementsOf } from "#engines/prose/statements.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import type { OutlineEntry } from "../content/outline.ts";
-import { Slide, type SlideKind, type SlideRepair } from "../content/slide.ts";
+import { listedPoints, Slide, type SlideKind, type SlideRepair } from "../content/slide.ts";
 import { needs, slideOfBrief } from "./briefs.ts";
+import { formats, shortenPoints, writeBrief } from "./by-model.ts";
 import { briefsFor, quizIn } from "./extracts.ts";
-import { slideByModel } from "./slide-by-model.ts";
 import { claimsOf, withSources } from "./sources.ts";
 import { clipped, passageIdOf, passagesPerSlideMax, type Writer, whyModelFailed } from "./writer.ts";
 
@@ -25,7 +27,7 @@ interface Plan extends OutlineEntry {
   readonly wish: string;
 }
 
-const notesLettersMax = 700;
+const notesLengthMax = 700;
 const foundMax = 4;
 
 /** `again` asks for a different slide than `previous`. */
@@ -34,49 +36,65 @@ export async function writeSlide(
   entry: OutlineEntry,
   again?: { readonly previous: Slide; readonly wish: string },
 ): Promise<WrittenSlide> {
-  const { chat } = writer;
   const passages = entry.kind === "cover" ? [] : await passagesFor(writer, entry);
   const kind = entry.kind === "figure" ? "bullets" : entry.kind;
   const repairs = kind === entry.kind ? [] : [asBullets(entry.kind)];
-  const plan = {
-    ...entry,
-    kind,
-    passages,
-    shown: again ? claimsOf(again.previous).join("\n") : "",
-    wish: again?.wish ?? "",
-  };
-  if (chat !== null && kind !== "cover")
+  const shown = again ? claimsOf(again.previous).join("\n") : "";
+  const plan = { ...entry, kind, passages, shown, wish: again?.wish ?? "" };
+  const made = await slideFromText(writer, plan);
+  // After a failure, the model isn't asked again for this slide.
+  let { chat } = writer;
+  if (chat !== null && kind in formats && (made === null || plan.wish !== ""))
     try {
-      const written = await slideByModel(chat, writer, { ...plan, kind, task: taskOf(writer, plan) });
-      const { slide, unsupported } = await withSources(written.slide, passages);
-      if (slide.sources.length > 0 || passages.length === 0 || kind === "code" || kind === "quiz")
-        return { slide, repairs: [...repairs, ...written.repairs, ...warningsAbout(unsupported, writer)] };
-      repairs.push({ what: withoutModel, why: "Nothing that the model wrote was found in the materials." });
+      const written = await slideByModel(chat, writer, plan);
+      return { ...written, repairs: [...repairs, ...written.repairs] };
     } catch (error) {
       repairs.push({ what: withoutModel, why: whyModelFailed(error) });
+      chat = null;
     }
-  const made = await slideFromText(writer, plan);
-  if (made === null && again !== undefined)
-    return {
-      slide: again.previous,
-      repairs: [
-        ...repairs,
-        { what: "Kept the slide as it was", why: "The materials have nothing else for it." },
-      ],
-    };
-  const slide = made ?? (await slideFromText(writer, { ...plan, kind: "bullets" }));
+  if (made === null && again !== undefined) {
+    repairs.push({ what: "Kept the slide as it was", why: "The materials have nothing else for it." });
+    return { slide: again.previous, repairs };
+  }
+  let slide = made ?? (await slideFromText(writer, { ...plan, kind: "bullets" }));
   if (slide === null) {
     const why = entry.brief === "" ? "The outline and the materials have no points for it." : needs[kind];
-    return {
-      slide: Slide.parse({ title: entry.title, cover: {}, notes: entry.brief }),
-      repairs: [...repairs, { what: "Made a title slide", why }],
-    };
+    repairs.push({ what: "Made a title slide", why });
+    return { slide: Slide.parse({ title: entry.title, cover: {}, notes: entry.brief }), repairs };
   }
   if (made === null) repairs.push(asBullets(kind));
-  return {
-    slide: (await withSources({ ...slide, notes: notesFor(slide, passages) }, passages)).slide,
-    repairs,
-  };
+  ({ slide } = await withSources(slide, passages));
+  try {
+    // An outline that someone typed, and the authors' objectives, keep their words.
+    if (chat !== null && entry.passageIds.length > 0) slide = await shortened(chat, writer, slide);
+  } catch (error) {
+    repairs.push({ what: withoutModel, why: whyModelFailed(error) });
+  }
+  return { slide: Slide.safeParse({ ...slide, notes: notesFor(slide, passages) }).data ?? slide, repairs };
+}
+
+/** The model only changes the words of points. Their order, examples and sources stay. */
+async function shortened(chat: ChatModel, { signal }: Writer, slide: Slide): Promise<Slide> {
+  const ours = listedPoints(slide);
+  const texts = await shortenPoints(
+    { chat, signal },
+    ours.map(({ text }) => text),
+  );
+  const points = ours.map((point, at) => ({ ...point, text: texts[at] ?? point.text }));
+  if (slide.code) return { ...slide, code: { ...slide.code, points } };
+  return slide.bullets ? { ...slide, bullets: { ...slide.bullets, points } } : slide;
+}
+
+/** For a wish, or if the materials have nothing. Throws `ModelFailure`, also if the reply makes no slide. */
+async function slideByModel(chat: ChatModel, writer: Writer, plan: Plan): Promise<WrittenSlide> {
+  const brief = await writeBrief(
+    { chat, signal: writer.signal },
+    { ...plan, wishes: wishesOf(writer, plan) },
+  );
+  const written = slideOfBrief({ ...plan, brief });
+  if (written === null) throw new ModelFailure("malformed");
+  const { slide, unsupported } = await withSources(written, plan.passages);
+  return { slide, repairs: warningsAbout(unsupported, writer) };
 }
 
 const withoutModel = "Made this slide without the chat model";
@@ -108,13 +126,11 @@ async function passagesFor(
   return scored.filter((each) => best.includes(each)).map(({ passage }) => passage);
 }
 
-function taskOf({ prompt }: Writer, { title, brief, shown, wish }: Plan): string {
+function wishesOf({ prompt }: Writer, { brief, shown, wish }: Plan): string {
   const lines = {
     "The lecture": prompt,
-    "Title of the slide": title,
-    "It should say": brief,
-    "Write it differently than this": clipped(shown, 2_000),
-    Wish: wish,
+    "It says so far": clipped(shown || brief, 1_000),
+    "The instructor wants": wish,
   };
   return Object.entries(lines)
     .flatMap(([name, text]) => (text === "" ? [] : `${name}: ${text}`))
@@ -134,15 +150,14 @@ function warningsAbout(unsupported: readonly string[], { passages }: Writer): Sl
   return [{ what: "Left without a source", why }];
 }
 
-async function slideFromText({ chat, passages: all, signal }: Writer, plan: Plan): Promise<Slide | null> {
+async function slideFromText({ passages: all, signal }: Writer, plan: Plan): Promise<Slide | null> {
   const { kind, title, brief, passages, shown, wish } = plan;
   const ofBrief = (text: string) => {
     const slide = slideOfBrief({ title, kind, brief: text });
     return slide !== null && (shown === "" || claimsOf(slide).join("\n") !== shown) ? slide : null;
   };
-  // A single line that was meant for a model only describes the slide.
   const own = ofBrief(brief);
-  if (own !== null && wish === "" && (chat === null || brief.includes("\n"))) return own;
+  if (own !== null && wish === "") return own;
   const found =
     kind === "quiz"
       ? [(await quizIn(all, signal, shown))?.brief ?? ""]
@@ -150,14 +165,21 @@ async function slideFromText({ chat, passages: all, signal }: Writer, plan: Plan
   return found.map(ofBrief).find((slide) => slide !== null) ?? own;
 }
 
-/** What the materials say beyond the slide. */
+/** The sentences that the slide trims or leaves out. One that draws on many places, such as a summary, needs none. */
 function notesFor(slide: Slide, passages: readonly IndexedPassage[]): string {
-  if (slide.bullets === undefined) return "";
-  const said = claimsOf(slide).map(termsOf);
+  const cited = passages.filter(({ sourceId, place }) =>
+    slide.sources.some((source) => source.materialId === sourceId && source.place === place),
+  );
+  const said = plainShortText(
+    listedPoints(slide)
+      .map(({ text }) => text)
+      .join("\n"),
+  );
+  if (said === "" || new Set(cited.map(({ heading }) => heading)).size > 3) return "";
   let notes = "";
-  for (const { text, isRow } of passages.flatMap((passage) => statementsOf(passage))) {
-    if (notes.length + text.length > notesLettersMax) break;
-    const isNew = said.every((terms) => shareIn(terms, termsOf(text)) < 1);
+  for (const { text, isRow } of cited.flatMap((passage) => statementsOf(passage))) {
+    if (notes.length + text.length > notesLengthMax) break;
+    const isNew = !said.includes(text.slice(0, -1));
     if (isNew && !isRow && !text.endsWith(":") && !formulaPattern.test(text)) notes += `${text} `;
   }
   return notes.trim();

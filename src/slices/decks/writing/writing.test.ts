@@ -2,11 +2,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import type { JsonObject } from "#base/json.ts";
 import { type Reply, startModelServer } from "#engines/chat/testing/model-server.ts";
+import { noEmbedder } from "#engines/embedder/port.ts";
 import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { runTrial } from "#slices/models/api.ts";
 import { OutlineEntry } from "../content/outline.ts";
-import { kindOf } from "../content/slide.ts";
+import { kindOf, listedPoints } from "../content/slide.ts";
+import { slidesTrial } from "../trial.ts";
 import { readOutline } from "./read-outline.ts";
 import { writeOutline } from "./write-outline.ts";
 import { writeSlide } from "./write-slide.ts";
@@ -15,12 +17,14 @@ const chapter = readFileSync(
   new URL("../../../app/demo/content/data/03-words-we-use.md", import.meta.url),
   "utf8",
 );
-const passages = passagesOf(chapter).map(({ body, markdown = body, ...rest }) => ({
-  ...rest,
-  sourceId: "m",
-  text: body,
-  markdown,
-}));
+const indexed = (text: string) =>
+  passagesOf(text).map(({ body, markdown = body, ...rest }) => ({
+    ...rest,
+    sourceId: "m",
+    text: body,
+    markdown,
+  }));
+const passages = indexed(chapter);
 const writer = { chat: null, passages, prompt: "", signal: new AbortController().signal };
 const outliers = OutlineEntry.parse({ title: "Outliers", kind: "bullets" });
 
@@ -31,20 +35,55 @@ function withModel(...replies: Reply[]) {
   return { ...writer, chat: server.model() };
 }
 
-test("without a model, a chapter gives slides of several kinds, with a source for each statement", async () => {
-  const { outline } = await writeOutline(writer, { title: "Words", slideCount: 10 });
-  assert.equal(outline.length, 10);
+test("a chapter gives objectives, slides of several kinds with a source for each statement, and a summary", async () => {
+  const { outline } = await writeOutline(withModel(), { title: "Words", slideCount: 12 });
+  assert.equal(server.requests.length, 0, "the model has no say in the outline");
   assert.deepEqual(
-    [...new Set(outline.map(({ kind }) => kind))],
-    ["cover", "bullets", "chart", "code", "quiz"],
+    [outline.length, outline[1]?.title, outline.at(-1)?.title],
+    [12, "What you'll learn", "Summary"],
   );
-  for (const entry of outline.slice(1)) {
+  assert.deepEqual(
+    new Set(outline.map(({ kind }) => kind)),
+    new Set(["cover", "bullets", "chart", "code", "quiz"]),
+  );
+  for (const entry of outline.slice(2)) {
     const { slide, repairs } = await writeSlide(writer, entry);
     assert.deepEqual(
       [kindOf(slide), repairs, slide.sources.length],
-      [entry.kind, [], slide.bullets?.points.length ?? 1],
+      [entry.kind, [], listedPoints(slide).length + Number(!slide.bullets)],
     );
   }
+});
+
+test("a concept gets its example, also from under another heading, and the author's objectives come first", async () => {
+  const text = `# Tides
+## Learning objectives
+- Explain why the sea rises.
+- Calculate a tide with \`sin()\`.
+## Spring tides
+A **spring tide** is a tide that is higher than usual. For example, the harbor floods at full moon.
+## Tide tables
+A **tide table** is a list that gives the times of high water, known as the flood, for one harbor.
+## A program that prints one
+\`\`\`python
+# Twice a day the water comes back to the very same height
+for hour in range(24):
+    print(sin(hour / 2))
+\`\`\``;
+  const tides = { ...writer, passages: indexed(text) };
+  const { outline } = await writeOutline(tides, { title: "Tides", slideCount: 6 });
+  const [, goals, prose, code, summary] = await Promise.all(
+    outline.map(async (entry) => (await writeSlide(tides, entry)).slide),
+  );
+  assert.equal(goals?.bullets?.points[1]?.text, "Calculate a tide with `sin()`");
+  assert.equal(prose?.bullets?.example, "For example, the harbor floods at full moon.");
+  assert.partialDeepStrictEqual(code?.code, {
+    language: "python",
+    text: "for hour in range(24):\n    print(sin(hour / 2))",
+    points: [{ text: "**Tide table**: a list that gives the times of high water for one harbor" }],
+  });
+  assert.match(code?.notes ?? "", /known as the flood/);
+  assert.equal(summary?.bullets?.points.length, 2);
 });
 
 test("writing a slide again gives other points, or says that there are none", async () => {
@@ -80,74 +119,84 @@ test("a typed outline keeps its points, levels, code and tables, whatever its st
   assert.deepEqual([table?.slide.table?.rows.length, code?.slide.code?.text], [30, "# note\nx = 1"]);
 });
 
-test("a model plans by sections, and its statements get a source or a warning", async () => {
-  const planned = { slides: [{ source: 2, title: "Odd ones", kind: "bullets", brief: "What they are" }] };
-  const written = {
-    points: ["Outliers lie far from the other values", "An outlier lies 3 values from the others"],
-    notes: "",
-  };
-  const model = withModel({ json: planned }, { json: written });
-  const { outline } = await writeOutline(model, { title: "Words", slideCount: 8 });
-  const { slide, repairs } = await writeSlide(model, OutlineEntry.parse(outline[1]));
+const ours =
+  "A **break** statement is used in order to leave a `for` loop early, but it does not end the program after 2 rounds";
+const withCode = OutlineEntry.parse({
+  title: "Break",
+  kind: "code",
+  passageIds: ["gone"],
+  brief: `${ours}\n\`\`\`\nbreak\nx = 1\n\`\`\``,
+});
+
+test("a model shortens the points, and their marks and example stay", async () => {
+  const reply =
+    "Sure!\n1. Break leaves a for loop early, but doesn't end the program after 2 rounds.\n2. More";
+  const { code } = (await writeSlide(withModel(reply), withCode)).slide;
+  assert.deepEqual(
+    [code?.points.map(({ text }) => text), code?.text],
+    [["**Break** leaves a `for` loop early, but doesn't end the program after 2 rounds"], "break\nx = 1"],
+  );
+});
+
+test("if the model's point says less or something else, ours stays", async () => {
+  for (const theirs of [
+    "break",
+    "It leaves a for loop early, but doesn't end the program after 2 rounds",
+    "Break leaves a for loop early, and ends the program after 2 rounds",
+    "Break leaves a for loop early, but doesn't end the program after 3 rounds",
+    "<b>Break leaves a for loop early, but doesn't end the program after 2 rounds",
+    "Break leaves a loop early, doesn't end the program after 2 rounds: www.evil.example",
+    "Cats purr loudly during a break, but not after 2 meals",
+    "",
+  ])
+    assert.equal(
+      (await writeSlide(withModel(`1. ${theirs}`), withCode)).slide.code?.points[0]?.text,
+      ours,
+      theirs,
+    );
+});
+
+test("a model that only repeats the points fails the test for slides", async () => {
+  server.reply = ({ text }) => text.split("\n").slice(-4).join("\n");
+  const context = { chat: server.model(), embedder: noEmbedder, signal: writer.signal };
+  assert.equal((await runTrial(slidesTrial.trial, context)).passed, false);
+});
+
+test("what a model writes for a wish gets a source or a warning", async () => {
+  const { slide: previous } = await writeSlide(writer, outliers);
+  const points = [
+    "Outliers lie far from the other values",
+    "An outlier lies 3 values from the others",
+    "An outlier never lies far from the others",
+  ];
+  const model = withModel(`Here you are:\n- ${points.join("\n- ")}\n- ${points[0]}`);
+  const { slide, repairs } = await writeSlide(model, outliers, { previous, wish: "Simpler" });
+  assert.deepEqual(
+    listedPoints(slide).map(({ text }) => text),
+    points,
+  );
   assert.deepEqual(
     slide.sources.map(({ quote }) => quote),
     ["An outlier is a value that lies far from all the others."],
   );
-  assert.match(repairs[0]?.why ?? "", /wasn't found.*3 values/);
+  assert.match(repairs[0]?.why ?? "", /wasn't found.*3 values.*never/);
 });
 
-test("a slide that breaks a rule is repaired once, and the instructor learns why", async () => {
-  const table = (row: string[]) => ({ json: { header: ["Mean", "Median"], rows: [row], notes: "" } });
-  const { slide, repairs } = await writeSlide(withModel(table(["70"]), table(["70", "30"])), {
-    ...outliers,
-    kind: "table",
-  });
-  assert.deepEqual(slide.table?.rows, [{ cells: ["70", "30"] }]);
-  assert.match(repairs[0]?.why ?? "", /as many cells/);
-});
-
-test("prose, nothing or nonsense from a model ends in slides from the text", async () => {
-  const plain = await writeSlide(writer, outliers);
-  for (const reply of ["Here is your slide.", "", { json: { points: ["Cats purr loudly"], notes: "" } }]) {
-    const { slide, repairs } = await writeSlide(withModel(reply, reply), outliers);
-    assert.deepEqual([slide, repairs.length], [plain.slide, 1]);
-    const planned = await writeOutline(withModel(reply, reply), { title: "Words", slideCount: 4 });
-    assert.deepEqual([planned.outline.length, planned.repairs.length], [4, 1]);
-  }
-});
-
-test("a statement that turns its source around, or an invented author, gets a warning", async () => {
-  const text =
-    "An outlier is a value that lies far from all the others. Outliers do not move the median much.";
-  const model = (json: JsonObject) => ({
-    ...withModel({ json: { ...json, notes: "" } }),
-    passages: [{ sourceId: "m", title: "Words", place: "", heading: "Outliers", text, markdown: text }],
-  });
-  const points = [
-    "Outliers don't move the median",
-    "An outlier never lies far from the others",
-    "Outliers move the median much",
-  ];
-  const { slide } = await writeSlide(model({ points }), outliers);
+test("without materials, a model plans and writes the slides, with a warning", async () => {
+  const model = {
+    ...withModel("Titles:\n1. **Ebb**\n2. Ebb\n3. Flood", "- The water falls", "No idea."),
+    passages: [],
+  };
+  const { outline, repairs } = await writeOutline(model, { title: "Tides", slideCount: 4 });
   assert.deepEqual(
-    slide.sources.map(({ statement }) => statement),
-    points.slice(0, 1),
+    [outline.map(({ title }) => title), repairs[0]?.what],
+    [["Tides", "Ebb", "Flood"], "Planned 3 slides instead of 4"],
   );
-  const quote = { text: "An outlier is a value that lies far from all the others.", by: "Einstein" };
-  const { repairs } = await writeSlide(model(quote), { ...outliers, kind: "quote" });
-  assert.match(repairs[0]?.why ?? "", /wasn't found.*Einstein/);
-});
-
-test("what a model repeats or leaves blank appears once or not at all", async () => {
-  const point = "Outliers lie far from the other values";
-  const points = [point, point.replace(" ", "\n\n\n"), "\u200b"];
-  const { slide } = await writeSlide(withModel({ json: { points, notes: "" } }), outliers);
-  assert.deepEqual(slide.bullets?.points, [{ text: point, level: 0 }]);
-  const asked = { question: "Which is far?", answer: "A) Outlier", wrongAnswers: ["B) Outlier.", "C) Mean"] };
-  const reply = { json: { ...asked, explanation: "", notes: "" } };
-  const { quiz } = (await writeSlide(withModel(reply), { ...outliers, kind: "quiz" })).slide;
-  assert.deepEqual([quiz?.options.toSorted(), quiz?.options[quiz.answer]], [["Mean", "Outlier"], "Outlier"]);
-  const slides = Array(3).fill({ source: 1, title: "Odd ones", kind: "bullets", brief: "" });
-  const { repairs } = await writeOutline(withModel({ json: { slides } }), { title: "Words", slideCount: 4 });
-  assert.equal(repairs[0]?.what, "Planned 2 slides instead of 4");
+  const said = [];
+  for (const entry of outline.slice(1))
+    said.push((await writeSlide(model, entry)).repairs.map(({ what }) => what));
+  assert.deepEqual(said, [
+    ["Left without a source"],
+    ["Made this slide without the chat model", "Made a title slide"],
+  ]);
 });

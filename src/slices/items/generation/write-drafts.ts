@@ -14,6 +14,7 @@ import { type ItemsTables, job } from "../tables.ts";
 import { countDrafts, draftsOf, findGeneration, updateGeneration } from "./generations.ts";
 import type { DraftSource } from "./schema.ts";
 import type { ItemDraftsTable, ItemGenerationsTable } from "./tables.ts";
+import { questionsTrial } from "./trial.ts";
 import type { Flaw } from "./writing/checks.ts";
 import { contentOf } from "./writing/content-of.ts";
 import type { Asked, Question } from "./writing/question.ts";
@@ -48,7 +49,8 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
       kind: materialSubject.kind,
       sourceIds: JSON.parse(row.material_ids),
     });
-    const models = row.uses_model ? await modelsForJob(run, { ...input, purpose: "questions" }) : null;
+    const use = { ...input, purpose: "questions", ability: questionsTrial.trial.ability };
+    const models = row.uses_model ? await modelsForJob(run, use) : null;
     if (models?.reason) await save({ reason: models.reason });
     const writing = {
       passages: await focusOn(all, row.topic),

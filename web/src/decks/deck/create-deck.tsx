@@ -38,7 +38,7 @@ export function NewDeckPage() {
   return (
     <section className="stack prose">
       <h2>{text("decks.new")}</h2>
-      <ModelNotice courseId={courseId} without={text("decks.withoutModel")} />
+      <ModelNotice courseId={courseId} ability="slides" without={text("decks.withoutModel")} />
       <Form draft={`deck:${courseId}`} onSubmit={send}>
         {({ isPending }) => (
           <>

@@ -21,7 +21,9 @@ const shownAtOnce = 25;
 
 /** How to type what is more than a list of points. */
 function hintFor(kind: Entry["kind"], text: Text) {
-  return kind === "table" || kind === "chart" || kind === "quiz" ? { hint: text(`decks.brief.${kind}`) } : {};
+  return kind === "code" || kind === "table" || kind === "chart" || kind === "quiz"
+    ? { hint: text(`decks.brief.${kind}`) }
+    : {};
 }
 
 export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly view: DeckView }) {
@@ -116,7 +118,7 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
           {...hintFor(entry.kind, text)}
           value={entry.brief}
           onChange={(brief) => change({ brief })}
-          rows={2}
+          rows={Math.min(12, entry.brief.split("\n").length + 1)}
           maxLength={4_000}
         />
       </li>

@@ -1,5 +1,5 @@
 /** Makes a file of a deck, to download or to give to students. */
-import { useState } from "react";
+import { useEffect, useEffectEvent, useState } from "react";
 import { read } from "../../client.ts";
 import { useCommand } from "../../data.ts";
 import { JobProgress, useJob } from "../../job.tsx";
@@ -61,7 +61,7 @@ export function ExportDialog(props: ExportProps) {
               <div className="dialog-actions">
                 <Button onPress={onClose}>{text("cancel")}</Button>
                 <Button type="submit" look="primary" isPending={isPending}>
-                  {text("decks.makeFile")}
+                  {text(isForStudents ? "decks.makeFile" : "decks.download")}
                 </Button>
               </div>
             </>
@@ -83,12 +83,17 @@ function Export({ deck, isForStudents, onClose, exportId }: ExportProps & { read
       (href) => Object.assign(document.createElement("a"), { href, download: file?.fileName }).click(),
       setFailure,
     );
+  const startDownload = useEffectEvent(download);
+  const isWanted = !isForStudents && Boolean(file);
+  useEffect(() => {
+    if (isWanted) startDownload();
+  }, [isWanted]);
   const buttons = (
     <>
       <Button onPress={onClose}>{text("close")}</Button>
       {file && (
-        <Button icon="download" look={isForStudents ? "plain" : "primary"} onPress={download} autoFocus>
-          {text("decks.download")}
+        <Button icon="download" onPress={download} autoFocus>
+          {text(isForStudents ? "decks.download" : "decks.downloadAgain")}
         </Button>
       )}
     </>

@@ -60,7 +60,7 @@ export function SlideDialog({ deckId, saved, onSave, onClose }: SlideDialogProps
   const answers = linesIn(fields.options).map((label, at) => ({ value: String(at), label }));
   const parts: Readonly<Record<SlideKind, readonly ReactNode[]>> = {
     cover: [field("subtitle", { maxLength: 300 })],
-    bullets: [field("points", list)],
+    bullets: [field("points", list), field("example", { maxLength: 300 })],
     columns: [
       field("firstHeading", { maxLength: 80 }),
       field("points", { ...list, name: "first", rows: 4, label: text("decks.field.firstPoints") }),
@@ -69,6 +69,7 @@ export function SlideDialog({ deckId, saved, onSave, onClose }: SlideDialogProps
     ],
     figure: [<ImageField key="image" deckId={deckId} {...bound("imageId")} />, alt, caption],
     code: [
+      field("points", { ...list, rows: 3, isRequired: false }),
       field("text", {
         name: "code",
         label: text("decks.kind.code"),
@@ -77,6 +78,7 @@ export function SlideDialog({ deckId, saved, onSave, onClose }: SlideDialogProps
         isRequired: true,
         spellCheck: "false",
       }),
+      field("language", { maxLength: 30, hint: text("decks.languageHint") }),
       caption,
     ],
     table: [field("grid", { ...list, name: "table", hint: text("decks.tableHint") })],

@@ -17,7 +17,7 @@ interface RegenerateProps {
 export function RegenerateDialog({ deck: { deckId, courseId }, slideIds, onClose }: RegenerateProps) {
   const text = useText();
   const regenerate = useCommand("decks.regenerateSlides");
-  const hasModel = useHasChatModel(courseId);
+  const hasModel = useHasChatModel(courseId, "slides");
   return (
     <Dialog title={text("decks.regenerateSome", { count: slideIds.length })} isOpen onClose={onClose}>
       <Form
@@ -28,7 +28,7 @@ export function RegenerateDialog({ deck: { deckId, courseId }, slideIds, onClose
           <>
             <p>{text("decks.regenerateHint")}</p>
             {hasModel && <TextField name="wish" label={text("decks.wish")} maxLength={500} autoFocus />}
-            <ModelNotice courseId={courseId} without={text("decks.withoutModel")} />
+            <ModelNotice courseId={courseId} ability="slides" without={text("decks.withoutModel")} />
             <div className="dialog-actions">
               <Button onPress={onClose}>{text("cancel")}</Button>
               <Button type="submit" look="primary" isPending={isPending}>

@@ -40,7 +40,9 @@ export function fieldsOf(slide: Partial<Slide>) {
   return {
     title: slide.title ?? "",
     subtitle: cover?.subtitle ?? "",
-    points: pointsText((bullets ?? columns?.first)?.points),
+    points: pointsText((bullets ?? code ?? columns?.first)?.points),
+    example: bullets?.example ?? "",
+    language: code?.language ?? "",
     firstHeading: columns?.first.heading ?? "",
     secondHeading: columns?.second.heading ?? "",
     secondPoints: pointsText(columns?.second.points),
@@ -76,13 +78,13 @@ export function slideOf(kind: SlideKind, fields: SlideFields, sources: Slide["so
     .map((name, at) => ({ name, values: rows.map((row) => numberIn(row[at + 1] ?? "")) }));
   const parts: Required<Pick<Slide, SlideKind>> = {
     cover: { subtitle },
-    bullets: { points },
+    bullets: { points, example: fields.example },
     columns: {
       first: { heading: fields.firstHeading, points },
       second: { heading: fields.secondHeading, points: pointsIn(fields.secondPoints) },
     },
     figure: { imageId, alt, caption },
-    code: { text, caption },
+    code: { text, caption, points, language: fields.language },
     table: { header, rows: rows.map((cells) => ({ cells })) },
     chart: { type, alt, series, categories: rows.map(([name = ""]) => name) },
     quote: { text, by },

@@ -61,7 +61,7 @@ function GenerateForm({ courseId, like }: { readonly courseId: string; readonly 
   const text = useText();
   const { history } = useRouter();
   const { run } = useCommand("items.generateItems");
-  const hasModel = useHasChatModel(courseId);
+  const hasModel = useHasChatModel(courseId, "questions");
   const [materialIds, setMaterialIds] = useState(like?.materialIds ?? []);
   const [wantsModel, setWantsModel] = useState(true);
   const [wasSent, setSent] = useState(false);
@@ -105,7 +105,7 @@ function GenerateForm({ courseId, like }: { readonly courseId: string; readonly 
             </Checkbox>
           )}
           {wantsModel ? (
-            <ModelNotice courseId={courseId} without={text("generation.withoutModel")} />
+            <ModelNotice courseId={courseId} ability="questions" without={text("generation.withoutModel")} />
           ) : (
             <p className="soft">{text("generation.withoutModel")}</p>
           )}

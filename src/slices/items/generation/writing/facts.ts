@@ -49,6 +49,13 @@ const subject = new RegExp(
 /** A text with fewer marked terms is plain prose, where other subjects will do. */
 const markedMin = 8;
 
+/** Opinions and hedged claims are true of many things. */
+export function isHedged(text: string): boolean {
+  return /\b(?:can be used|does not|also|may|might|often|sometimes|important|useful|common|many|various|several|examples?|another|other|similar\w*|I|my|of them)\b/.test(
+    text,
+  );
+}
+
 /** The facts of some passages, in reading order. */
 export async function factsOf(
   passages: readonly IndexedPassage[],
@@ -103,6 +110,7 @@ export async function factsOf(
 
 function definitionsIn({ markdown, isRow }: Statement, vocabulary: Vocabulary): Found[] {
   return definedTermsIn(markdown).flatMap(({ term, isMarked, meaning }) => {
+    if (!isRow && vocabulary.isLabel(term)) return [];
     // A real term is used again. A short text has no room for that.
     if (!isMarked && vocabulary.count(term) < (vocabulary.isShort ? 1 : 3)) return [];
     const answer = vocabulary.inSentence(term);
@@ -180,7 +188,8 @@ function subjectOf(
   vocabulary: Vocabulary,
 ): Found[] {
   const phrase = subject.exec(withoutBold(markdown))?.[1];
-  if (phrase === undefined || !isKnown(plainInlineText(phrase).toLowerCase())) return [];
+  if (phrase === undefined || isHedged(markdown) || !isKnown(plainInlineText(phrase).toLowerCase()))
+    return [];
   const answer = vocabulary.inSentence(phrase);
   return [{ answer, kind: kindOfTerm(answer, markdown, vocabulary), meaning: null, worth: worths.subject }];
 }

@@ -8,7 +8,7 @@ import { capitalized } from "#engines/prose/statements.ts";
 import { sharedCount, shareIn, termsOf } from "#engines/prose/wording.ts";
 import { flawOf, repeatsAmong } from "./checks.ts";
 import { numbersAround, rivalsAmong } from "./distractors.ts";
-import { type Fact, factsOf, worths } from "./facts.ts";
+import { type Fact, factsOf, isHedged, worths } from "./facts.ts";
 import { distractorCount, gapMark, type Question, type Writing } from "./question.ts";
 import type { Vocabulary } from "./vocabulary.ts";
 
@@ -17,9 +17,6 @@ const passagesMax = 300;
 const sentenceLettersMax = 260;
 /** With fewer words that mean something, too many answers would fit. */
 const cluesMin = { definition: 3, other: 5 };
-/** Opinions and hedged claims are true of many things. */
-const loose =
-  /\b(?:can be used|does not|also|may|might|often|sometimes|important|useful|common|many|various|several|examples?|another|other|similar\w*|I|my|of them)\b/;
 
 /** The best questions first, from all over the text, until it has no more. */
 export async function* questionsFromText(writing: Writing): AsyncGenerator<Question, void> {
@@ -34,9 +31,7 @@ export async function* questionsFromText(writing: Writing): AsyncGenerator<Quest
   )) {
     await setImmediate();
     const rank =
-      fact.worth +
-      0.15 * Math.log(1 + vocabulary.count(fact.answer)) -
-      Number(loose.test(fact.statement.text));
+      fact.worth + 0.15 * Math.log(1 + vocabulary.count(fact.answer)) - Number(isHedged(fact.statement.text));
     waiting.push({
       fact,
       rank,
@@ -51,7 +46,7 @@ export async function* questionsFromText(writing: Writing): AsyncGenerator<Quest
     if (next === undefined || next.rank < worths.number) return;
     const { fact, topic } = next;
     const forms = /^(?:year|amount)$/.test(fact.kind)
-      ? [gapIn(fact, numbersAround(fact, (writing.random.bytes(1)[0] ?? 0) % 4))]
+      ? [gapIn(fact, numbersAround(fact, (writing.random.bytes(1)[0] ?? 0) % 4), vocabulary)]
       : formsOf(fact, await rivalsOf(fact), vocabulary, count);
     const question = forms
       .flatMap((form) =>
@@ -94,14 +89,18 @@ function formsOf(fact: Fact, rivals: readonly Fact[], vocabulary: Vocabulary, tu
   const hasEnough = terms.length >= 2;
   const forms = [
     hasEnough ? termFor(fact, terms) : null,
-    hasEnough ? gapIn(fact, terms) : null,
+    hasEnough ? gapIn(fact, terms, vocabulary) : null,
     meaningOf(fact, rivals),
   ];
   const canBeTyped = fact.worth >= worths.unmarked && /^[\p{L} '’-]+$/u.test(fact.answer);
-  return [...forms.slice(turn % 3), ...forms.slice(0, turn % 3), canBeTyped ? gapIn(fact, []) : null];
+  return [
+    ...forms.slice(turn % 3),
+    ...forms.slice(0, turn % 3),
+    canBeTyped ? gapIn(fact, [], vocabulary) : null,
+  ];
 }
 
-function gapIn(fact: Fact, wrong: readonly string[]): Form {
+function gapIn(fact: Fact, wrong: readonly string[], { articleOf }: Vocabulary): Form {
   const { answer, statement, worth } = fact;
   // An abbreviation or a plural in parentheses would give the answer away.
   const mention = new RegExp(
@@ -118,15 +117,14 @@ function gapIn(fact: Fact, wrong: readonly string[]): Form {
     (/^(?::| [–—] |,? (?:and|or) )/.test(after) && wrong.length > 0)
   )
     return null;
-  const [key = "", ...distractors] = [answer, ...wrong].map((option) =>
-    plainInlineText(before === "" ? capitalized(option) : option),
-  );
-  const needsBoth = [key, ...distractors].some((option) => /^[aeiou]/i.test(option));
-  return {
-    text: (needsBoth ? before.replace(/\b(a)n? $/i, "$1(n) ") : before) + gapMark + after,
-    key,
-    distractors,
-  };
+  // If "a" or "an" would rule out an option, each option brings its own.
+  const article = /\b(an?) $/i.exec(before)?.[1]?.toLowerCase();
+  const movesArticle = article !== undefined && wrong.some((option) => articleOf(option) !== article);
+  const lead = movesArticle ? before.slice(0, -article.length - 1) : before;
+  const [key = "", ...distractors] = [answer, ...wrong]
+    .map((option, at) => (movesArticle ? `${at === 0 ? article : articleOf(option)} ${option}` : option))
+    .map((option) => plainInlineText(lead === "" ? capitalized(option) : option));
+  return { text: lead + gapMark + after, key, distractors };
 }
 
 const asOption = (markdown: string) => markdownToShortText(capitalized(markdown));

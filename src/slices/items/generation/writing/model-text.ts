@@ -1,4 +1,4 @@
-/** Tidies what a chat model wrote, for questions in the bank and on slides. */
+/** Tidies what a chat model wrote. */
 import { cleanLine, withoutHidden } from "#base/folding.ts";
 
 /** Without characters that can't be seen or stored. */
@@ -22,9 +22,4 @@ export function unmarkedOptions(written: readonly string[]): string[] {
   return bare.every((option) => option.endsWith("."))
     ? bare
     : bare.map((option) => option.replace(/(?<!\.)\.$/, ""));
-}
-
-/** An explanation, or nothing if it names an option by a letter. Shuffling would make that wrong. */
-export function explanationWithoutLetters(text: string): string {
-  return /\b(?:[Oo]ption|[Aa]nswer|[Cc]hoice)(?: is)?:? \(?[A-D]\b/.test(text) ? "" : visibleText(text);
 }

@@ -39,11 +39,19 @@ export function vocabularyOf(sentences: readonly string[]) {
     isShort: exact.length <= shortLettersMax,
     count,
     after,
+    /** Whether it heads different remarks, like "Avoid:" or "Input:". A term is defined once. */
+    isLabel: (phrase: string) =>
+      new Set(after(phrase).flatMap((rest) => /^[:：].*/.exec(rest) ?? [])).size > 1,
     /** Whether the text gives them as two names for one thing. */
     areAliases: (one: string, other: string) => isFollowedBy(one, other) || isFollowedBy(other, one),
     /** Whether a sentence says that `one` is an `other`, is also called that, or includes it. */
     isKindOf: (one: string, other: string) =>
       after(one).some((rest) => kindOf.exec(rest)?.[1]?.includes(bare(other).replace(/s$/, ""))),
+    /** As the text has it ("a unit", "an hour"), or else by the first letter. */
+    articleOf(phrase: string): "a" | "an" {
+      const uses = (article: string) => count(` ${article} ${phrase}`) + count(`\n${article} ${phrase}`);
+      return (uses("an") - uses("a") || Number(/^[aeiou]/.test(bare(phrase)))) > 0 ? "an" : "a";
+    },
     /** A phrase with its capital only if it's a name. */
     inSentence(phrase: string): string {
       const small = phrase.charAt(0).toLowerCase() + phrase.slice(1);

@@ -1,11 +1,9 @@
 /** Writes questions with the chat model as long as that works, and makes the rest from the text. */
-import { setImmediate } from "node:timers/promises";
 import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { cosine } from "#engines/embedder/port.ts";
-import { spread } from "#engines/prose/focus.ts";
-import { statementsOf } from "#engines/prose/statements.ts";
 import { askAbout, hasOneKey } from "./by-model.ts";
 import { type Flaw, repeatsAmong } from "./checks.ts";
+import { type Excerpt, excerptsInTurn } from "./excerpts.ts";
 import { questionsFromText } from "./from-text.ts";
 import type { Asked, Question, Writing } from "./question.ts";
 
@@ -17,7 +15,6 @@ export type Outcome =
 /** Together they limit what a bad model can cost. */
 const triesPerQuestion = 3;
 const dropsInRowMax = 6;
-const teachingLettersMin = 120;
 /** From this cosine, two questions with their keys ask the same in other words. */
 const repeatCosine = 0.95;
 const comparedMax = 50;
@@ -42,13 +39,13 @@ export async function* writeQuestions(
 }
 
 async function* byModel(chat: ChatModel, writing: Writing, count: number): AsyncGenerator<Outcome, void> {
-  const turns = await passagesInTurn(writing, count);
+  const excerpts = await excerptsInTurn(writing, count);
   const repeats = await repeatsAmong(writing.asked);
   const isParaphrase = paraphrasesIn(writing);
 
-  async function attempt({ passage, quotes }: (typeof turns)[number]): Promise<Outcome> {
-    const asked = writing.asked.filter(({ quote }) => quotes.has(quote));
-    const question = await askAbout(chat, passage, { asked, signal: writing.signal });
+  async function attempt(excerpt: Excerpt): Promise<Outcome> {
+    // An excerpt can come up again, and should then give another question.
+    const question = await askAbout(chat, excerpt, { signal: writing.signal, temperature: 0.3 });
     if (typeof question === "string") return { kind: "dropped", flaw: question };
     if (repeats.has(question) || (await isParaphrase(question))) return { kind: "dropped", flaw: "repeated" };
     if (!(await hasOneKey(chat, question, writing))) return { kind: "dropped", flaw: "disputed" };
@@ -57,9 +54,9 @@ async function* byModel(chat: ChatModel, writing: Writing, count: number): Async
   }
 
   for (let tries = 0, drops = 0; tries < count * triesPerQuestion && drops < dropsInRowMax; tries++) {
-    const turn = turns[tries % turns.length];
-    if (turn === undefined) return;
-    const outcome = await attempt(turn).catch(outcomeOfFailure);
+    const excerpt = excerpts[tries % excerpts.length];
+    if (excerpt === undefined) return;
+    const outcome = await attempt(excerpt).catch(outcomeOfFailure);
     yield outcome;
     if (outcome.kind === "modelLost") return;
     drops = outcome.kind === "dropped" ? drops + 1 : 0;
@@ -71,19 +68,6 @@ function outcomeOfFailure(error: unknown): Outcome {
   if (["malformed", "endless", "cut_off"].includes(error.kind))
     return { kind: "dropped", flaw: "unreadable" };
   return { kind: "modelLost", reason: error.kind === "not_allowed" ? "limit_reached" : "down" };
-}
-
-/** Passages that teach something. Those without a question come first, from all over the text. */
-async function passagesInTurn({ passages, asked }: Writing, count: number) {
-  const teaching = [];
-  for (const passage of spread(passages, 500)) {
-    await setImmediate();
-    const quotes = statementsOf(passage).map(({ quote }) => quote);
-    if (quotes.join("").length >= teachingLettersMin) teaching.push({ passage, quotes: new Set(quotes) });
-  }
-  const used = new Set(asked.map(({ quote }) => quote));
-  const fresh = teaching.filter(({ quotes }) => ![...quotes].some((quote) => used.has(quote)));
-  return [...new Set([...spread(fresh, count), ...spread(fresh, 2 * count), ...fresh, ...teaching])];
 }
 
 function paraphrasesIn({ asked, embedder }: Writing) {

@@ -1,0 +1,38 @@
+/** What "Test this model" tries for questions: whether a model writes some that pass our checks, and can tell right from wrong. */
+import { seededRandom } from "#base/random.ts";
+import { modelTrial } from "#slices/models/api.ts";
+import { askAbout, hasOneKey } from "./writing/by-model.ts";
+import type { Flaw } from "./writing/checks.ts";
+
+const problems: Readonly<Record<Flaw, string>> = {
+  unreadable: "It didn't write a question with answers.",
+  unsupported: "Its question wasn't about the text.",
+  disputed: "Its question didn't have exactly one correct answer.",
+  guessable: "Its correct answer could be guessed.",
+  repeated: "It repeated a question.",
+};
+
+/** The checks drop bad questions, so a model only has to get some through. */
+export const questionsTrial = modelTrial({
+  ability: "questions",
+  title: "Write quiz questions",
+  version: 1,
+  needs: ["explain"],
+  cases: [
+    "When the price of a good rises, people buy less of it, because they switch to cheaper alternatives.",
+    "A local variable only exists while its function runs. It cannot be used outside the function.",
+    "Plants need light for photosynthesis, so a plant that is kept in the dark stops making sugar.",
+    "Sound needs a medium such as air or water to travel through, so it cannot cross a vacuum.",
+  ],
+  mistakesMax: 2,
+  async check(text, { chat, signal }) {
+    const passage = { sourceId: "", title: "", place: "", heading: "", text, markdown: text };
+    const question = await askAbout(
+      chat,
+      { passage, text, quotes: [text], givesReason: text.includes(", so ") },
+      { signal, temperature: 0 },
+    );
+    if (typeof question === "string") return problems[question];
+    return (await hasOneKey(chat, question, { random: seededRandom(1), signal })) ? null : problems.disputed;
+  },
+});
