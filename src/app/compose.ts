@@ -38,6 +38,7 @@ import { keepCertificateFresh } from "./cluster/renewal.ts";
 import { openControlSocket } from "./control-socket.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
+import { openBus } from "./open-bus.ts";
 import { openDoors } from "./open-doors.ts";
 import { embedderOf } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
@@ -171,8 +172,12 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       onProblem: (problem) => log("warn", "search works by words only", { problem }),
     });
     opened.push(() => embedder.close());
+    const peers = group?.peers ?? null;
+    const bus = await openBus({ databaseUrl: config.databaseUrl, cluster, peers, clock, random, log });
+    opened.push(() => bus.close());
     const kernel = await openKernel({
       store,
+      bus,
       blobs,
       inspector: createFileInspector(),
       mailer,
@@ -195,8 +200,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     });
     opened.push(() => kernel.close());
     await requireSchoolKey(store, masterKey, { file: paths.masterKey, isMadeNow: !isKeyThere });
-    const announcer =
-      cluster === null ? null : createAnnouncer({ cluster, peers: group?.peers ?? null, clock, log });
+    const announcer = cluster === null ? null : createAnnouncer({ cluster, peers, clock, log });
     if (announcer !== null) opened.push(() => announcer.close());
     if (membership !== null) {
       membership.transport.admitWith((request) =>
@@ -219,7 +223,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     }
     if (config.databaseUrl === null && cluster !== null) {
       const backUpNow = () => backUp({ store, blobs, scratchFolder: paths.data, version, now: clock.now() });
-      const checkup = createCheckup({ kernel, cluster, peers: group?.peers ?? null, clock });
+      const checkup = createCheckup({ kernel, cluster, peers, clock });
       const control = await openControlSocket({
         dataFolder: paths.data,
         backUp: backUpNow,
@@ -282,12 +286,19 @@ export async function openNode(parts: NodeParts): Promise<Node> {
         const grpc = await doors.grpc.start();
         certificate?.onChange(doors.setCertificate);
         const count = (config.processes ?? 1) - 1;
-        const setup = { config: { ...config, publicUrl: publicUrl() }, masterKey, webRoot, limits };
+        const setup = {
+          config: { ...config, publicUrl: publicUrl() },
+          masterKey,
+          webRoot,
+          limits,
+          busNode: bus.node,
+        };
         if (count > 0)
           helpers = startHelpers({
             count,
             setup,
             kernel,
+            bus,
             doors,
             heavyRead: heavyReaders.read,
             tls,

@@ -8,6 +8,8 @@ import { createIdSource } from "#base/ids.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Random } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import { createMemoryBus } from "#engines/bus/memory.ts";
+import type { Bus } from "#engines/bus/port.ts";
 import { asCaller, background as lyceumItself } from "#engines/caller.ts";
 import { localHost } from "#engines/chat/host.ts";
 import { createModels, type Models } from "#engines/chat/models.ts";
@@ -33,6 +35,7 @@ import type { Slice } from "./declare/slice.ts";
 import { hasOnlyCopies } from "./files/only-copies.ts";
 import { type CountDownload, createOpenDownloads } from "./files/open-downloads.ts";
 import { createLive, type Live } from "./live/live.ts";
+import { createRooms, type Rooms } from "./rooms/rooms.ts";
 import { clusterWork, nodeWork } from "./run/background.ts";
 import {
   admission,
@@ -80,6 +83,8 @@ export interface KernelParts {
   readonly heavyReader: HeavyReader | null;
   /** What a node of a cluster adds. Missing for a single node and with PostgreSQL. */
   readonly group?: Group | null;
+  /** Default: one that reaches no other process. */
+  readonly bus?: Bus;
   /** Default: called from this process, with no default model. */
   readonly languageModels?: Models;
   /** Free disk space, to show to people. */
@@ -104,6 +109,7 @@ export interface Kernel {
   readonly services: Services;
   /** Tells open pages what has changed. */
   readonly live: Live;
+  readonly rooms: Rooms;
   /** An id that sorts after all earlier ids of this node. */
   newId(now: number): string;
   /** Answers a request. Throws `Refusal`, `Unavailable`, or anything else for a bug. */
@@ -215,6 +221,8 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
   const streams = createOpenStreams(clock);
   const sight = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
   const live = createLive({ ...parts, restoredCopy, sight }, registry);
+  const bus = parts.bus ?? createMemoryBus();
+  const rooms = createRooms({ ...parts, restoredCopy, bus, leadership, canOwn: isMain });
 
   const kernel: Kernel = {
     registry,
@@ -222,6 +230,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     newId,
     services,
     live,
+    rooms,
     call: (request) => call(kernel, callParts, request),
     stream: (request) => runStream(kernel, callParts, streams, request),
     drainStreams: streams.drain,
@@ -261,7 +270,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
       for (const each of background) await each.settle();
     },
     async close() {
-      await live.close();
+      await Promise.all([live.close(), rooms.close()]);
       for (const each of background) await each.close();
       restoredCopy.close();
       readiness?.close();

@@ -7,6 +7,7 @@ import { idempotencyMigrations } from "./audit/idempotency-records.ts";
 import type { Slice, TableFacts } from "./declare/slice.ts";
 import { eventLogMigrations, jobQueuesMigration } from "./events/event-log-tables.ts";
 import { blobMigrations } from "./files/blob-holds.ts";
+import { roomsMigration } from "./rooms/leases.ts";
 
 export const kernelMigrations: readonly Migration[] = [
   ...idempotencyMigrations,
@@ -16,6 +17,7 @@ export const kernelMigrations: readonly Migration[] = [
   ...keyringMigrations,
   ...openingMigrations,
   jobQueuesMigration,
+  roomsMigration,
 ];
 
 /** The tables that the kernel creates. Idempotency records can contain names. They are kept for days and erased by actor. */
@@ -30,6 +32,8 @@ export const kernelTables: Readonly<Record<string, TableFacts>> = {
   blob_holders: { personal: [] },
   kernel_keys: { personal: [] },
   kernel_openings: { personal: [] },
+  room_leases: { personal: [] },
+  room_receipts: { personal: [] },
 };
 
 /** The schema of a kernel with these slices, in the order of its migrations. */

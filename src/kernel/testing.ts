@@ -13,6 +13,7 @@ import { ManualClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { type Random, seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
+import type { Bus } from "#engines/bus/port.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
@@ -72,6 +73,8 @@ export interface TestKernelOptions {
   readonly clock?: ManualClock;
   /** Default: the same bytes in every run. */
   readonly random?: Random;
+  /** The way to other kernels on the same store. */
+  readonly bus?: Bus;
   /** An embedding model, which the caller closes. Default: none. */
   readonly embedder?: KernelParts["embedder"];
   /** Default: `http://school.test`. */
@@ -110,6 +113,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     publicUrl: () => options.publicUrl ?? "http://school.test",
     log,
     heavyReader: null,
+    ...(options.bus && { bus: options.bus }),
   };
   const kernel = await openKernel(parts);
   let requests = 0;

@@ -116,7 +116,8 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   const headers = await securityHeaders({ tls, inlineScripts: await inlineScriptsOf(options.webRoot) });
   const app = openFastify(options, headers.data);
   const silent = silentConnections(app.server, clock);
-  app.server.on("request", ({ socket }: IncomingMessage) => silent.heard(socket));
+  for (const event of ["request", "upgrade"])
+    app.server.on(event, ({ socket }: IncomingMessage) => silent.heard(socket));
   const sisters = sisterNodes(kernel.store);
   const cookies = sessionCookies({
     tls,
@@ -127,7 +128,12 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   const requests = createRequestCounts(clock);
   const metricsText =
     options.metricsText ??
-    (async () => metrics.render(kernel.store, { ...kernel.live.figures(), ...(await options.figures?.()) }));
+    (async () =>
+      metrics.render(kernel.store, {
+        ...kernel.live.figures(),
+        ...kernel.rooms.figures(),
+        ...(await options.figures?.()),
+      }));
 
   takeRequestsInTurn(app);
   const dataHeaders = Object.entries(headers.data);
@@ -141,7 +147,8 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     return reply;
   });
   await addSisterNodes(app, sisters);
-  await addRateLimits(app, settings.limits ?? defaultRateLimits, cookies, requests);
+  const { limits = defaultRateLimits, trustedProxies } = settings;
+  await addRateLimits(app, limits, cookies, requests);
   await app.register(compress, {
     globalDecompression: false,
     encodings: ["br", "gzip"],
@@ -156,7 +163,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     isDraining: () => draining,
   });
   const positions = positionCookies({ store: kernel.store, tls });
-  const live = addLive(app, { kernel, cookies, positions, clock });
+  const live = addLive(app, { kernel, cookies, positions, clock, sisters, requests, limits, trustedProxies });
   addOperationRoutes(app, {
     kernel,
     cookies,

@@ -26,12 +26,15 @@ export interface Credentials {
   readonly fromCookie: boolean;
 }
 
+/** What we need to know of a request. */
+type RequestHead = Pick<FastifyRequest, "headers" | "protocol" | "host">;
+
 export interface SessionCookies {
-  readonly credentialsOf: (request: FastifyRequest) => Credentials;
+  readonly credentialsOf: (request: RequestHead) => Credentials;
   /** Refuses commands that another site may have caused. */
   readonly refuseForgery: (request: FastifyRequest, credentials: Credentials) => void;
   /** The same for WebSockets. Pages can't add headers to those, but browsers always name the page's origin. */
-  readonly refuseForeignPage: (request: FastifyRequest, credentials: Credentials) => void;
+  readonly refuseForeignPage: (request: RequestHead, credentials: Credentials) => void;
   /** Whether the client wants the new token in a cookie. */
   readonly wantsCookie: (request: FastifyRequest) => boolean;
   readonly set: (reply: FastifyReply, token: string) => void;
@@ -53,7 +56,7 @@ export function sessionCookies(options: {
   const attributes = `Path=/; HttpOnly; SameSite=Lax${options.tls ? "; Secure" : ""}`;
   const wantsCookie = (request: FastifyRequest) => request.headers["lyceum-session"] === "cookie";
 
-  function isForeign(request: FastifyRequest): boolean {
+  function isForeign(request: RequestHead): boolean {
     const site = request.headers["sec-fetch-site"];
     const { origin } = request.headers;
     const elsewhere =
@@ -121,6 +124,6 @@ function bearerToken(authorization: string): string {
   return match[1];
 }
 
-function originOf(request: FastifyRequest): string {
+function originOf(request: RequestHead): string {
   return `${request.protocol}://${request.host}`;
 }

@@ -22,6 +22,7 @@ import { slices } from "../slices.ts";
 import { version } from "../version.ts";
 import { openChannel } from "./channel.ts";
 import { helperBlobs } from "./helper-blobs.ts";
+import { helperBus } from "./helper-bus.ts";
 import { helperModels } from "./helper-models.ts";
 import { helperStore } from "./helper-store.ts";
 import type { HelperParts, MainParts, PortMessage } from "./protocol.ts";
@@ -39,7 +40,7 @@ process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
 
 const main = openChannel<MainParts>(process, (): HelperParts => parts);
 const node = main.remote("node");
-const { config, masterKey, webRoot, limits, state: first } = await node.setup();
+const { config, masterKey, webRoot, limits, busNode, state: first } = await node.setup();
 const log = createLog(config.logLevel);
 const reader = await openStoreToRead(
   config.databaseUrl === null
@@ -49,9 +50,11 @@ const reader = await openStoreToRead(
 const { store, commits, state, update } = helperStore({ main, reader, state: first, clock });
 const { blobs, uploads } = helperBlobs(main, log);
 const { modelHost, answers } = helperModels(node);
+const { bus, inbox } = helperBus(main, busNode);
 const tokens = createTokenSealer({ keyring: createKeyring({ store, masterKey, clock, random }), random });
 const kernel = await openKernel({
   store,
+  bus,
   blobs,
   inspector: createFileInspector(),
   mailer: openMailer(config),
@@ -92,6 +95,7 @@ const doors = await openDoors({
 const parts: HelperParts = {
   commits,
   answers,
+  inbox,
   uploads,
   helper: {
     async sync(latest, requests) {
@@ -106,6 +110,7 @@ const parts: HelperParts = {
           processes: 1,
           resident_memory_bytes: process.memoryUsage.rss(),
           live_connections: kernel.live.figures().live_connections ?? 0,
+          room_connections: kernel.rooms.figures().room_connections ?? 0,
         },
       };
     },

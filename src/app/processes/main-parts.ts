@@ -1,5 +1,6 @@
 /** What the main process does for a helper. */
 
+import type { Bus } from "#engines/bus/port.ts";
 import { relayed } from "#engines/chat/relay.ts";
 import { checkBlob } from "#kernel/files/scrub.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -11,6 +12,7 @@ import type { HelperParts, MainParts, NodeState, Setup } from "./protocol.ts";
 export interface MainOptions {
   readonly setup: Setup;
   readonly kernel: Kernel;
+  readonly bus: Bus;
   readonly doors: Doors;
   readonly heavyRead: HeavyReader;
   readonly tls: () => TlsPair | null;
@@ -30,12 +32,19 @@ export function stateOf({ kernel, tls }: MainOptions): NodeState {
   };
 }
 
+/** What the main process has of one helper. */
+interface HelperEnd
+  extends Pick<HelperParts, "uploads" | "answers" | "inbox">,
+    Pick<MainParts["node"], "ready"> {
+  readonly ended: Promise<unknown>;
+}
+
 /** The objects that one helper can call. */
 export function mainParts(
   options: MainOptions,
-  { uploads, answers, ready }: Pick<HelperParts, "uploads" | "answers"> & Pick<MainParts["node"], "ready">,
+  { uploads, answers, inbox, ready, ended }: HelperEnd,
 ): MainParts {
-  const { kernel, doors, heavyRead } = options;
+  const { kernel, bus, doors, heavyRead } = options;
   const { store } = kernel;
   const { blobs, textIndex, embedder } = kernel.services;
 
@@ -48,6 +57,10 @@ export function mainParts(
     }
   }
   return {
+    bus: {
+      send: bus.send,
+      forward: (to) => void ended.then(bus.listen(to, (message, from) => inbox.deliver(from, to, message))),
+    },
     store,
     cluster: store.cluster,
     blobs,

@@ -3,6 +3,7 @@ import type { RequestSeries } from "#api/http/metrics.ts";
 import type { RateLimits } from "#api/http/rate-limits.ts";
 import type { Counted } from "#api/http/request-counts.ts";
 import type { BlobStat, BlobStore, Upload } from "#engines/blobs/port.ts";
+import type { Bus } from "#engines/bus/port.ts";
 import type { ModelHost } from "#engines/chat/host.ts";
 import type { OpenAiServer } from "#engines/chat/openai.ts";
 import type { Completion } from "#engines/chat/port.ts";
@@ -28,6 +29,8 @@ export interface Setup {
   readonly masterKey: Uint8Array;
   readonly webRoot: string | null;
   readonly limits: RateLimits | undefined;
+  /** The node's name on the bus. */
+  readonly busNode: string;
 }
 
 /** What only the main process knows, and helpers need without asking. */
@@ -70,6 +73,10 @@ export interface MainParts {
     readonly findModelServers: ModelHost["find"];
     metricsText(): Promise<string>;
   };
+  readonly bus: Pick<Bus, "send"> & {
+    /** Messages to this address arrive with `inbox.deliver`, as long as the helper runs. */
+    forward(address: string): void;
+  };
   readonly store: Store;
   readonly cluster: Cluster | null;
   readonly blobs: BlobStore;
@@ -85,6 +92,7 @@ export interface HelperParts {
     close(): Promise<void>;
   };
   readonly answers: Pick<Inbox, "deliver">;
+  readonly inbox: { readonly deliver: Bus["send"] };
   readonly commits: {
     committed(position: number): void;
     changed(changes: Changes): void;

@@ -87,7 +87,9 @@ export function startHelpers(options: HelpersOptions): Helpers {
     const parts = mainParts(options, {
       uploads: channel.remote("uploads"),
       answers: channel.oneWay("answers"),
+      inbox: channel.oneWay("inbox"),
       ready: () => sharePorts(helper),
+      ended,
     });
     helpers.add(helper);
     const how = await ended;

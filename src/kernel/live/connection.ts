@@ -90,6 +90,10 @@ export class LiveConnection extends Check implements Subscriber {
     if (!this.isEnded) this.#wire.send(json);
   }
 
+  heartbeat(): void {
+    this.tell({ type: "beat" });
+  }
+
   tell(message: LiveMessage): void {
     this.send(JSON.stringify(message));
   }
@@ -153,7 +157,7 @@ export class LiveConnection extends Check implements Subscriber {
       try {
         const listener = new TopicListener(this, topic);
         this.#add(listener);
-        if (!listener.isEnded) await this.hub.rooms.join(listener, after);
+        if (!listener.isEnded) await this.hub.topics.join(listener, after);
       } catch (error) {
         this.refuse(topic, error);
       }

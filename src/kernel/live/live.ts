@@ -14,8 +14,8 @@ import {
   type Wire,
 } from "./connection.ts";
 import { Tracer } from "./dependencies.ts";
-import { Rooms } from "./rooms.ts";
 import type { Hub } from "./subscriptions.ts";
+import { Topics } from "./topics.ts";
 
 /** The limits of one session on one node. */
 export const sessionConnectionsMax = 50;
@@ -37,12 +37,12 @@ interface Session extends SessionShare {
 export function createLive(parts: Hub["parts"], registry: Registry): Live {
   const { store, clock, authenticator } = parts;
   const checks = new Checks(clock);
-  const rooms = new Rooms(
+  const topics = new Topics(
     store,
     checks,
-    registry.slices.flatMap(({ topics = [] }) => topics),
+    registry.slices.flatMap((slice) => slice.topics ?? []),
   );
-  const hub: Hub = { parts, registry, checks, rooms, tracer: new Tracer() };
+  const hub: Hub = { parts, registry, checks, topics, tracer: new Tracer() };
   const sessions = new Map<string, Session>();
   const connections = () => [...sessions.values()].flatMap((session) => [...session.connections]);
   /** Null until someone connects, so that other nodes don't pay for it. */
@@ -51,7 +51,7 @@ export function createLive(parts: Hub["parts"], registry: Registry): Live {
   function changed(changes: Changes): void {
     if (changes === null) hub.tracer = new Tracer();
     checks.changed(changes);
-    if (changes === null || changes.includes("feed_events")) rooms.wake();
+    if (changes === null || changes.includes("feed_events")) topics.wake();
   }
 
   function openSession(id: string): Session {
@@ -107,7 +107,7 @@ export function createLive(parts: Hub["parts"], registry: Registry): Live {
     async close() {
       unsubscribe?.();
       for (const connection of connections()) connection.closed();
-      await Promise.all([checks.idle(), rooms.idle()]);
+      await Promise.all([checks.idle(), topics.idle()]);
     },
   };
 }

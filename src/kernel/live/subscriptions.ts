@@ -15,7 +15,7 @@ import type { RegisteredOperation, Registry } from "../run/registry.ts";
 import { Check, type Checks } from "./checks.ts";
 import type { Dependency, Tracer } from "./dependencies.ts";
 import { canBeWatched, digestOf, type LiveMessage, watchInputLengthMax } from "./protocol.ts";
-import type { Listener, Rooms } from "./rooms.ts";
+import type { Listener, Topics } from "./topics.ts";
 
 /** Time alone can change answers and rights, so everything is checked at least this often. */
 export const recheckMsMax = 5 * 60_000;
@@ -27,7 +27,7 @@ export interface Hub {
   readonly parts: KernelParts & ReadParts;
   readonly registry: Registry;
   readonly checks: Checks;
-  readonly rooms: Rooms;
+  readonly topics: Topics;
   tracer: Tracer;
 }
 
@@ -150,10 +150,10 @@ export class TopicListener extends Subscription implements Listener {
   readonly topic: Topic;
   seq = 0;
 
-  constructor(subscriber: Subscriber, room: string) {
-    const topic = subscriber.hub.rooms.topicOf(room);
-    if (topic === undefined) throw new Refusal("not_found", `There is no topic named ${room}.`);
-    super(subscriber, room, topic.read.name, { [topic.key]: room.slice(topic.name.length + 1) });
+  constructor(subscriber: Subscriber, channel: string) {
+    const topic = subscriber.hub.topics.topicOf(channel);
+    if (topic === undefined) throw new Refusal("not_found", `There is no topic named ${channel}.`);
+    super(subscriber, channel, topic.read.name, { [topic.key]: channel.slice(topic.name.length + 1) });
     this.topic = topic;
   }
 
@@ -168,6 +168,6 @@ export class TopicListener extends Subscription implements Listener {
 
   override end(): void {
     super.end();
-    this.subscriber.hub.rooms.leave(this);
+    this.subscriber.hub.topics.leave(this);
   }
 }

@@ -4,6 +4,7 @@
  */
 import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
 import { hasMigration } from "../declare/has-migration.ts";
+import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
 
 export interface RoomTables {
   room_leases: {
@@ -44,12 +45,106 @@ export const roomsMigration: Migration = {
   ],
 };
 
-/** Makes the owner's token invalid, so that it loads the room again. */
+/** Clients send a message again for at most half of this time. */
+export const receiptRetentionMs = 10 * 60_000;
+/** Leases of owners that died stay this long. An owner that is still alive just claims its room again. */
+const leaseRetentionMs = 7 * 24 * 3_600_000;
+
+export interface Lease {
+  readonly roomId: string;
+  readonly owner: string;
+  readonly fence: number;
+}
+
+const tables = (database: Database) => tablesOf<RoomTables>(database);
+
+const leaseById = prepared<RoomTables>()((db, p: Parameter<{ roomId: string }>) =>
+  db.selectFrom("room_leases").select(["owner", "fence"]).where("room_id", "=", p("roomId")),
+);
+
+const putLease = preparedForRow<RoomTables, RoomTables["room_leases"]>()((db, row) =>
+  db
+    .insertInto("room_leases")
+    .values(row)
+    .onConflict((conflict) => conflict.column("room_id").doUpdateSet({ owner: row.owner, fence: row.fence })),
+);
+
+/** Records the messages of a batch, in the transaction that saves them. */
+export const addReceipt = preparedForRow<RoomTables, RoomTables["room_receipts"]>()((db, row) =>
+  db.insertInto("room_receipts").values(row),
+);
+
+/** The receipts of a room since a time, oldest first. */
+export const receiptsSince = prepared<RoomTables>()((db, p: Parameter<{ roomId: string; since: number }>) =>
+  db
+    .selectFrom("room_receipts")
+    .select(["hashes", "saved_at"])
+    .where("room_id", "=", p("roomId"))
+    .where("saved_at", ">=", p("since"))
+    .orderBy("fence")
+    .orderBy("seq"),
+);
+
+/** Takes the lease, unless its owner must keep it. Then that owner is returned. */
+export async function claimLease(
+  database: Database,
+  claim: Omit<Lease, "fence"> & { readonly now: number; mayTakeFrom(owner: string): boolean },
+): Promise<{ readonly lease: Lease; readonly isTakeover: boolean } | { readonly keptBy: string }> {
+  const { roomId, owner, now } = claim;
+  const [last] = await leaseById(database, { roomId });
+  const lastOwner = last?.owner ?? null;
+  if (lastOwner !== null && lastOwner !== owner && !claim.mayTakeFrom(lastOwner))
+    return { keptBy: lastOwner };
+  const fence = Math.max(now, (last?.fence ?? 0) + 1);
+  await putLease(database, { room_id: roomId, owner, fence });
+  return { lease: { roomId, owner, fence }, isTakeover: lastOwner !== null };
+}
+
+/** Whether no one has taken or revoked the lease. */
+export async function isLeaseValid(database: Database, { roomId, owner, fence }: Lease): Promise<boolean> {
+  const [current] = await leaseById(database, { roomId });
+  return current?.owner === owner && current.fence === fence;
+}
+
+export async function releaseLease(database: Database, lease: Lease): Promise<void> {
+  if (await isLeaseValid(database, lease))
+    await putLease(database, { room_id: lease.roomId, owner: null, fence: lease.fence });
+}
+
+/** Makes the owner load the room again. It writes even without an owner, so that it conflicts with a claim. */
 export async function revokeLease(database: Database, roomId: string): Promise<void> {
   if (!(await hasMigration(database, roomsMigration.name))) return;
-  await tablesOf<RoomTables>(database)
-    .updateTable("room_leases")
-    .set((row) => ({ fence: row("fence", "+", 1) }))
-    .where("room_id", "=", roomId)
-    .execute();
+  const [last] = await leaseById(database, { roomId });
+  await putLease(database, { room_id: roomId, owner: last?.owner ?? null, fence: (last?.fence ?? 0) + 1 });
+}
+
+/** Deletes up to `limit` old receipts and leases. Returns how many. */
+export async function trimRooms(database: Database, now: number, limit: number): Promise<number> {
+  if (!(await hasMigration(database, roomsMigration.name))) return 0;
+  const receipts = await tables(database)
+    .deleteFrom("room_receipts")
+    .where(({ eb, refTuple, selectFrom }) =>
+      eb(
+        refTuple("room_id", "fence", "seq"),
+        "in",
+        selectFrom("room_receipts as old")
+          .select(["old.room_id", "old.fence", "old.seq"])
+          .where("old.saved_at", "<", now - receiptRetentionMs)
+          .limit(limit)
+          .$asTuple("room_id", "fence", "seq"),
+      ),
+    )
+    .executeTakeFirst();
+  const deleted = Number(receipts.numDeletedRows);
+  const leases = await tables(database)
+    .deleteFrom("room_leases")
+    .where("room_id", "in", (eb) =>
+      eb
+        .selectFrom("room_leases as old")
+        .select("old.room_id")
+        .where("old.fence", "<", now - leaseRetentionMs)
+        .limit(limit - deleted),
+    )
+    .executeTakeFirst();
+  return deleted + Number(leases.numDeletedRows);
 }

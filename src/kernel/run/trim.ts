@@ -14,6 +14,7 @@ import { eventRetentionMs } from "../events/event-log.ts";
 import { setSubscriberPosition, subscriberPosition, trimmedMark } from "../events/event-log-ends.ts";
 import type { EventLogTables } from "../events/event-log-tables.ts";
 import type { Schedule } from "../jobs/schedules.ts";
+import { trimRooms } from "../rooms/leases.ts";
 
 /** How long finished and canceled jobs are kept. */
 export const endedJobRetentionMs = 30 * 24 * 3_600_000;
@@ -43,6 +44,7 @@ export function trimSchedule(
     trimAudit,
     (database, now) => trimEventLog(database, now, once),
     dropOldKeys,
+    (database, now) => trimRooms(database, now, trimChunkMax),
     (database, now) => trimJobs(database, jobs, "done", now - endedJobRetentionMs),
     (database, now) => trimJobs(database, jobs, "cancelled", now - endedJobRetentionMs),
     (database, now) => trimJobs(database, jobs, "parked", now - parkedJobRetentionMs),

@@ -7,6 +7,7 @@ import { type Clock, ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
+import { createPeerBus } from "#engines/bus/peers.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
@@ -89,6 +90,7 @@ export async function openKernelGroup(
       publicUrl: () => "http://school.test",
       log: (_level, message) => void logged.push(`${id}: ${message}`),
       heavyReader: null,
+      bus: createPeerBus(id, port, () => true),
       group: { peers: port, blobs, admission },
     });
     nodes.set(id, kernel);

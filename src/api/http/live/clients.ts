@@ -1,10 +1,11 @@
-/** This process's live clients. Limits their number and memory, and sends them away before it stops. */
+/** This process's clients of live updates and rooms. Limits their number and memory, and sends them away before it stops. */
 import { existsSync, readFileSync } from "node:fs";
 import type { Writable } from "node:stream";
 import type { Clock } from "#base/clock.ts";
+import type { JsonValue } from "#base/json.ts";
 import { Unavailable } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import type { Caller, LiveConnection, Wire } from "#kernel/live/connection.ts";
+import type { RoomWire } from "#kernel/rooms/outbox.ts";
 
 /** Pages leave a node whose beat is missing (`web/src/live/link.ts`). */
 export const beatMs = 10_000;
@@ -21,13 +22,25 @@ const reconnectsPerMs = 2;
 /** A WebSocket or a stream of server-sent events. */
 export interface Transport {
   readonly stream: Writable;
-  write(json: string): void;
+  /** Sends the text of both as one message. */
+  write(shared: string, personal: string): void;
   /** Asks for a sign of life. Returns false if the last one never came. */
   ping(): boolean;
   end(): void;
 }
 
-class Client implements Wire {
+/** The kernel's side of a client. */
+export interface Connection {
+  readonly isEnded: boolean;
+  receive(request: JsonValue): void;
+  /** Called every `beatMs`. */
+  heartbeat(isWithPing: boolean): void;
+  measured?(roundTripMs: number): void;
+  failed(error: unknown): void;
+  closed(): void;
+}
+
+class Client implements RoomWire {
   readonly transport: Transport;
   readonly #clock: Clock;
 
@@ -36,11 +49,11 @@ class Client implements Wire {
     this.#clock = clock;
   }
 
-  send(json: string): void {
+  send(shared: string, personal = ""): void {
     const { stream } = this.transport;
     // A slow client loses nothing: it connects again and continues where it was.
     if (stream.writableLength > unsentBytesMax) stream.destroy();
-    else if (stream.writable) this.transport.write(json);
+    else if (stream.writable) this.transport.write(shared, personal);
   }
 
   close(): void {
@@ -56,7 +69,7 @@ class Client implements Wire {
 export class Clients {
   readonly #kernel: Kernel;
   readonly #clock: Clock;
-  readonly #groups = Array.from({ length: groupCount }, () => new Map<LiveConnection, Transport>());
+  readonly #groups = Array.from({ length: groupCount }, () => new Map<Connection, Transport>());
   readonly #countMax = clientsMax();
   #count = 0;
   #added = 0;
@@ -70,7 +83,7 @@ export class Clients {
   }
 
   /** Throws if clients should use another node. */
-  demandRoom(): void {
+  demandCapacity(): void {
     if (this.#isClosed) throw new Unavailable(stopping);
     const reason = this.#kernel.unready();
     // Admins still work in a restored school that is closed.
@@ -79,8 +92,8 @@ export class Clients {
     if (this.#count >= this.#countMax) throw new Unavailable("This node has too many live connections.");
   }
 
-  add(caller: Caller, transport: Transport): LiveConnection {
-    const connection = this.#kernel.live.connect(caller, new Client(transport, this.#clock));
+  add(transport: Transport, connect: (wire: RoomWire) => Connection): Connection {
+    const connection = connect(new Client(transport, this.#clock));
     const group = this.#groups[this.#added++ % groupCount];
     group?.set(connection, transport);
     this.#count++;
@@ -89,7 +102,7 @@ export class Clients {
       this.#count--;
       connection.closed();
     });
-    connection.tell({ type: "beat" });
+    connection.heartbeat(false);
     this.#cancelBeat ??= this.#nextBeat();
     return connection;
   }
@@ -110,7 +123,7 @@ export class Clients {
       const isPingDue = Math.floor(this.#beats / groupCount) % beatsPerPing === 0;
       for (const [connection, transport] of this.#groups[this.#beats++ % groupCount] ?? []) {
         if (reason !== null) connection.failed(new Unavailable(reason));
-        else if (!isPingDue || transport.ping()) connection.tell({ type: "beat" });
+        else if (!isPingDue || transport.ping()) connection.heartbeat(isPingDue);
         else transport.stream.destroy();
       }
       this.#cancelBeat = this.#count === 0 ? null : this.#nextBeat();

@@ -6,7 +6,6 @@
 import { type IncomingMessage, type OutgoingHttpHeaders, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { WebSocketServer } from "ws";
 import type { JsonValue } from "#base/json.ts";
 import { eventText } from "#base/stream-events.ts";
 import { parseInput } from "#kernel/declare/problems.ts";
@@ -15,33 +14,26 @@ import { LiveRequest, requestLimits } from "#kernel/live/protocol.ts";
 import { HttpRefusal } from "../problem.ts";
 import { originOf, type RouteParts } from "../routes.ts";
 import { Clients } from "./clients.ts";
-import { serveSocket } from "./socket.ts";
+import { type RoomSocketParts, roomSockets, roomsPath, type Upgrade } from "./room-sockets.ts";
+import { createSocketServer, SocketTransport } from "./socket.ts";
 
 export const livePath = "/api/v1/live";
 
-/** Adds both routes. Call `drain` before the door closes. */
+/** Adds both routes, and the one for rooms. Call `drain` before the door closes. */
 export function addLive(
   app: FastifyInstance,
-  { kernel, cookies, positions, clock }: Pick<RouteParts, "kernel" | "cookies" | "positions" | "clock">,
+  parts: RoomSocketParts & Pick<RouteParts, "positions">,
 ): Pick<Clients, "drain"> {
+  const { kernel, cookies, positions, clock } = parts;
   const clients = new Clients(kernel, clock);
-  const upgrades = routeUpgrades(app);
-  const socketOptions = {
-    noServer: true,
-    clientTracking: false,
-    perMessageDeflate: false,
-    autoPong: false,
-    maxPayload: requestLimits.bytesMax,
-    // Empty fragments take time, but don't count toward the size.
-    maxFragments: 128,
-  };
-  const sockets = new WebSocketServer(socketOptions);
+  const upgrades = routeUpgrades(app, roomSockets(clients, parts));
+  const sockets = createSocketServer(requestLimits);
 
   async function admit(request: FastifyRequest): Promise<Caller> {
     const { token, fromCookie } = cookies.credentialsOf(request);
     const atLeast = positions.wantedBy(request, fromCookie ? token : null);
     const caller = await kernel.live.admit(token, originOf(request), atLeast);
-    clients.demandRoom();
+    clients.demandCapacity();
     return caller;
   }
 
@@ -58,9 +50,13 @@ export function addLive(
     const caller = await admit(request);
     reply.hijack();
     reply.raw.detachSocket(raw.socket);
-    sockets.handleUpgrade(raw, raw.socket, head, (socket) =>
-      serveSocket(clients, caller, socket, raw.socket),
-    );
+    sockets.handleUpgrade(raw, raw.socket, head, (socket) => {
+      const transport = new SocketTransport(socket, raw.socket, clock);
+      transport.serve(
+        clients.add(transport, (wire) => kernel.live.connect(caller, wire)),
+        requestLimits,
+      );
+    });
   });
 
   const limits = {
@@ -81,20 +77,30 @@ export function addLive(
       "x-accel-buffering": "no",
     });
     const write = (json: string) => stream.write(eventText({ event: "piece", data: JSON.parse(json) }));
-    clients.add(caller, { stream, write, ping: () => true, end: () => stream.end() }).receive(asked);
+    const transport = { stream, write, ping: () => true, end: () => stream.end() };
+    clients.add(transport, (wire) => kernel.live.connect(caller, wire)).receive(asked);
+  });
+
+  app.get(roomsPath, () => {
+    throw new HttpRefusal(426, {
+      code: "upgrade_required",
+      message: "Open this address as a WebSocket.",
+      headers: { upgrade: "websocket" },
+    });
   });
   return clients;
 }
 
-/** Makes handshakes take the way of requests. Returns them, each with the bytes that came after it. */
-function routeUpgrades({ server }: FastifyInstance): WeakMap<IncomingMessage, Buffer> {
+/** Makes handshakes for live updates take the way of requests. Returns them, each with the bytes that came after it. */
+function routeUpgrades({ server }: FastifyInstance, toRoom: Upgrade): WeakMap<IncomingMessage, Buffer> {
   const upgrades = new WeakMap<IncomingMessage, Buffer>();
   // Some programs offer HTTP/2 with every request. Those stay normal requests.
   Object.assign(server, {
     shouldUpgradeCallback: ({ method, url = "" }: IncomingMessage) =>
-      method === "GET" && url.split("?")[0] === livePath,
+      method === "GET" && [livePath, roomsPath].includes(url.split("?")[0] ?? ""),
   });
   server.on("upgrade", (request: IncomingMessage, socket: Socket, head: Buffer) => {
+    if (request.url?.startsWith(roomsPath)) return toRoom(request, socket, head);
     socket.on("error", socket.destroy);
     const response = new ServerResponse(request);
     response.shouldKeepAlive = false;

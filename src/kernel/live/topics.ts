@@ -18,7 +18,7 @@ const eventsPerRead = 256;
 /** Requests get a turn after this many listeners. */
 const listenersPerTurn = 512;
 
-/** Someone in a room. As a check, it ends when they lose the right to listen. */
+/** Someone in a channel. As a check, it ends when they lose the right to listen. */
 export interface Listener extends Check {
   /** `<topic>/<id>` */
   readonly id: string;
@@ -28,12 +28,12 @@ export interface Listener extends Check {
   send(json: string): void;
 }
 
-export class Rooms {
+export class Topics {
   readonly #store: Store;
   readonly #checks: Checks;
   readonly #topics: readonly Topic[];
-  readonly #rooms = new Map<string, Set<Listener>>();
-  /** Events up to here were sent, or are being sent to everyone who was in the room when that began. */
+  readonly #channels = new Map<string, Set<Listener>>();
+  /** Events up to here were sent, or are being sent to everyone who was in the channel when that began. */
   #cursor = 0;
   #wakes = 0;
   #sending: Promise<void> | null = null;
@@ -44,8 +44,8 @@ export class Rooms {
     this.#topics = topics;
   }
 
-  topicOf(room: string): Topic | undefined {
-    return this.#topics.find(({ name }) => room.startsWith(`${name}/`));
+  topicOf(channel: string): Topic | undefined {
+    return this.#topics.find(({ name }) => channel.startsWith(`${name}/`));
   }
 
   /** Sends what the listener has missed since `after`, and everything from then on. */
@@ -55,19 +55,19 @@ export class Rooms {
     const { start, end } = await this.#logEnds(asked);
     const canResume = asked !== null && asked >= Math.max(start, end - resumeEventsMax) && asked <= end;
     listener.seq = canResume ? asked : end;
-    if (this.#rooms.size === 0) this.#cursor = Math.max(this.#cursor, end);
+    if (this.#channels.size === 0) this.#cursor = Math.max(this.#cursor, end);
     await this.#checks.catchUp(listener);
     while (!listener.isEnded && listener.seq < this.#cursor) {
       const { events, through } = await this.#eventsAfter(listener.seq, [listener.topic]);
       await this.#checks.catchUp(listener);
       for (const event of events)
-        if (roomOf(listener.topic, event) === listener.id)
+        if (channelOf(listener.topic, event) === listener.id)
           deliver(listener, event, this.#encode(listener.id, event));
       listener.seq = through;
       await nextTurn();
     }
     if (listener.isEnded) return;
-    this.#rooms.set(listener.id, (this.#rooms.get(listener.id) ?? new Set<Listener>()).add(listener));
+    this.#channels.set(listener.id, (this.#channels.get(listener.id) ?? new Set<Listener>()).add(listener));
     const seq = positionText(listener.seq, this.#store);
     const gap = after !== undefined && !canResume;
     listener.send(JSON.stringify({ type: "listening", topic: listener.id, seq, gap } satisfies LiveMessage));
@@ -75,15 +75,15 @@ export class Rooms {
   }
 
   leave(listener: Listener): void {
-    const room = this.#rooms.get(listener.id);
-    room?.delete(listener);
-    if (room?.size === 0) this.#rooms.delete(listener.id);
+    const channel = this.#channels.get(listener.id);
+    channel?.delete(listener);
+    if (channel?.size === 0) this.#channels.delete(listener.id);
   }
 
   /** Call this when the event log may have new events. */
   wake(): void {
     this.#wakes++;
-    if (this.#rooms.size > 0) this.#sending ??= this.#sendNew();
+    if (this.#channels.size > 0) this.#sending ??= this.#sendNew();
   }
 
   async idle(): Promise<void> {
@@ -102,7 +102,7 @@ export class Rooms {
 
   async #sendNew(): Promise<void> {
     try {
-      for (let isMore = true; isMore && this.#rooms.size > 0; ) {
+      for (let isMore = true; isMore && this.#channels.size > 0; ) {
         const wakes = this.#wakes;
         const { events, through } = await this.#eventsAfter(this.#cursor, this.#topics);
         for (const event of events) await this.#send(event);
@@ -110,17 +110,17 @@ export class Rooms {
         isMore = events.length === eventsPerRead || wakes !== this.#wakes;
       }
     } catch (error) {
-      for (const room of this.#rooms.values()) for (const listener of room) listener.failed(error);
+      for (const channel of this.#channels.values()) for (const listener of channel) listener.failed(error);
     }
     this.#sending = null;
   }
 
   async #send(event: LoggedEvent): Promise<void> {
     this.#cursor = Math.max(this.#cursor, event.position);
-    for (const room of this.#topics.flatMap((topic) => roomOf(topic, event) ?? [])) {
-      const json = this.#encode(room, event);
+    for (const channel of this.#topics.flatMap((topic) => channelOf(topic, event) ?? [])) {
+      const json = this.#encode(channel, event);
       let count = 0;
-      for (const listener of this.#rooms.get(room) ?? []) {
+      for (const listener of this.#channels.get(channel) ?? []) {
         // A commit may have taken away the right to listen.
         if (listener.isDue || listener.running !== null) await this.#checks.catchUp(listener);
         deliver(listener, event, json);
@@ -145,7 +145,7 @@ export class Rooms {
   }
 }
 
-function roomOf({ name, key, events }: Topic, event: LoggedEvent): string | null {
+function channelOf({ name, key, events }: Topic, event: LoggedEvent): string | null {
   return events.some(({ type }) => type === event.type) ? `${name}/${event.data[key]}` : null;
 }
 

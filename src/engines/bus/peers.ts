@@ -1,0 +1,22 @@
+/** The bus of a Raft cluster, on the connections that its nodes already have. A node's name is its id. */
+import type { JsonValue } from "#base/json.ts";
+import type { Peers } from "../peer/port.ts";
+import { createMemoryBus, type Envelope } from "./memory.ts";
+import type { Bus } from "./port.ts";
+
+const questionKind = "bus";
+const timeoutMs = 5_000;
+
+export function createPeerBus(nodeId: string, peers: Peers, isMember: (nodeId: string) => boolean): Bus {
+  const bus = createMemoryBus(nodeId, (other, envelope) => {
+    peers.ask(other, questionKind, envelope as unknown as JsonValue, { timeoutMs }).catch(() => {
+      // The bus may lose messages.
+    });
+  });
+  peers.answer(questionKind, async (body, from) => {
+    // A connection can outlive the node's membership.
+    if (isMember(from)) bus.send(...(body as unknown as Envelope));
+    return null;
+  });
+  return bus;
+}

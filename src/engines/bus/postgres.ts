@@ -1,0 +1,131 @@
+/**
+ * The bus of nodes that share a PostgreSQL database. Each node listens on its own channel. A notification holds less
+ * than 8,000 bytes, so messages travel in chunks. Those of one transaction arrive together and in order.
+ */
+import pg from "pg";
+import type { Clock } from "#base/clock.ts";
+import type { Random } from "#base/random.ts";
+import { createMemoryBus, type Envelope } from "./memory.ts";
+import { type Bus, nodeOf } from "./port.ts";
+
+const chunkBytesMax = 7_900;
+/** If the database is this far behind, messages are dropped. */
+const waitingMax = 10_000;
+const retryMs = 250;
+const queryMsMax = 10_000;
+
+export interface PostgresBusOptions {
+  readonly url: string;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Resolves after the first attempt to connect. Reconnects whenever the connection breaks. */
+export async function openPostgresBus({ url, clock, random, onError }: PostgresBusOptions): Promise<Bus> {
+  const node = `lyceum_bus_${Buffer.from(random.bytes(8)).toString("hex")}`;
+  let client: pg.Client | null = null;
+  let waiting: { readonly other: string; readonly envelope: Envelope }[] = [];
+  let sending: Promise<void> | null = null;
+  let chunks: string[] = [];
+  let failures = 0;
+  let cancel = () => {};
+
+  const bus = createMemoryBus(node, (other, envelope) => {
+    if (client === null || waiting.length >= waitingMax) return;
+    waiting.push({ other, envelope });
+    sending ??= sendWaiting(client);
+  });
+
+  async function sendWaiting(through: pg.Client): Promise<void> {
+    do {
+      const notifications = [...Map.groupBy(waiting, ({ other }) => other)].flatMap(([channel, messages]) =>
+        toChunks(messages.map(({ envelope }) => envelope)).map((payload) => ({ channel, payload })),
+      );
+      waiting = [];
+      await through
+        .query(
+          "select pg_notify(channel, payload) from unnest($1::text[], $2::text[]) as n(channel, payload)",
+          [notifications.map(({ channel }) => channel), notifications.map(({ payload }) => payload)],
+        )
+        .catch((error: unknown) => failed(through, error));
+    } while (waiting.length > 0);
+    sending = null;
+  }
+
+  function receive({ payload = "" }: pg.Notification): void {
+    const space = payload.indexOf(" ");
+    chunks.push(payload.slice(space + 1));
+    if (payload.slice(0, space) !== "0") return;
+    const json = chunks.join("");
+    chunks = [];
+    try {
+      for (const [from, to, message] of JSON.parse(json) as Envelope[])
+        if (nodeOf(to) === node) bus.send(from, to, message);
+    } catch (error) {
+      // Every user of the database can send notifications.
+      onError(error);
+    }
+  }
+
+  function failed(broken: pg.Client, error: unknown): void {
+    if (client !== broken) return;
+    client = null;
+    void broken.end();
+    cancel();
+    cancel = clock.after(Math.min(queryMsMax, retryMs * 2 ** failures++), () => void connect());
+    onError(error);
+  }
+
+  /** Repeats, because a connection that only listens would never find out that its server is gone. */
+  async function listen(on: pg.Client): Promise<void> {
+    await sending;
+    await on.query(`listen ${node}`);
+    if (client !== on) return;
+    failures = 0;
+    cancel = clock.after(queryMsMax, () => void listen(on).catch((error: unknown) => failed(on, error)));
+  }
+
+  async function connect(): Promise<void> {
+    const opened = new pg.Client({
+      connectionString: url,
+      application_name: "lyceum",
+      connectionTimeoutMillis: queryMsMax,
+      query_timeout: queryMsMax,
+    });
+    client = opened;
+    chunks = [];
+    opened.on("error", (error) => failed(opened, error));
+    opened.on("notification", receive);
+    await opened
+      .connect()
+      .then(() => listen(opened))
+      .catch((error: unknown) => failed(opened, error));
+  }
+
+  await connect();
+  return {
+    ...bus,
+    async close() {
+      await sending;
+      const last = client;
+      client = null;
+      cancel();
+      await Promise.all([bus.close(), last?.end()]);
+    },
+  };
+}
+
+/** Each chunk begins with the number of those that follow. That also keeps PostgreSQL from merging equal ones. */
+function toChunks(envelopes: readonly Envelope[]): string[] {
+  // In ASCII, so that a character is a byte and can't be cut in half.
+  const json = JSON.stringify(envelopes).replaceAll(
+    /[\u0080-\uffff]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+  const count = Math.ceil(json.length / chunkBytesMax);
+  return Array.from(
+    { length: count },
+    (_, index) => `${count - 1 - index} ${json.slice(index * chunkBytesMax, (index + 1) * chunkBytesMax)}`,
+  );
+}

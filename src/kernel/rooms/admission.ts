@@ -1,0 +1,140 @@
+/** Decides who is connecting, and to which room: a person by the room's policy, or a guest by a code or a token. */
+import { uuidv4 } from "#base/ids.ts";
+import type { Random } from "#base/random.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { closedMessage, schoolClosed } from "../access/restored-copy.ts";
+import { Refusal } from "../declare/errors.ts";
+import type { Member, Room } from "../declare/room.ts";
+import type { TokenSealer } from "../declare/services.ts";
+import { refuseIfUpdating } from "../run/during-update.ts";
+import { Guesses } from "./guesses.ts";
+import type { RoomRequest } from "./protocol.ts";
+import { Rights, type RightsParts } from "./rights.ts";
+
+/** No other part of Lyceum opens tokens with this purpose. */
+const guestPurpose = "room-guest";
+export const guestTokenLifetimeMs = 24 * 3_600_000;
+
+/** What the door knows about a client. */
+export interface Visitor {
+  /** The token of a session or a program, if it has one. */
+  readonly session: string | null;
+  readonly address: string;
+}
+
+export interface Admitted {
+  readonly id: string;
+  readonly member: Member;
+  /** For guests. */
+  readonly token: string | null;
+  /** For people: stops watching their rights. */
+  readonly release?: () => void;
+}
+
+export interface AdmissionParts extends RightsParts {
+  readonly tokens: TokenSealer;
+  readonly random: Random;
+}
+
+type Hello = Extract<RoomRequest, { type: "hello" }>;
+type Found = Awaited<ReturnType<NonNullable<Room["findByCode"]>>>;
+
+export class Admission {
+  readonly rights: Rights;
+  readonly #parts: AdmissionParts;
+  readonly #rooms: ReadonlyMap<string, Room>;
+  readonly #guesses = new Guesses();
+  /** Everyone who sends a code while it's being looked up shares the answer. */
+  readonly #lookups = new Map<string, Promise<Found>>();
+
+  constructor(parts: AdmissionParts, rooms: ReadonlyMap<string, Room>) {
+    this.#parts = parts;
+    this.#rooms = rooms;
+    this.rights = new Rights(parts);
+  }
+
+  /** Throws like a call. `onRevoked` is called if a person loses access later. */
+  async admit(hello: Hello, visitor: Visitor, onRevoked: (error: unknown) => void): Promise<Admitted> {
+    const room = this.#rooms.get(hello.room);
+    if (room === undefined) throw new Refusal("not_found", "There is no room with this name.");
+    try {
+      return await this.#admit(room, hello, visitor, onRevoked);
+    } catch (error) {
+      return refuseIfUpdating(this.#parts, error);
+    }
+  }
+
+  async #admit(
+    room: Room,
+    { token, id, code }: Hello,
+    { session, address }: Visitor,
+    onRevoked: (error: unknown) => void,
+  ): Promise<Admitted> {
+    const { clock } = this.#parts;
+    const guest = token === undefined ? null : await this.#returningGuest(room, token);
+    if (guest !== null && code === undefined && (id ?? guest.id) === guest.id) return guest;
+
+    const found = code === undefined ? null : await this.#find(room, code);
+    // A code can end before its room does, and be used again for another one.
+    if (guest !== null && found?.id === guest.id) return guest;
+    if (code !== undefined) {
+      this.#guesses.count(address, found === null ? null : `${room.name}/${found.id}`, clock.monotonic());
+      if (found === null && guest !== null) return guest;
+      if (found === null) throw new Refusal("wrong_code", "That code doesn't work. Check it and try again.");
+    }
+
+    const wantedId = found?.id ?? id;
+    if (wantedId === undefined && token === undefined)
+      throw new Refusal("invalid_input", "Name the room with a token, an id or a code.");
+    try {
+      if (session === null || wantedId === undefined) throw new Refusal("unauthenticated", "Sign in first.");
+      const person = await this.rights.watch({ room, id: wantedId, session, onRevoked });
+      this.#guesses.know(address, `${room.name}/${wantedId}`);
+      return { ...person, id: wantedId, token: null };
+    } catch (error) {
+      if (!(error instanceof Refusal) || error.kind === "rate_limited" || found?.allowsGuests !== true)
+        throw error;
+      return this.#newGuest(room, found.id);
+    }
+  }
+
+  async #returningGuest(room: Room, token: string): Promise<Admitted | null> {
+    const { tokens, clock } = this.#parts;
+    const claims = await tokens.open(guestPurpose, token, clock.now());
+    if (claims?.room !== room.name) return null;
+    this.#demandOpen();
+    return { id: String(claims.id), member: { id: String(claims.guestId), profile: null }, token };
+  }
+
+  async #newGuest(room: Room, id: string): Promise<Admitted> {
+    const { tokens, clock, random } = this.#parts;
+    this.#demandOpen();
+    const guestId = uuidv4(random.bytes(16));
+    const expiresAt = clock.now() + guestTokenLifetimeMs;
+    const token = await tokens.seal(guestPurpose, { room: room.name, id, guestId }, expiresAt);
+    return { id, member: { id: guestId, profile: null }, token };
+  }
+
+  #demandOpen(): void {
+    if (this.#parts.restoredCopy.closedSince() !== null) throw new Refusal(schoolClosed, closedMessage);
+  }
+
+  #find(room: Room, code: string): Promise<Found> {
+    const key = `${room.name} ${code}`;
+    const lookup =
+      this.#lookups.get(key) ?? this.#lookUp(room, code).finally(() => this.#lookups.delete(key));
+    this.#lookups.set(key, lookup);
+    return lookup;
+  }
+
+  async #lookUp(room: Room, code: string): Promise<Found> {
+    const { store, clock } = this.#parts;
+    const find = async (database: Database) =>
+      (await room.findByCode?.(tablesOf<never>(database), code, clock.now())) ?? null;
+    const { value } = await store.read(find);
+    // The room may just have been created on another node.
+    return value !== null || store.cluster === null
+      ? value
+      : (await store.read(find, { strong: true })).value;
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * Keeps guessing codes slow, although a whole school can join from one address. Right codes cost nothing. After too many
+ * wrong ones, an address can only use codes that have worked there before, and only at a slow rate. So one student who
+ * guesses can't keep the class out, and no one learns of a code that their neighbors don't have.
+ */
+import { LRUCache } from "lru-cache";
+import { Refusal } from "../declare/errors.ts";
+
+/** A token bucket. */
+export interface Rate {
+  readonly burst: number;
+  readonly everyMs: number;
+}
+
+export const wrongCodes: Rate = { burst: 100, everyMs: 1_000 };
+const attemptsWhileLimited: Rate = { burst: 100, everyMs: 50 };
+const addressesMax = 20_000;
+
+/**
+ * Takes a token from a bucket that is full again at `fullAt`, and returns its new `fullAt`. Null if it's empty. This is
+ * the generic cell rate algorithm (ITU-T I.371).
+ */
+export function takeToken(fullAt: number, { burst, everyMs }: Rate, now: number): number | null {
+  const next = Math.max(fullAt, now) + everyMs;
+  return next - now > burst * everyMs ? null : next;
+}
+
+export class Guesses {
+  readonly #buckets = new LRUCache<string, { wrong: number; limited: number }>({ max: addressesMax });
+  readonly #known = new LRUCache<string, true>({ max: addressesMax });
+
+  /** Records that someone at this address is allowed in the room, such as its host. */
+  know(address: string, roomId: string): void {
+    this.#known.set(`${network(address)} ${roomId}`, true);
+  }
+
+  /** Counts an attempt that found this room, or none. Throws if the client may not learn which it was. */
+  count(address: string, roomId: string | null, now: number): void {
+    const key = network(address);
+    const buckets = this.#buckets.get(key) ?? { wrong: 0, limited: 0 };
+    const wrong = takeToken(buckets.wrong, wrongCodes, now);
+    if (wrong !== null) {
+      if (roomId === null) this.#buckets.set(key, { ...buckets, wrong });
+      else this.know(address, roomId);
+      return;
+    }
+    const limited = takeToken(buckets.limited, attemptsWhileLimited, now);
+    if (limited !== null) this.#buckets.set(key, { ...buckets, limited });
+    if (limited !== null && roomId !== null && this.#known.has(`${key} ${roomId}`)) return;
+    throw new Refusal("rate_limited", "Too many wrong codes were tried from your network. Wait a moment.", {
+      retryAfterMs: 2 * wrongCodes.everyMs,
+    });
+  }
+}
+
+/** With IPv6, everyone has a whole /64 network. */
+function network(address: string): string {
+  if (address.includes(".")) return address.slice(address.lastIndexOf(":") + 1);
+  const [start = [], end = []] = address.split("::").map((half) => half.split(":").filter(Boolean));
+  const zeros = Array.from({ length: Math.max(0, 8 - start.length - end.length) }, () => "0");
+  return [...start, ...zeros, ...end].slice(0, 4).join(":");
+}

@@ -1,0 +1,122 @@
+/** Asks a room's policy about a person, and again whenever their session or their rights change. */
+import type { Clock } from "#base/clock.ts";
+import type { Store } from "#engines/store/port.ts";
+import type { Authenticator, SessionClaims } from "../access/authenticator.ts";
+import type { RestoredCopy } from "../access/restored-copy.ts";
+import { decideOperation } from "../access/view.ts";
+import { Refusal } from "../declare/errors.ts";
+import { personOf, refusalOfDecision } from "../declare/policy.ts";
+import type { Member, Room } from "../declare/room.ts";
+import type { Slice } from "../declare/slice.ts";
+import { Check, Checks } from "../live/checks.ts";
+import { type Dependency, Tracer } from "../live/dependencies.ts";
+import { recheckMsMax } from "../live/subscriptions.ts";
+
+/** In all rooms together, in one process. */
+const sessionConnectionsMax = 50;
+
+export interface RightsParts {
+  readonly store: Store;
+  readonly clock: Clock;
+  readonly slices: readonly Slice[];
+  readonly authenticator: Authenticator;
+  readonly restoredCopy: RestoredCopy;
+}
+
+interface Request {
+  readonly room: Room;
+  readonly id: string;
+  readonly session: string;
+  readonly onRevoked: (error: unknown) => void;
+}
+
+class RightsCheck extends Check {
+  readonly owner: string;
+  readonly read: Check["read"];
+  failed: Check["failed"] = () => {};
+
+  constructor({ sessionId }: SessionClaims, read: Check["read"]) {
+    super();
+    this.owner = sessionId;
+    this.read = read;
+  }
+}
+
+export class Rights {
+  readonly #parts: RightsParts;
+  readonly #checks: Checks;
+  #tracer = new Tracer();
+  #unsubscribe: (() => void) | null = null;
+
+  constructor(parts: RightsParts) {
+    this.#parts = parts;
+    this.#checks = new Checks(parts.clock);
+  }
+
+  /** Returns the member, or throws the policy's refusal. Call `release` when they have left. */
+  async watch(request: Request): Promise<{ readonly member: Member; readonly release: () => void }> {
+    const { store, clock, authenticator } = this.#parts;
+    const claims = await authenticator.verify(request.session, clock.now());
+    if (this.#checks.countOf(claims.sessionId) >= sessionConnectionsMax)
+      throw new Refusal("rate_limited", "You have too many rooms open. Close some tabs.");
+    this.#unsubscribe ??= store.onChange((changes) => {
+      if (changes === null) this.#tracer = new Tracer();
+      this.#checks.changed(changes);
+    });
+    const first = Promise.withResolvers<Member>();
+    const check: RightsCheck = new RightsCheck(claims, async (found) => {
+      first.resolve(await this.#decide(request, found));
+      check.failed = request.onRevoked;
+      this.#checks.touchAfter(check, Math.max(0, Math.min(recheckMsMax, claims.expiresAt - clock.now())));
+    });
+    const release = () => this.#checks.end(check);
+    check.failed = (error) => {
+      release();
+      first.reject(error);
+    };
+    this.#checks.start(check);
+    void this.#checks.catchUp(check);
+    return { member: await first.promise, release };
+  }
+
+  async close(): Promise<void> {
+    this.#unsubscribe?.();
+    await this.#checks.idle();
+  }
+
+  async #decide(request: Request, found: Dependency[]): Promise<Member> {
+    try {
+      return await this.#decideOnce(request, found, false);
+    } catch (error) {
+      // The session or the room may just have been created on another node.
+      if (!(error instanceof Refusal) || this.#parts.store.cluster === null) throw error;
+      return this.#decideOnce(request, found, true);
+    }
+  }
+
+  async #decideOnce({ room, id, session }: Request, found: Dependency[], strong: boolean): Promise<Member> {
+    const { store, clock, authenticator, restoredCopy, slices } = this.#parts;
+    const now = clock.now();
+    const claims = await authenticator.verify(session, now);
+    const traced: Dependency[] = [];
+    const { value } = await store.read(
+      (snapshot) =>
+        this.#tracer.trace(snapshot, traced, async (database) => {
+          const actor = await authenticator.actorOf(database, claims, now);
+          restoredCopy.demandOpen({ whileClosed: null }, actor);
+          // Being in a room changes things, so views and read-only tokens are refused as for a command.
+          const { name, policy } = room;
+          const command = { name, policy, kind: "command", writes: true, underView: null } as const;
+          const decision = await decideOperation(command, { actor, input: { id }, database, now });
+          if (!decision.allowed) throw refusalOfDecision(decision);
+          if (decision.closed !== null) throw decision.closed;
+          return { id: personOf(actor).personId, profile: decision.found ?? {} };
+        }),
+      { strong },
+    );
+    // The room changes its own rows all the time. Following those would repeat this for everyone after each commit.
+    const ownTables = slices.find(({ rooms }) => rooms?.includes(room))?.tables ?? {};
+    found.push(...traced.filter(([keys]) => !Object.hasOwn(ownTables, keys?.[0]?.split(".")[0] ?? "")));
+    return value;
+  }
+}
