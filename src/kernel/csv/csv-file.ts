@@ -59,6 +59,29 @@ export async function openCsvFile(open: () => Promise<Readable>, options: CsvOpt
   throw new UnreadableImport("The file is empty.");
 }
 
+/** The same for a text in memory, without waiting for anything. It's parsed at once, so keep large ones off the main thread. */
+export function readCsvText(
+  text: string,
+  options: CsvOptions,
+): { titles: readonly string[]; rows: CsvRow[] } {
+  const bytesMax = options.recordBytesMax ?? recordBytesMax;
+  const { separator, linesAbove } = headerIn(text.slice(0, 2 * bytesMax), options);
+  const records: Parsed[] = [];
+  try {
+    parseAtOnce(text, {
+      ...reading,
+      delimiter: separator,
+      max_record_size: bytesMax,
+      from: linesAbove + 1,
+      on_record: (record, { lines }) => void records.push({ record, line: lines }),
+    });
+  } catch (error) {
+    requireValid(error);
+  }
+  const titles = records[0]?.record.map(unmarked) ?? [];
+  return { titles, rows: records.slice(1).map((parsed) => toRow(parsed, titles.length)) };
+}
+
 const reading = {
   bom: true,
   relax_column_count: true,
@@ -131,13 +154,15 @@ function requireValid(error: unknown): void {
 }
 
 async function* rowsOf(records: AsyncIterable<Parsed>, columns: number): AsyncGenerator<CsvRow> {
-  for await (const { record, line } of records) {
-    const problem =
-      record.length > columns
-        ? `This line has ${record.length} columns, but the first line has ${columns}. If a value contains the separator, put it in quotes.`
-        : null;
-    yield { line, fields: record.map(unmarked), problem };
-  }
+  for await (const parsed of records) yield toRow(parsed, columns);
+}
+
+function toRow({ record, line }: Parsed, columns: number): CsvRow {
+  const problem =
+    record.length > columns
+      ? `This line has ${record.length} columns, but the first line has ${columns}. If a value contains the separator, put it in quotes.`
+      : null;
+  return { line, fields: record.map(unmarked), problem };
 }
 
 /** Lines above the titles, such as the program, the course, the date or `sep=;`. */

@@ -26,10 +26,10 @@ export const checkItemExport = operation({
       page.items.map(({ id, version }) => ({ itemId: id, version })),
     );
     const { checkExport } = await import("../formats/check-export.ts");
-    const lines = await Array.fromAsync(items, async (item) => {
+    const lines = items.map((item) => {
       // A title that only repeats the text isn't lost.
       const title = item.title === item.excerpt ? "" : item.title;
-      const { fidelity, notes } = await checkExport(input.format, { ...item, title });
+      const { fidelity, notes } = checkExport(input.format, { ...item, title });
       return { itemId: item.itemId, title: item.title, outcome: fidelity, notes };
     });
     return { ...page, items: lines };

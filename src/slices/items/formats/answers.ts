@@ -3,7 +3,7 @@
 import { tidyNumber } from "../item/formula.ts";
 import type { AcceptedNumber, AcceptedText } from "../item/parts.ts";
 import { Refused } from "./format.ts";
-import { numberOf } from "./reading.ts";
+import { hasTooManyDigits, numberOf } from "./reading.ts";
 
 type TextRule = Pick<AcceptedText, "text" | "match">;
 export type NumberRule = Pick<AcceptedNumber, "value" | "match" | "tolerance" | "upTo">;
@@ -39,6 +39,9 @@ export const near = (value: number, tolerance = 0): NumberRule => ({
   tolerance,
   upTo: "",
 });
+/** The same for a number in a file. A long whole number keeps all its digits. */
+export const nearTyped = (typed: string, tolerance: number): NumberRule =>
+  hasTooManyDigits(typed) ? { ...near(0, tolerance), value: typed.trim() } : near(numberOf(typed), tolerance);
 export const between = (min: number, max: number): NumberRule => ({
   ...near(min),
   match: "range",
@@ -50,7 +53,7 @@ export function numberRuleOf(typed: string): NumberRule {
   if (/^(\*(:.*)?)?$/.test(typed.trim())) return { match: "any", value: "", tolerance: 0, upTo: "" };
   const [, value = typed, sign, second = ""] = /^(.*?)(\.\.|:)(.*)$/s.exec(typed.trim()) ?? [];
   if (sign === "..") return between(numberOf(value), numberOf(second));
-  const rule = near(numberOf(value), Math.abs(numberOf(second.replace(/%$/, ""), 0)));
+  const rule = nearTyped(value, Math.abs(numberOf(second.replace(/%$/, ""), 0)));
   return second.endsWith("%") ? { ...rule, match: "relative" } : rule;
 }
 

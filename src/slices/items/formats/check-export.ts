@@ -9,11 +9,13 @@ import type { AcceptedNumber } from "../item/parts.ts";
 import type { NewItem } from "../schema.ts";
 import { boundsOf } from "./answers.ts";
 import { type ItemFidelity, type ItemFormat, Refused } from "./format.ts";
+import { withMarkdownOptions } from "./markup/short-texts.ts";
 import { htmlWriter } from "./markup/to-html.ts";
 import { parseXml } from "./markup/xml.ts";
 import { readMetadata, writeMetadata } from "./qti/metadata.ts";
 import { readText } from "./read-file.ts";
 import { type Images, sumOf } from "./reading.ts";
+import { receiverNotes } from "./receivers.ts";
 import { writers } from "./write-file.ts";
 import { fixed, pairsOf, withGaps } from "./writing.ts";
 
@@ -81,7 +83,7 @@ const imageByName: Images = (address) => {
 };
 
 /** What happens to a question in this format. */
-export async function checkExport(format: ItemFormat, item: NewItem): Promise<ExportCheck> {
+export function checkExport(format: ItemFormat, item: NewItem): ExportCheck {
   const writer = writers[format];
   try {
     const text = writer.document(
@@ -90,11 +92,9 @@ export async function checkExport(format: ItemFormat, item: NewItem): Promise<Ex
     );
     const filing =
       format === "qti_2" || format === "qti_3" ? readMetadata(parseXml(writeMetadata(item))) : undefined;
-    const [read] = await Array.fromAsync(
-      readText(text, { images: imageByName, filing, ignore: () => {} })?.items ?? [],
-    );
+    const [read] = readText(text, { images: imageByName, filing, ignore: () => {} })?.items ?? [];
     const notes = read?.item
-      ? changesOf(item, read.item)
+      ? [...changesOf(item, read.item), ...receiverNotes(format, read.item.content)]
       : ["Other programs may not be able to read this question. Try another format."];
     return { fidelity: notes.length > 0 ? "degraded" : "exact", notes };
   } catch (error) {
@@ -125,7 +125,7 @@ function changesOf(item: NewItem, back: NewItem): string[] {
 
 /** The item without what makes no difference: ids, and other ways to write the same key. */
 function comparable({ content: given, ...details }: NewItem): Record<string, unknown> {
-  const content = tidied(given);
+  const content = withMarkdownOptions(tidied(given));
   const { type, scoring, options } = content;
   const gaps = content.gaps.toSorted(
     (one, other) => content.text.indexOf(`[[${one.id}]]`) - content.text.indexOf(`[[${other.id}]]`),

@@ -1,6 +1,5 @@
 /** Questions in a table, one in each row. docs/teach/question-files.md explains the columns. */
-import { Readable } from "node:stream";
-import { foldTitle, openCsvFile } from "#kernel/csv/csv-file.ts";
+import { foldTitle, readCsvText } from "#kernel/csv/csv-file.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { type ItemContent, ItemType } from "../item/content.ts";
 import { NewItem } from "../schema.ts";
@@ -53,7 +52,7 @@ function columnOf(title: string): string | undefined {
 }
 
 /** Whether one of the first lines has column titles. */
-export function looksLikeCsv(text: string): boolean {
+export function hasCsvTitles(text: string): boolean {
   const lines = text
     .slice(0, 5_000)
     .split("\n", 3)
@@ -61,13 +60,14 @@ export function looksLikeCsv(text: string): boolean {
   return lines.some((known) => known.length > 1 && known.includes("question"));
 }
 
-export async function* readCsv(text: string, { images }: Source): AsyncGenerator<ReadItem> {
-  const { titles, rows } = await openCsvFile(async () => Readable.from([Buffer.from(text)]), {
+export function* readCsv(text: string, { images }: Source): Generator<ReadItem> {
+  const { titles, rows } = readCsvText(text, {
     recordBytesMax: 500_000,
     knownTitles: (found) => found.filter(columnOf).length,
   });
   const known = titles.map(columnOf);
-  for await (const { line, fields, problem } of rows)
+  // Spreadsheets also save rows that were only formatted.
+  for (const { line, fields, problem } of rows.filter((row) => row.fields.some((cell) => cell.trim() !== "")))
     yield readItem(`line ${line}`, images, (reading) => {
       const unread = new Map(fields.entries());
       const cell = (column: string) => {
@@ -95,16 +95,19 @@ const alternatives = (cell: string) =>
     .filter(Boolean);
 
 function questionOf(cell: Cell, reading: Reading): Draft {
-  const rich = (markdown: string) =>
-    reading.restore(
-      outsideCode(markdown, (prose) =>
-        prose.replaceAll(imagePattern, (_, alt: string, address: string) => reading.image(address, alt)),
-      ),
-    );
+  const rich = (typed: string) =>
+    typed.includes("![")
+      ? reading.restore(
+          outsideCode(typed, (prose) =>
+            prose.replaceAll(imagePattern, (_, alt: string, address: string) => reading.image(address, alt)),
+          ),
+        )
+      : reading.restore(typed);
   const difficulty = NewItem.shape.difficulty.safeParse(cell("difficulty").toLowerCase() || undefined);
   if (!difficulty.success)
     reading.note(`The difficulty "${excerpt(cell("difficulty"))}" isn't easy, medium or hard.`);
   return {
+    hasShortTexts: true,
     content: {
       text: rich(cell("question")),
       feedback: rich(cell("feedback")),

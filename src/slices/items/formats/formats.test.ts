@@ -94,9 +94,9 @@ test("the report on every fixture and question is true", async () => {
   ]);
   sections.push("## Damaged and hostile files", table(["File", "Result"], hostile), "## Round trips");
   for (const format of ItemFormat.options) {
-    const checks = await Array.fromAsync(imported, async ({ title, item }) => ({
+    const checks = imported.map(({ title, item }) => ({
       title,
-      result: resultOf(await checkExport(format, item)),
+      result: resultOf(checkExport(format, item)),
     }));
     const rows = [...Map.groupBy(checks, ({ result }) => result)].sort(
       ([, one], [, other]) => other.length - one.length,
@@ -133,7 +133,7 @@ test("an unknown element is reported, wherever it is", async () => {
   }
 });
 
-test("a spreadsheet runs no cell of an export, and an import gets the same texts back", async () => {
+test("a spreadsheet runs no cell of an export, and an import gets the same texts back", () => {
   const options = [
     { id: "a", text: "+1", credit: 1 },
     { id: "b", text: "@SUM(A1)" },
@@ -148,19 +148,19 @@ test("a spreadsheet runs no cell of an export, and an import gets the same texts
       .filter((cell) => /^[=+@-]/.test(cell)),
     [],
   );
-  assert.deepEqual(await checkExport("csv", item), { fidelity: "exact", notes: [] });
+  assert.deepEqual(checkExport("csv", item), { fidelity: "exact", notes: [] });
 });
 
-test("no format drops a tolerance for typos or a pattern silently", async () => {
+test("no format drops a tolerance for typos or a pattern silently", () => {
   const pattern = { text: "colou?r", match: "pattern" };
   const item = (...answers: object[]) =>
     NewItem.parse({ content: { type: "short_text", text: "Hue?", typos: 1, answers } });
   for (const format of ItemFormat.exclude(["aiken"]).options) {
-    assert.deepEqual((await checkExport(format, item({ text: "tint" }, pattern))).notes, [
+    assert.deepEqual(checkExport(format, item({ text: "tint" }, pattern)).notes, [
       "Left out: tolerance for typos.",
       "Changed: accepted answers.",
     ]);
-    assert.equal((await checkExport(format, item(pattern))).fidelity, "refused");
+    assert.equal(checkExport(format, item(pattern)).fidelity, "refused");
   }
 });
 
@@ -244,7 +244,7 @@ test("calculated options are rounded as in Moodle", async () => {
     );
     assert(read?.item);
     assert.deepEqual([variantOf(read.item.content, 1).options[0]?.text, read.fidelity], [shown, fidelity]);
-    assert.doesNotMatch(String((await checkExport("moodle_xml", read.item)).notes), /Changed/);
+    assert.doesNotMatch(String(checkExport("moodle_xml", read.item).notes), /Changed/);
   }
 });
 

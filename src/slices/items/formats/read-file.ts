@@ -2,17 +2,15 @@
 
 import { isUtf8 } from "node:buffer";
 import { decodeText } from "#base/text-kinds.ts";
-import { looksLikeCsv, readCsv } from "./csv.ts";
 import { excerpt, fileItemsMax, type ItemFormat, Refused } from "./format.ts";
 import { parseXml, type Xml } from "./markup/xml.ts";
-import { looksLikeAiken, readAiken } from "./moodle/aiken.ts";
-import { readGift } from "./moodle/read-gift.ts";
 import { readMoodleXml } from "./moodle/read-xml.ts";
 import { isManifest, packageOf, unzip } from "./package.ts";
 import { type Filing, readMetadata } from "./qti/metadata.ts";
 import { readV1 } from "./qti/read-v1.ts";
 import { readV2 } from "./qti/read-v2.ts";
 import { type ReadItem, readItem, type Source } from "./read-item.ts";
+import { textFormat, xmlRoot } from "./recognize.ts";
 
 export interface ReadFile {
   readonly format: ItemFormat;
@@ -56,7 +54,7 @@ export async function readFile(bytes: Buffer): Promise<ReadFile> {
       if (found === null) continue;
       files.use(name);
       format ??= found.format;
-      for await (const read of found.items) {
+      for (const read of found.items) {
         const place = name === "" ? read.place : `${excerpt(name.slice(-100), 100)}, ${read.place}`;
         if (items.push({ ...withDoubt(read, doubt), place }) > fileItemsMax) break;
       }
@@ -91,11 +89,10 @@ interface TextSource extends Source {
 export function readText(
   text: string,
   source: TextSource,
-): { format: ItemFormat; items: Iterable<ReadItem> | AsyncIterable<ReadItem> } | null {
-  if (
-    /^\s*<(\?xml|!--|!DOCTYPE (?!html)|(\w+:)?(quiz|questestinterop|assessment|manifest|qti-))/.test(text)
-  ) {
-    const root = parseXml(text);
+): { format: ItemFormat; items: Iterable<ReadItem> } | null {
+  if (text.trim() === "" || /^\s*<(!DOCTYPE )?html/i.test(text)) return null;
+  const root = xmlRoot(text);
+  if (root !== null) {
     // The settings of a Canvas quiz are also in a `quiz` element.
     if (root.name === "quiz" && root.child("question"))
       return { format: "moodle_xml", items: readMoodleXml(root, source) };
@@ -107,11 +104,8 @@ export function readText(
     }));
     return { format: text.includes("qti-assessment-item") ? "qti_3" : "qti_2", items: [item] };
   }
-  if (looksLikeCsv(text)) return { format: "csv", items: readCsv(text, source) };
-  if (looksLikeAiken(text)) return { format: "aiken", items: readAiken(text, source) };
-  return /^[ \t]*(::|\$CATEGORY:)|\{\s*([=~#}]|(T|F|TRUE|FALSE)\s*[#}])|\?\s*\{/im.test(text)
-    ? { format: "gift", items: readGift(text, source) }
-    : null;
+  const found = textFormat(text);
+  return found && { format: found.format, items: found.read(text, source) };
 }
 
 /** Every file of a package is read, listed or not. The manifest shows what is missing, and where items are filed. */

@@ -5,6 +5,7 @@ import { ItemContent, type ItemContentInput, tidied } from "../item/content.ts";
 import { problemsOf } from "../item/problems.ts";
 import { itemTitleLengthMax, NewItem, type NewItemInput } from "../schema.ts";
 import { excerpt, type ItemFidelity, Refused } from "./format.ts";
+import { withShortOptions } from "./markup/short-texts.ts";
 import { type Images, Reading, sumOf } from "./reading.ts";
 
 export interface ReadItem {
@@ -24,7 +25,8 @@ export interface Source {
   readonly ignore: (part: string) => void;
 }
 
-export type Draft = Omit<NewItemInput, "title">;
+/** All texts are Markdown, unless `hasShortTexts` says that the options and prompts are already as Lyceum stores them. */
+export type Draft = Omit<NewItemInput, "title"> & { readonly hasShortTexts?: true };
 
 const notesMax = 20;
 
@@ -55,7 +57,7 @@ export function readItem(place: string, images: Images, read: (reading: Reading)
   }
 }
 
-function validItem({ content: found, ...details }: Draft, reading: Reading): NewItem {
+function validItem({ content: found, hasShortTexts, ...details }: Draft, reading: Reading): NewItem {
   const title = excerpt(reading.title, itemTitleLengthMax);
   if (title !== excerpt(reading.title, Infinity)) reading.note("The title is shortened.");
   reading.title ||= excerpt(plainText(found.text.slice(0, 500)), 80);
@@ -70,7 +72,7 @@ function validItem({ content: found, ...details }: Draft, reading: Reading): New
         : `Lyceum can't store its ${field}. ${issue?.message}`,
     );
   }
-  const content = tidied(parsed.data);
+  const content = tidied(hasShortTexts ? parsed.data : withShortOptions(parsed.data, reading));
   for (const [name, value] of Object.entries(parsed.data))
     if (
       /^(feedback|hints|graderNotes)/.test(name) &&
@@ -78,6 +80,12 @@ function validItem({ content: found, ...details }: Draft, reading: Reading): New
     )
       reading.note(`This type of question has no place for: "${excerpt(String(value))}"`);
   if (content.type === "multiple_choice") balance(content, reading);
+  else
+    for (const key of [content, ...content.gaps])
+      raiseBest([...key.options, ...key.answers, ...key.numbers], reading);
+  for (const { text, match, credit } of [content, ...content.gaps].flatMap(({ answers }) => answers))
+    if (match === "wildcard" && credit > 0 && /^\*+$|\d\*\d/.test(text))
+      reading.note(`In the answer "${excerpt(text)}", * stands for any text. For a star, write \\*.`);
   const problems = new Set(problemsOf(content).map((problem) => reasonFor(problem, content)));
   if (problems.size > 0) throw new Refused([...problems].join(" "));
   const fitting = Object.entries({ title, ...details }).filter(([name, value]) => {
@@ -125,6 +133,18 @@ function balance({ options, scoring }: ItemContent, reading: Reading): void {
     reading.note(`The correct options added up to ${Math.round(total * 100)}%. They now add up to 100%.`);
   for (const option of options) if (option.credit > 0) option.credit /= total;
 }
+
+/** Moodle imports a question whose best answer earns only part of the points. */
+function raiseBest(parts: readonly { credit: number }[], reading: Reading): void {
+  const best = Math.max(...parts.map(({ credit }) => credit));
+  if (best <= 0 || best === 1) return;
+  reading.note(`The best answer earned ${Math.round(best * 100)}%. It now earns 100%.`);
+  for (const part of parts) if (part.credit > 0) part.credit /= best;
+}
+
+/** An unused row of an editor, which Moodle skips. */
+export const isUnusedRow = ({ text, credit, feedback }: { text: string; credit: number; feedback: string }) =>
+  text.trim() === "" && credit <= 0 && feedback === "";
 
 /** The two options of a true/false question. */
 export function trueFalse(isTrue: boolean, feedbackForTrue = "", feedbackForFalse = "") {

@@ -82,9 +82,21 @@ export function numberOf(text: string | undefined, missing?: number): number {
   if (/^\s*-?[1-9]\d{0,2},\d{3}\s*$/.test(text ?? ""))
     throw new Refused(`The number ${text} can be read in two ways. Write it without a comma.`);
   const number = text?.trim() ? Number(text.replace(",", ".")) : missing;
+  if (hasTooManyDigits(text ?? ""))
+    throw new Refused(`The number ${excerpt(text ?? "")} has too many digits. Use a short text question.`);
   if (number !== undefined && Number.isFinite(number)) return number;
   throw new Refused(text?.trim() ? `"${excerpt(text)}" isn't a number.` : "A number is missing.");
 }
+
+const decimals = new Intl.NumberFormat("en", { useGrouping: false, maximumSignificantDigits: 21 });
+
+/** A number without an exponent, which some programs can't read. Other text stays as it is. */
+export const withoutExponent = (number: string | number): string =>
+  /^-?[\d.]+e[-+]?\d+$/.test(String(number)) ? decimals.format(Number(number)) : String(number);
+
+/** Whether this is a whole number that changes when it's read as a floating-point number. */
+export const hasTooManyDigits = (text: string): boolean =>
+  /^-?[1-9]\d{15,}$/.test(text.trim()) && withoutExponent(Number(text)) !== text.trim();
 
 /** The share that was meant: files write a third as 33.33%. */
 export function shareOf(percent: number): number {

@@ -5,6 +5,7 @@ import { imageIdsIn } from "../item/image-ids.ts";
 import type { NewItem } from "../schema.ts";
 import { csvFile, writeCsv } from "./csv.ts";
 import type { ItemFormat } from "./format.ts";
+import { withMarkdownOptions } from "./markup/short-texts.ts";
 import { fieldTags, tag, xmlDeclaration } from "./markup/tags.ts";
 import { writeAiken } from "./moodle/aiken.ts";
 import { writeGift } from "./moodle/write-gift.ts";
@@ -24,18 +25,23 @@ interface Writer {
 /** Other programs overwrite a question whose id they know, so different questions never share one. */
 const idOf = (value: unknown) => `q${hash("sha256", JSON.stringify(value)).slice(0, 24)}`;
 const lines = (items: readonly string[]) => items.join("\n");
+/** Only our own CSV has short texts as they're stored. */
+const inMarkdown =
+  (write: Writer["item"]): Writer["item"] =>
+  (item, images) =>
+    write({ ...item, content: withMarkdownOptions(item.content) }, images);
 
 export const writers: Readonly<Record<ItemFormat, Writer>> = {
-  moodle_xml: { item: writeMoodleXml, document: moodleXmlFile },
-  gift: { item: writeGift, document: lines },
-  aiken: { item: writeAiken, document: lines },
+  moodle_xml: { item: inMarkdown(writeMoodleXml), document: moodleXmlFile },
+  gift: { item: inMarkdown(writeGift), document: lines },
+  aiken: { item: inMarkdown(writeAiken), document: lines },
   csv: { item: writeCsv, document: csvFile },
   qti_1: {
-    item: (item, images) => writeV1(item, idOf(item), images),
+    item: inMarkdown((item, images) => writeV1(item, idOf(item), images)),
     document: (items, title) => v1File(idOf(items), title, items),
   },
-  qti_2: { item: (item, images) => writeV2("qti_2", item, idOf(item), images), document: lines },
-  qti_3: { item: (item, images) => writeV2("qti_3", item, idOf(item), images), document: lines },
+  qti_2: { item: inMarkdown((item, images) => writeV2("qti_2", item, idOf(item), images)), document: lines },
+  qti_3: { item: inMarkdown((item, images) => writeV2("qti_3", item, idOf(item), images)), document: lines },
 };
 
 const packages = {

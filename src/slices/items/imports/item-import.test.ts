@@ -8,6 +8,7 @@ import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { sampleFile } from "../formats/fixtures.ts";
+import { ItemFormat } from "../formats/format.ts";
 import { readFile } from "../formats/read-file.ts";
 import { itemsSlice } from "../slice.ts";
 import type { ItemImport, ItemImportLine } from "./schema.ts";
@@ -74,6 +75,22 @@ eachCourse("files of questions", [itemsSlice], (built) => {
       const changes = items.flatMap(({ notes }) => notes).filter((note) => !note.includes("unknown unit"));
       assert.deepEqual([items.length, changes, ignored], [15, [], []]);
       assert.deepEqual([...images.values()], [await sampleFile("qti-2/map.png")]);
+    }
+  });
+
+  onSqlite().test("every format can be checked and downloaded, and has the questions that its check promises", async () => {
+    for (const format of ItemFormat.options) {
+      const { items } = await inCourse<{ items: ItemImportLine[] }>("checkItemExport", { format });
+      const input = { format, skipRefused: true };
+      const { blobs } = built().test.kernel.services;
+      const file = format.startsWith("qti")
+        ? await buffer(zipStream(blobs, (await inCourse<Archive>("exportItemPackage", input)).entries).stream)
+        : Buffer.from((await inCourse<{ text: string }>("exportItems", input)).text);
+      const back = await readFile(file);
+      assert.deepEqual(
+        [back.format, back.items.filter(({ item }) => item !== null).length],
+        [format, items.filter(({ outcome }) => outcome !== "refused").length],
+      );
     }
   });
 

@@ -28,7 +28,8 @@ const scriptSigns = { plain: "0123456789+-=()", sup: "⁰¹²³⁴⁵⁶⁷⁸�
 
 /** Markdown for HTML. What it can't hold goes into the notes of `reading`. */
 export function fromHtml(html: string, reading: Reading): string {
-  const { children } = parseDocument(html);
+  // The `<` in "x<y" starts no tag, and must not take the rest of the text with it.
+  const { children } = parseDocument(html.replaceAll(/<(?!!)(?=[^<>"']*(?:<|$))/g, "&lt;"));
   requireShallow(children, 0);
   return reading.restore(markdownOf(children, reading));
 }

@@ -12,53 +12,114 @@ const answerLine = /^ANSWER\s*:\s*(.*)$/i;
 /** Other programs add these after the answer. In the next question, they would give the answer away. */
 const extraLine = /^(?:feedback|explanation|rationale|points?|marks?)\s*:/i;
 
-export const looksLikeAiken = (text: string): boolean =>
+interface Line {
+  readonly text: string;
+  readonly number: number;
+}
+
+const letterAt = (line: Line | undefined) => optionLine.exec(line?.text ?? "")?.[1]?.toUpperCase();
+
+export const hasAikenSigns = (text: string): boolean =>
   /^[ \t]*ANSWER ?:[ \t]*[A-Z]\b/im.test(text) && /^[ \t]*A[.)]\s/im.test(text);
 
 export function* readAiken(text: string, { images }: Source): Generator<ReadItem> {
-  let lines: string[] = [];
-  let extras: string[] = [];
-  let start = 0;
-  const question = () => readItem(`line ${start}`, images, (reading) => questionOf(lines, extras, reading));
-  for (const [at, typed] of text.split("\n").entries()) {
-    const line = typed.trim();
-    if (line === "") continue;
-    const last = lines.at(-1) ?? "";
-    if (answerLine.test(last) && extraLine.test(line)) {
-      extras.push(line);
-      continue;
-    }
-    // A question that lacks its answer must not swallow the next one.
-    const isAfterOptions =
-      lines.length > 1 && optionLine.test(last) && !optionLine.test(line) && !answerLine.test(line);
-    if (answerLine.test(last) || isAfterOptions) {
-      yield question();
-      [lines, extras] = [[], []];
-    }
-    if (lines.push(line) === 1) start = at + 1;
+  for (const { lines, extras } of splitAtAnswers(text)) {
+    const questions = splitAtOptions(lines);
+    for (const [at, question] of questions.entries())
+      yield readItem(`line ${question[0]?.number}`, images, (reading) => {
+        if (at > 0)
+          reading.note(
+            "The lines above have no answer, and are left out. Check that this question is complete.",
+          );
+        reading.leftOut(extras);
+        return readQuestion(question, reading);
+      });
   }
-  if (lines.length > 0) yield question();
 }
 
-function questionOf(lines: readonly string[], extras: readonly string[], reading: Reading): Draft {
-  reading.title = excerpt(lines[0] ?? "", 80);
-  const answer = answerLine.exec(lines.at(-1) ?? "")?.[1]?.toUpperCase();
+function* splitAtAnswers(text: string): Generator<{ lines: Line[]; extras: string[] }> {
+  let block: { lines: Line[]; extras: string[] } = { lines: [], extras: [] };
+  for (const [at, line] of text.split("\n").entries()) {
+    const typed = line.trim();
+    if (typed === "") continue;
+    const isAnswered = answerLine.test(block.lines.at(-1)?.text ?? "");
+    if (isAnswered && extraLine.test(typed)) {
+      block.extras.push(typed);
+      continue;
+    }
+    if (isAnswered) {
+      yield block;
+      block = { lines: [], extras: [] };
+    }
+    block.lines.push({ text: typed, number: at + 1 });
+  }
+  if (block.lines.length > 0) yield block;
+}
+
+/** A question that lacks its answer must not swallow the next one. It ends with its options, if another A follows. */
+function splitAtOptions(lines: readonly Line[]): Line[][] {
+  const lastA = lines.findLastIndex((line) => letterAt(line) === "A");
+  const questions: Line[][] = [[]];
+  let hasOptions = false;
+  for (const [at, line] of lines.entries()) {
+    if (hasOptions && at < lastA && letterAt(line) === undefined) {
+      questions.push([]);
+      hasOptions = false;
+    }
+    hasOptions ||= letterAt(line) === "B" && letterAt(lines[at - 1]) === "A";
+    questions.at(-1)?.push(line);
+  }
+  return questions;
+}
+
+function readQuestion(lines: readonly Line[], reading: Reading): Draft {
+  reading.title = excerpt(lines[0]?.text ?? "", 80);
+  const answer = answerLine.exec(lines.at(-1)?.text ?? "")?.[1];
   if (answer === undefined) throw new Refused('The line with the answer is missing, such as "ANSWER: B".');
-  const first = lines.findIndex((line, at) => at > 0 && optionLine.test(line));
-  const options = lines.slice(first, -1).map((line, at) => {
-    const [, letter = "", text = ""] = optionLine.exec(line) ?? [];
-    if (letter.toUpperCase() !== letterOf(at))
-      throw new Refused("The options must be A, B, C and so on, each on one line.");
-    return { id: "", text: fromPlain(text, reading), credit: letterOf(at) === answer ? 1 : 0 };
-  });
-  if (!options.some(({ credit }) => credit === 1))
-    throw new Refused(`The answer "${excerpt(answer)}" isn't the letter of one option.`);
+  // Earlier lines can start like options too: "I. Oaks are trees."
+  const first = lines.findLastIndex((line) => letterAt(line) === "A");
+  if (first < 1) throw new Refused("The options must be A, B, C and so on, below the question.");
+  const options: { letter: string; text: string }[] = [];
+  for (const line of lines.slice(first, -1)) {
+    const [letter, last] = [letterAt(line), options.at(-1)];
+    if (letter !== undefined) options.push({ letter, text: line.text.slice(2) });
+    else if (last !== undefined) {
+      last.text += `\n${line.text}`;
+      reading.note(`Option ${last.letter} has several lines. Check that all of them belong to it.`);
+    }
+  }
+  if (options.some(({ letter }, at) => letter !== letterOf(at)))
+    reading.note("The options aren't A, B, C and so on. Check them and the answer.");
   if (first > 1) reading.note("The question has several lines. Check that all of them belong to it.");
-  reading.leftOut(extras);
+  const correct = correctOption(answer, options, reading);
   reading.title = "";
+  const question = lines.slice(0, first).map(({ text }) => text);
   return {
-    content: { type: "single_choice", text: fromPlain(lines.slice(0, first).join("\n"), reading), options },
+    content: {
+      type: "single_choice",
+      text: fromPlain(question.join("\n"), reading),
+      options: options.map((each) => ({
+        id: "",
+        text: fromPlain(each.text, reading),
+        credit: Number(each === correct),
+      })),
+    },
   };
+}
+
+/** Moodle only looks at the first letter, so files also have "B." and "B) Paris". With "A, C", it would be wrong. */
+function correctOption<Option extends { letter: string; text: string }>(
+  answer: string,
+  options: readonly Option[],
+  reading: Reading,
+): Option {
+  const [, letter = "", rest = ""] = /^([A-Z])(?![\p{L}\p{N}])[.)]?\s*(.*)$/iu.exec(answer) ?? [];
+  const [correct, another] = options.filter((option) => option.letter === letter.toUpperCase());
+  const isRepeated = rest === "" || rest === correct?.text.trim();
+  if (correct === undefined || another !== undefined || (!isRepeated && /\b[A-Z]\.?$/.test(rest)))
+    throw new Refused(`The answer "${excerpt(answer)}" isn't the letter of one option.`);
+  if (!isRepeated) reading.leftOut([`the text after the answer (${excerpt(rest)})`]);
+  return correct;
 }
 
 export function writeAiken({ content }: NewItem): string {
@@ -68,7 +129,8 @@ export function writeAiken({ content }: NewItem): string {
   const line = (markdown: string) =>
     unescapeMarkdown(markdown.replaceAll(imagePattern, "($1)")).replaceAll(/\s+/g, " ");
   return [
-    line(text),
+    // Moodle would take "E. coli is a…" for an option. It doesn't trim a no-break space.
+    line(text).replace(/^(?=[A-Z][.)] |ANSWER:)/, "\u00a0"),
     ...options.map((option, at) => `${letterOf(at)}. ${line(option.text)}`),
     `ANSWER: ${letterOf(options.findIndex(({ credit }) => credit === 1))}\n`,
   ].join("\n");

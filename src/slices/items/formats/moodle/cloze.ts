@@ -11,14 +11,14 @@ import { withGaps } from "../writing.ts";
 type Gap = z.input<typeof ItemGap>;
 type Convert = (text: string) => string;
 
-/** Takes the gaps out of a text. `rich` makes Markdown of the rest, and of options and feedback. */
-export function readCloze(typed: string, rich: Convert, reading: Reading) {
+/** Takes the gaps out of a text. `rich` makes Markdown of the rest and of feedback, and `option` converts options. */
+export function readCloze(typed: string, rich: Convert, reading: Reading, option = rich) {
   const gaps: Gap[] = [];
   const text = typed.replaceAll(
     /\{(\d*):([A-Z_]+):((?:(?!\{\d*:[A-Z]).)*?)(?<!\\)\}/gs,
     (_, weight: string, kind: string, answers: string) => {
       const id = String(gaps.length + 1);
-      gaps.push({ id, weight: numberOf(weight, 1), ...gapOf(kind, answers, rich, reading) });
+      gaps.push({ id, weight: numberOf(weight, 1), ...gapOf(kind, answers, { rich, option }, reading) });
       return reading.keep(`[[${id}]]`);
     },
   );
@@ -28,7 +28,12 @@ export function readCloze(typed: string, rich: Convert, reading: Reading) {
   return { type: "gap_text" as const, text: rich(text), gaps };
 }
 
-function gapOf(kind: string, typed: string, rich: Convert, reading: Reading): Omit<Gap, "id"> {
+function gapOf(
+  kind: string,
+  typed: string,
+  { rich, option }: Record<"rich" | "option", Convert>,
+  reading: Reading,
+): Omit<Gap, "id"> {
   const unescaped = (text: string) => text.replaceAll(/\\([}#~/"])/g, "$1").trim();
   const answers = typed
     .split(/(?<!\\)~/)
@@ -63,12 +68,12 @@ function gapOf(kind: string, typed: string, rich: Convert, reading: Reading): Om
   return {
     kind: "dropdown",
     shuffle: choice[2] === "S",
-    options: answers.map((each) => ({ ...each, id: "", text: rich(each.text) })),
+    options: answers.map((each) => ({ ...each, id: "", text: option(each.text) })),
   };
 }
 
 /** The text with its gaps. */
-export function writeCloze(content: ItemContent, rich: Convert): string {
+export function writeCloze(content: ItemContent, rich: Convert, option = rich): string {
   const safe = (text: string) => text.replaceAll(/[}#~]/g, "\\$&");
   return withGaps(rich(content.text), content, (gap) => {
     const kind = {
@@ -82,7 +87,7 @@ export function writeCloze(content: ItemContent, rich: Convert): string {
         ...each,
         text: each.match === "any" ? "*" : centered(each).join(":"),
       })),
-      ...gap.options.map((each) => ({ ...each, text: rich(each.text) })),
+      ...gap.options.map((each) => ({ ...each, text: option(each.text) })),
     ].map(
       ({ text, credit, feedback }) =>
         `${credit === 1 ? "=" : `%${percentOf(credit)}%`}${safe(text)}${feedback && `#${safe(rich(feedback))}`}`,

@@ -1,35 +1,30 @@
 /** Reads GIFT as Moodle does: https://docs.moodle.org/en/GIFT_format */
-import { numberRuleOf, textRuleOf } from "../answers.ts";
 import { excerpt, Refused } from "../format.ts";
-import { fromPlain } from "../markup/from-html.ts";
-import {
-  type Draft,
-  type Key,
-  matchingOf,
-  type ReadItem,
-  readItem,
-  type Source,
-  trueFalse,
-} from "../read-item.ts";
-import { notAQuestion, numberOf, type Reading, shareOf } from "../reading.ts";
+import { type Draft, type Key, type ReadItem, readItem, type Source } from "../read-item.ts";
+import { notAQuestion, type Reading } from "../reading.ts";
+import { readCloze } from "./cloze.ts";
+import { cut, formatPattern, masked, readAnswers, unmasked } from "./gift-answers.ts";
 import { categoryOf, fromMoodle } from "./text.ts";
 
-/** While a question is taken apart, escaped signs are replaced with noncharacters. */
-const signs = "\\:#={}~n";
-const firstMask = 0xfde0;
-const masked = (text: string) =>
-  text.replaceAll(/\\([\\:#={}~n])/g, (_, sign: string) =>
-    String.fromCharCode(firstMask + signs.indexOf(sign)),
-  );
-const unmasked = (text: string) =>
-  text
-    .replaceAll(/[\uFDE0-\uFDE7]/g, (mask) => signs.charAt(mask.charCodeAt(0) - firstMask).replace("n", "\n"))
-    .trim();
-const formatPattern = /^\s*\[(html|moodle|plain|markdown)\]/;
+type Rich = (part?: string) => string;
+
+const braces = /\{([^{}]*)\}/g;
+const gapKinds: Partial<Record<Key["type"], "dropdown" | "text" | "number">> = {
+  single_choice: "dropdown",
+  short_text: "text",
+  numeric: "number",
+};
+const manyBraces =
+  "There is more than one pair of braces. Put an empty line between questions, and write \\{ and \\} in text.";
+
+/** Whether the text has signs that only GIFT uses. A file of short answers can do without them. */
+export const hasGiftSigns = (text: string): boolean =>
+  /^[ \t]*(::|\$CATEGORY:)|\{\s*([=~#}]|(T|F|TRUE|FALSE)\s*[#}])|\?\s*\{/im.test(text);
 
 export function* readGift(text: string, { images }: Source): Generator<ReadItem> {
   let category: string[] = [];
   let block = { line: 0, text: "", comments: "" };
+  let followsLooseText = false;
   for (const [at, line] of `${text}\n`.split("\n").entries()) {
     const typed = line.trim();
     if (typed.startsWith("//")) block.comments += typed;
@@ -39,102 +34,75 @@ export function* readGift(text: string, { images }: Source): Generator<ReadItem>
       block.line ||= at + 1;
       block.text += `${line}\n`;
     } else {
-      if (block.text !== "")
-        yield readItem(`line ${block.line}`, images, (reading) => ({
-          ...questionOf(block, reading),
-          category,
-        }));
+      if (block.text !== "") {
+        yield readItem(`line ${block.line}`, images, (reading) => {
+          if (followsLooseText && !block.text.trim().startsWith("::"))
+            reading.note(
+              "The text above isn't part of this question, because an empty line is between them. Check that it's complete.",
+            );
+          return { ...readQuestion(block, reading), category };
+        });
+        followsLooseText = !/\{[^{}]*\}/.test(masked(block.text));
+      }
       block = { line: 0, text: "", comments: "" };
     }
   }
 }
 
-function questionOf({ text, comments }: { text: string; comments: string }, reading: Reading): Draft {
-  const [, title = "", body = ""] = /^(?:::(.*?)::)?(.*)$/s.exec(masked(text.trim())) ?? [];
-  const [before = "", inside, after = "", ...more] = body.split(/[{}]/);
-  reading.title = unmasked(title) || excerpt(unmasked(before));
-  if (inside === undefined) throw new Refused(notAQuestion);
-  if (more.length > 0)
-    throw new Refused(
-      "There is more than one pair of braces. Put an empty line between questions, and write \\{ and \\} in text.",
-    );
-  if (!/\{[^{}]*\}/.test(body))
-    throw new Refused("A brace is missing. A question can't contain an empty line.");
-  const format = formatPattern.exec(before)?.[1] ?? "moodle";
-  const rich = (part = "") =>
+function readQuestion({ text, comments }: { text: string; comments: string }, reading: Reading): Draft {
+  const [, title = "", body = ""] = /^(?:::(?:(.*?)::)?)?(.*)$/s.exec(masked(text.trim())) ?? [];
+  reading.title = unmasked(title) || excerpt(unmasked(body.split(/[{}]/, 1)[0] ?? ""));
+  const format = formatPattern.exec(body)?.[1] ?? "moodle";
+  const rich: Rich = (part = "") =>
     fromMoodle(unmasked(part.replace(formatPattern, "")), formatPattern.exec(part)?.[1] ?? format, reading);
-  const [answers, feedback] = cut(inside, "####");
-  const key = keyOf(answers.trim(), rich, reading);
-  const stem = rich(after.trim() === "" ? before : `${before}_____${after}`);
+  const content = readContent(body, rich, reading);
   const labels = (name: string) =>
     [...comments.matchAll(new RegExp(`\\[${name}:((?:\\\\]|[^\\]])+)]`, "g"))].map(([, value = ""]) =>
       value.replaceAll("\\]", "]").trim(),
     );
   reading.leftOut(labels("id").map((id) => `ID number (${id})`));
   reading.title = unmasked(title);
-  return { content: { ...key, text: stem, feedback: rich(feedback) }, tags: labels("tag") };
+  return { content, tags: labels("tag") };
 }
 
-function keyOf(typed: string, rich: (part?: string) => string, reading: Reading): Key {
-  if (typed === "") return { type: "essay" };
-  const [, truth, ifWrong, ifRight] = /^(TRUE|FALSE|T|F)\s*(?:#([^#]*)(?:#(.*))?)?$/is.exec(typed) ?? [];
-  if (truth !== undefined)
-    return /^t/i.test(truth)
-      ? trueFalse(true, rich(ifRight), rich(ifWrong))
-      : trueFalse(false, rich(ifWrong), rich(ifRight));
-  const parts = typed
-    .replace(/^#/, "")
-    .split(/(?=[=~])/)
-    .filter((part) => part.trim() !== "");
-  const onOwnLines = typed.match(/^[ \t]*[=~]/gm)?.length ?? 0;
-  if ((onOwnLines > 1 && onOwnLines < parts.length) || hasEquation(parts.join("")))
+function readContent(body: string, rich: Rich, reading: Reading): Draft["content"] {
+  const [before = "", inside, after = "", ...more] = body.split(/[{}]/);
+  if (inside === undefined) throw new Refused(notAQuestion);
+  if (/[{}]/.test(body.replaceAll(braces, "")))
+    throw new Refused(
+      more.length > 0 ? manyBraces : "A brace is missing. A question can't contain an empty line.",
+    );
+  if (/([\^_]|\\[a-z]+)\{(?!\s*[=~#]|(T|F|TRUE|FALSE)\})/i.test(body.replaceAll(/_{2,}/g, "")))
+    throw new Refused("A pair of braces belongs to a formula. Write \\{ and \\} there.");
+  if (more.length > 0 || /^\d*:[A-Z_]+:/.test(inside)) return readGaps(body, rich, reading);
+  const [answers, feedback] = cut(inside, "####");
+  const key = readAnswers(answers, rich, reading);
+  const isInText = after.trim() !== "";
+  if (isInText && (key.type === "essay" || (key.type === "short_text" && !answers.includes("="))))
     reading.note(
-      "An = or ~ in the middle of a line starts another answer. If it's part of the text, write \\= or \\~.",
+      "The braces in the text are read as the place for the answer. If they're part of it, write \\{ and \\}.",
     );
-  const arePairs = parts.length > 1 && parts.every((part) => part.startsWith("=") && part.includes("->"));
-  if (arePairs || /^=[^~#]*->[^~]*$/.test(typed)) {
-    if (!parts.every((part) => part.includes("->")))
-      throw new Refused("Each pair of a matching question needs an arrow: =left -> right.");
-    return matchingOf(
-      parts
-        .map((part) => cut(part.slice(1), "->"))
-        .map(([left, right]) => [rich(left), fromPlain(unmasked(right), reading)]),
-    );
-  }
-  const answers = parts.map((part) => {
-    const [, sign, percent, rest = ""] = /^([=~]?)\s*(?:%(-?[\d.,]+)%)?(.*)$/s.exec(part) ?? [];
-    const [text, feedback] = cut(rest, "#");
-    const isWrong = sign === "~" || (sign === "" && typed.includes("~") && !typed.startsWith("#"));
-    return { text, credit: shareOf(numberOf(percent, isWrong ? 0 : 100)), feedback: rich(feedback) };
+  return { ...key, text: rich(isInText ? `${before}_____${after}` : before), feedback: rich(feedback) };
+}
+
+/** Moodle imports these too, but it only makes a question of the first gap, and shows students the other answers. */
+function readGaps(body: string, rich: Rich, reading: Reading): Draft["content"] {
+  const insides = [...body.matchAll(braces)].map(([, inside = ""]) => inside);
+  const isOnePerLine = insides.length > 1 && body.match(/\}[ \t]*$/gm)?.length === insides.length;
+  if (isOnePerLine || /^\s*::/m.test(body)) throw new Refused(manyBraces);
+  reading.note("GIFT has no text with gaps, so Moodle would read this question differently.");
+  if (insides.every((inside) => /^\d*:[A-Z_]+:/.test(inside))) return readCloze(body, rich, reading);
+  const gaps = insides.map((inside, at) => {
+    const { type, options, answers, numbers } = readAnswers(inside, rich, reading);
+    const kind = gapKinds[type];
+    if (kind === undefined || !/^\s*[=~#]/.test(inside) || inside.includes("####"))
+      throw new Refused(manyBraces);
+    return { id: String(at + 1), kind, options, answers, numbers };
   });
-  if (typed.startsWith("#"))
-    return {
-      type: "numeric",
-      numbers: answers.map(({ text, ...rest }) => ({ ...rest, ...numberRuleOf(text) })),
-    };
-  if (!typed.includes("~"))
-    return {
-      type: "short_text",
-      answers: answers.map((each) => ({
-        ...each,
-        ...textRuleOf(unmasked(each.text.replace(formatPattern, ""))),
-      })),
-    };
+  let count = 0;
   return {
-    type:
-      typed.includes("=") && answers.some(({ credit }) => credit === 1) ? "single_choice" : "multiple_choice",
-    options: answers.map((each) => ({ ...each, id: "", text: rich(each.text) })),
+    type: "gap_text",
+    gaps,
+    text: rich(body.replaceAll(braces, () => reading.keep(`[[${++count}]]`))),
   };
-}
-
-/** Whether an = is spaced unlike the signs that start answers, as in `=2+2=4` and `=x = 3`. */
-function hasEquation(answers: string): boolean {
-  return (
-    (/\S=/.test(answers) && !/\S~/.test(answers)) || (/\S = (?!->)/.test(answers) && /^[=~]\S/.test(answers))
-  );
-}
-
-function cut(text: string, sign: string): [before: string, after: string] {
-  const [before = "", ...after] = text.split(sign);
-  return [before, after.join(sign)];
 }

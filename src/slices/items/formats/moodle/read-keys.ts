@@ -2,10 +2,10 @@
 
 import { responseFilesMax } from "../../item/content.ts";
 import { tidyNumber } from "../../item/formula.ts";
-import { near, numberRuleOf, textRuleOf } from "../answers.ts";
+import { nearTyped, numberRuleOf, textRuleOf } from "../answers.ts";
 import { Refused } from "../format.ts";
 import type { Xml } from "../markup/xml.ts";
-import { type Key, matchingOf, trueFalse } from "../read-item.ts";
+import { isUnusedRow, type Key, matchingOf, trueFalse } from "../read-item.ts";
 import { numberOf, type Reading, shareOf } from "../reading.ts";
 import { readCloze } from "./cloze.ts";
 import { withRounding } from "./datasets.ts";
@@ -23,7 +23,16 @@ interface Context {
   formula(typed: string): string;
 }
 
-const cloze = ({ stem, inStem, reading }: Context) => readCloze(stem, inStem, reading);
+/** Moodle doesn't read Markdown in the options of a gap, even if the question is written in it. */
+function cloze({ question, stem, inStem, reading }: Context): Key {
+  const isMarkdown = question.child("questiontext")?.attribute("format") === "markdown";
+  return readCloze(
+    stem,
+    inStem,
+    reading,
+    isMarkdown ? (typed) => fromMoodle(typed, "moodle", reading) : inStem,
+  );
+}
 
 export const keyReaders: ReadonlyMap<string, (context: Context) => Key> = new Map(
   Object.entries({
@@ -55,19 +64,30 @@ const isOn = (question: Xml, name: string, missing: boolean) =>
 const plainIn = (answer: Xml | undefined) => answer?.value("text") ?? answer?.text() ?? "";
 
 function answersOf<Own>({ question, rich }: Context, own: (answer: Xml) => Own) {
-  return question.children("answer").map((answer) => ({
-    ...own(answer),
-    credit: shareOf(numberOf(answer.attribute("fraction"), 0)),
-    feedback: rich(answer.child("feedback")),
-  }));
+  return question.children("answer").flatMap((answer) => {
+    // Old files have the credit in an element, from 0 to 1.
+    const share = answer.value("fraction");
+    const credit = shareOf(
+      share === undefined ? numberOf(answer.attribute("fraction"), 0) : 100 * numberOf(share),
+    );
+    const feedback = rich(answer.child("feedback"));
+    const hasHtml = Boolean(answer.child("text")?.children().length);
+    if (hasHtml || !isUnusedRow({ text: plainIn(answer), credit, feedback }))
+      return { ...own(answer), credit, feedback };
+    answer.dismiss();
+    return [];
+  });
 }
 
 function choice(context: Context, textOf: (answer: Xml) => string = context.rich): Key {
   const { question } = context;
   return {
     type: isOn(question, "single", true) ? "single_choice" : "multiple_choice",
-    shuffle: isOn(question, "shuffleanswers", true),
-    options: answersOf(context, (answer) => ({ id: "", text: textOf(answer) })),
+    shuffle: isOn(question, "shuffleanswers", false),
+    // Editors leave `<p><br></p>` in a row that was only clicked.
+    options: answersOf(context, (answer) => ({ id: "", text: textOf(answer) })).filter(
+      (option) => !isUnusedRow(option),
+    ),
   };
 }
 
@@ -110,7 +130,7 @@ function numeric(context: Context): Key {
     const tolerance = Math.abs(numberOf(answer.value("tolerance"), 0));
     const kind = answer.value("tolerancetype");
     if (typed === "*") return numberRuleOf(typed);
-    if (question.attribute("type") === "numerical") return near(numberOf(typed), tolerance);
+    if (question.attribute("type") === "numerical") return nearTyped(typed, tolerance);
     if (kind === "2") return { value: formula(typed), tolerance };
     if (kind === "3") reading.note("The geometric tolerance becomes a percentage.");
     return { value: formula(typed), match: "relative" as const, tolerance: tidyNumber(tolerance * 100) };

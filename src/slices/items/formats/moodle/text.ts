@@ -46,7 +46,8 @@ export function toMoodle(markdown: string, imageOf: (imageId: string, alt: strin
   return outsideCode(markdown, (prose) =>
     prose
       .replaceAll(new RegExp(`(${ownTexPattern.source})|\\\\.`, "g"), (typed, formula?: string) => {
-        if (formula === undefined) return typed === "\\$" ? "$" : typed;
+        // Moodle would show the backslash before these.
+        if (formula === undefined) return typed.replace(/^\\(?=[$=~<])/, "");
         return mathJaxOf(texOf(formula)).replaceAll(/\{\{[^{}]*\}\}|[\\*_]/g, (sign) =>
           sign.length > 1 ? sign : `\\${sign}`,
         );

@@ -2,13 +2,17 @@
 import type { ItemContent } from "../../item/content.ts";
 import type { NewItem } from "../../schema.ts";
 import { centered, typedAnswers } from "../answers.ts";
+import { Refused } from "../format.ts";
 import { unescapeMarkdown } from "../markup/markdown.ts";
-import { percentOf } from "../reading.ts";
+import { percentOf, withoutExponent } from "../reading.ts";
 import { fixed, noSuchType, pairsOf, summedOptions } from "../writing.ts";
 import { pathOf, toMoodle } from "./text.ts";
 
 const plain = (text: string) => text.replaceAll(/[\\:#={}~]/g, "\\$&").replaceAll(/\r\n?|\n/g, "\\n");
 const rich = (markdown: string) => plain(toMoodle(markdown, (_, alt) => `(${alt})`));
+
+/** An option that starts like a credit or a format says its own format first. */
+const option = (markdown: string) => rich(markdown).replace(/^(?=[%[])/, "[markdown]");
 
 /** One question, after its category. */
 export function writeGift({ title, category, tags, content: original }: NewItem): string {
@@ -27,12 +31,12 @@ export function writeGift({ title, category, tags, content: original }: NewItem)
 
 function answersOf(content: ItemContent): string[] {
   const line = (sign: "=" | "~", text: string, { credit, feedback }: { credit: number; feedback: string }) =>
-    `${sign}${credit === (sign === "=" ? 1 : 0) ? "" : `%${percentOf(credit)}%`}${text}${feedback && `#${rich(feedback)}`}`;
+    `${sign}${credit === (sign === "=" ? 1 : 0) && !text.startsWith("%") ? "" : `%${percentOf(credit)}%`}${text}${feedback && `#${rich(feedback)}`}`;
   switch (content.type) {
     case "single_choice":
     case "multiple_choice":
       return summedOptions(content).map((each) =>
-        line(content.type === "single_choice" && each.credit === 1 ? "=" : "~", rich(each.text), each),
+        line(content.type === "single_choice" && each.credit === 1 ? "=" : "~", option(each.text), each),
       );
     case "true_false": {
       const [wrong, right] = content.options.toSorted((one, other) => one.credit - other.credit);
@@ -42,19 +46,22 @@ function answersOf(content: ItemContent): string[] {
           : "";
       return [`${right?.id.toUpperCase()}${feedback}`];
     }
-    case "short_text":
-      return typedAnswers(content.answers).map((each) => line("=", plain(each.text), each));
+    case "short_text": {
+      const lines = typedAnswers(content.answers).map((each) => line("=", plain(each.text), each));
+      if (lines.some((each) => each.includes("->")))
+        throw new Refused("In GIFT, an answer with -> makes a matching question.");
+      return lines;
+    }
     case "numeric":
       return content.numbers.map((each) => {
-        if (each.match === "any") return line("~", "", each);
-        return line(
-          "=",
-          each.match === "range" ? `${each.value}..${each.upTo}` : centered(each).join(":"),
-          each,
-        );
+        // Moodle gives no credit after a ~.
+        if (each.match === "any") return each.credit === 0 ? line("~", "", each) : line("=", "*", each);
+        const isRange = each.match === "range";
+        const numbers = isRange ? [each.value, each.upTo] : centered(each);
+        return line("=", numbers.map(withoutExponent).join(isRange ? ".." : ":"), each);
       });
     case "matching":
-      return pairsOf(content).map(([left, right]) => `=${rich(left)} -> ${plain(unescapeMarkdown(right))}`);
+      return pairsOf(content).map(([left, right]) => `=${option(left)} -> ${plain(unescapeMarkdown(right))}`);
     case "essay":
       return [];
     default:

@@ -1,5 +1,6 @@
 /** Writes Moodle XML, with texts in Markdown and images inside. */
 
+import { plainInlineText } from "#base/plain-text.ts";
 import type { ItemContent } from "../../item/content.ts";
 import { tidyNumber } from "../../item/formula.ts";
 import type { NewItem } from "../../schema.ts";
@@ -43,7 +44,7 @@ export function writeMoodleXml(item: NewItem, images: ExportedImages): string {
     tag(
       "questiontext",
       markdownFormat,
-      type === "cloze" ? withFiles((convert) => writeCloze(content, convert)) : rich(text),
+      type === "cloze" ? withFiles((convert) => writeCloze(content, convert, plainInlineText)) : rich(text),
     ),
     tag("generalfeedback", markdownFormat, rich(content.feedback)),
     fieldTags({ defaultgrade: item.points }),

@@ -31,6 +31,12 @@ export interface Rules {
 /** A rule that we can't run. The message is its name. */
 export class UnknownRule extends Error {}
 
+/** The rules give no answer any points, for the whole question or a part of it. */
+export class NoScoredAnswer extends Refused {}
+
+export const usesDeclaredKey =
+  "The scoring rules give no points, so Lyceum uses the answer that the file calls correct.";
+
 interface Trial {
   readonly answer: Answer;
   readonly share: number;
@@ -50,7 +56,7 @@ export function fit(content: ItemContent, rules: Rules, reading: Reading): numbe
   const scoreOf = (answer: Answer) => rules.run(answer).score;
   const best = bestAnswer(content, slots, rules);
   const highest = scoreOf(best);
-  if (!(highest > 0)) throw new Refused("No correct answer was found in the file.");
+  if (!(highest > 0)) throw new NoScoredAnswer("No correct answer was found in the file.");
   const shareFor = (answer: Answer) => shareOf((100 * scoreOf(answer)) / highest);
   if (content.type === "multiple_choice") fitChoices(content, best[0] ?? [], shareFor);
   else if (content.type !== "ordering") fitSlots(content, slots, best, scoreOf);
@@ -102,7 +108,7 @@ function fitSlots(
     const scoreWith = (...values: string[]) => scoreOf(best.with(at, values));
     const without = slots.length > 1 ? scoreWith() : 0;
     const worth = scoreOf(best) - without;
-    if (worth <= 0) throw new Refused(`No correct answer was found for part ${at + 1}.`);
+    if (worth <= 0) throw new NoScoredAnswer(`No correct answer was found for part ${at + 1}.`);
     for (const { value, part } of candidates)
       part.credit = Math.max(-1, shareOf((100 * (scoreWith(value) - without)) / worth));
     const [keyed, prompt] = [keyedOf(content)[at], content.prompts[at]];
@@ -132,12 +138,26 @@ function fitScoring(content: ItemContent, trials: readonly Trial[], reading: Rea
     })
     .toSorted((one, other) => one.differing.length - other.differing.length);
   content.scoring = closest?.scoring ?? content.scoring;
-  const example = closest?.differing[0];
-  if (example !== undefined)
-    reading.note(
-      `Some answers are scored differently. One that got ${Math.round(example.theirs * 100)}% now gets ${Math.round(example.ours * 100)}%.`,
+  const differing = closest?.differing ?? [];
+  // The worst cases: a correct answer that loses points, or else the largest loss, and the largest gain.
+  const [loss] = differing
+    .filter(({ theirs, ours }) => ours < theirs)
+    .sort(
+      (one, other) => Number(other.theirs === 1) - Number(one.theirs === 1) || change(one) - change(other),
     );
+  const [gain] = differing
+    .filter(({ theirs, ours }) => ours > theirs)
+    .sort((one, other) => change(other) - change(one));
+  const cases = [loss, gain].flatMap((each) =>
+    each === undefined
+      ? []
+      : `one that got ${Math.round(each.theirs * 100)}% now gets ${Math.round(each.ours * 100)}%`,
+  );
+  if (cases.length > 0)
+    reading.note(`Some answers are scored differently. At worst, ${cases.join(", and ")}.`);
 }
+
+const change = ({ theirs, ours }: { theirs: number; ours: number }) => ours - theirs;
 
 /** Puts feedback where the same answers get it. False if there is no such place. */
 function placeFeedback(

@@ -6,7 +6,7 @@ import { tag } from "../markup/tags.ts";
 import type { IsHarmless, Xml } from "../markup/xml.ts";
 import type { Draft } from "../read-item.ts";
 import { notAQuestion, type Reading } from "../reading.ts";
-import { fit, type Rules, UnknownRule } from "./fit.ts";
+import { fit, NoScoredAnswer, type Rules, UnknownRule, usesDeclaredKey } from "./fit.ts";
 import { asTrueFalse, contentOf, type Field, withFields } from "./shapes.ts";
 import { type Binding, type InteractionContext, interactionOf } from "./v2-interactions.ts";
 import {
@@ -39,12 +39,12 @@ export function readV2(item: Xml, reading: Reading, open: (address: string) => X
       .children("responseDeclaration", "outcomeDeclaration")
       .map((each) => [each.attribute("identifier") ?? "", declarationOf(each)]),
   );
-  const program = programOf(item.child("responseProcessing"), declarations, reading);
+  const own = programOf(item.child("responseProcessing"), declarations, reading);
   const { content, bindings, feedback } = bodyOf(item, declarations, reading, open);
   const scoreName = declarations.has("SCORE")
     ? "SCORE"
     : ([...declarations.keys()].find((name) => /^score/i.test(name)) ?? "SCORE");
-  const rules: Rules = {
+  const rulesWith = (program: Program, outcome: string): Rules => ({
     key: bindings.map(({ key }) => key),
     feedback: new Map(feedback.map(({ name, text }) => [name, text])),
     run(answer) {
@@ -57,9 +57,10 @@ export function readV2(item: Xml, reading: Reading, open: (address: string) => X
       }
       program(variables);
       const shown = feedback.filter(({ isShown }) => isShown(variables)).map(({ name }) => name);
-      return { score: Number(variables.get(scoreName)?.[0] ?? variables.get("SCORE")?.[0] ?? 0), shown };
+      return { score: Number(variables.get(outcome)?.[0] ?? variables.get("SCORE")?.[0] ?? 0), shown };
     },
-  };
+  });
+  const rules = rulesWith(own, scoreName);
   let points = Number(
     declarations.get("MAXSCORE")?.initial[0] ??
       declarations.get(scoreName)?.element.attribute("normalMaximum") ??
@@ -73,7 +74,25 @@ export function readV2(item: Xml, reading: Reading, open: (address: string) => X
     reading.leftOut(
       feedback.filter(({ name }) => !shown.includes(name)).map(({ text }) => `feedback (${excerpt(text)})`),
     );
-  } else points = Number(fit(content, rules, reading).toFixed(2));
+  } else
+    try {
+      const highest = fit(content, rules, reading);
+      points = Number(highest.toFixed(2));
+      if (rules.key.every(({ length }) => length > 0) && rules.run(rules.key).score < highest - 1e-6)
+        reading.note(
+          "The file calls one answer correct, but its rules give another more points. The rules are used.",
+        );
+    } catch (error) {
+      if (!(error instanceof NoScoredAnswer)) throw error;
+      const declared = standardProgram(declarations, true);
+      // The file's own rules still choose the feedback.
+      const both: Program = (variables) => {
+        own(variables);
+        return declared(variables);
+      };
+      fit(content, rulesWith(both, "SCORE"), reading);
+      reading.note(usesDeclaredKey);
+    }
   reading.leftOut(item.unread(isHarmless));
   return { content: content.image === "" ? asTrueFalse(content) : asHotspot(content), points };
 }

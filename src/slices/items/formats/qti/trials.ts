@@ -91,7 +91,21 @@ export function trialsAround(best: Answer, { type, options }: ItemContent, slots
       ...valuesOf(slot).map((value) => best.with(at, [value])),
       worst.with(at, best[at] ?? []),
     ])
-    .concat([worst]);
+    .concat([worst], type === "gap_text" ? acrossGaps(best, slots) : []);
+}
+
+/** Rules can compare gaps, as in "name three, in any order". These answers move correct entries to other gaps. */
+function acrossGaps(best: Answer, slots: readonly Slot[]): Answer[] {
+  const first = best.slice(0, combinedMax);
+  const accepts = (at: number, [entry]: readonly string[]) =>
+    slots[at]?.candidates.some(({ value }) => value === entry);
+  return first
+    .flatMap((entry, from): Answer[] => [
+      [...best.slice(from), ...best.slice(0, from)],
+      best.map(() => entry),
+      ...first.slice(0, from).map((other, to) => best.with(to, entry).with(from, other)),
+    ])
+    .filter((answer) => answer.every((entry, at) => accepts(at, entry)));
 }
 
 const blank = ItemResponse.parse({});

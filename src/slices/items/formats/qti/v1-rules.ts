@@ -3,7 +3,7 @@ import { tidyNumber } from "../../item/formula.ts";
 import { between, type NumberRule, near } from "../answers.ts";
 import type { Xml } from "../markup/xml.ts";
 import { numberOf, type Reading } from "../reading.ts";
-import { UnknownRule } from "./fit.ts";
+import { UnknownRule, usesDeclaredKey } from "./fit.ts";
 
 /** The values of each response, by its `ident`. */
 export type Responses = ReadonlyMap<string, readonly string[]>;
@@ -81,6 +81,7 @@ export function compileV1(processing: Xml | undefined, responses: readonly V1Res
   }
 
   const declared = processing?.all("decvar")[0];
+  const givesPoints = processing?.all("setvar").some((each) => !(Number(each.text()) <= 0));
   const conditions = (processing?.children("respcondition") ?? []).flatMap((condition) => {
     try {
       const changes = condition.children("setvar").map((each) => {
@@ -92,13 +93,21 @@ export function compileV1(processing: Xml | undefined, responses: readonly V1Res
         if (!/^(Set|Add|Subtract)$/.test(action)) throw new UnknownRule(action);
         return { isSet: action === "Set", amount: action === "Subtract" ? -amount : amount };
       });
+      const shown = condition.children("displayfeedback").map((each) => each.attribute("linkrefid") ?? "");
+      if (
+        !givesPoints &&
+        [condition.attribute("title"), ...shown].some((name) => /^correct(_fb)?$/i.test(name ?? ""))
+      ) {
+        reading.note(usesDeclaredKey);
+        changes.push({ isSet: true, amount: 1 });
+      }
       return {
         changes,
         test: testOf(
           condition.child("conditionvar") ?? condition,
           changes.some(({ amount }) => amount > 0),
         ),
-        shown: condition.children("displayfeedback").map((each) => each.attribute("linkrefid") ?? ""),
+        shown,
         // The standard's default is to stop, but files that add up points expect to go on.
         stops:
           (condition.attribute("continue") ?? (changes.some(({ isSet }) => isSet) ? "No" : "Yes")) === "No",

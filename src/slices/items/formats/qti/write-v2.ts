@@ -10,7 +10,7 @@ import { temml } from "../markup/libraries.ts";
 import { mathJaxOf, type Tex } from "../markup/markdown.ts";
 import { type Attributes, type Content, escaped, tag, xmlDeclaration } from "../markup/tags.ts";
 import { htmlWriter } from "../markup/to-html.ts";
-import { sumOf } from "../reading.ts";
+import { sumOf, withoutExponent } from "../reading.ts";
 import { type ExportedImages, fixed, withGaps } from "../writing.ts";
 import type { Keyed } from "./trials.ts";
 import { type V2Builder, v2Builder } from "./v2-builder.ts";
@@ -213,8 +213,9 @@ function entry(
     ...key.numbers
       .filter(({ match }) => match !== "any")
       .map((each) => {
-        const [text, tolerance] = centered(each);
-        const mode = tolerance === 0 ? { toleranceMode: "exact" } : { toleranceMode: "absolute", tolerance };
+        const [text = "", tolerance] = centered(each).map(withoutExponent);
+        const mode =
+          tolerance === "0" ? { toleranceMode: "exact" } : { toleranceMode: "absolute", tolerance };
         return { ...each, text, when: qti("equal", mode, variable(name), value("float", text)) };
       }),
   ];
