@@ -4,7 +4,7 @@
  */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -17,6 +17,7 @@ const home = join(root, "node_modules", ".cache", `lyceum-chromium-${version}-2`
 /** Unpacks it where that was not done yet, and says how to start it. */
 export async function packagedChromium(): Promise<LaunchOptions> {
   await unpack();
+  await configureFonts();
   return {
     executablePath: join(home, "chromium"),
     env: {
@@ -27,6 +28,20 @@ export async function packagedChromium(): Promise<LaunchOptions> {
       FONTCONFIG_FILE: join(home, "fonts.conf"),
     },
   };
+}
+
+/**
+ * Only the fonts of the package: with none, pages come out blank, and with the machine's own, each looks different. The
+ * paths are absolute, so they're written again after the project has moved.
+ */
+async function configureFonts(): Promise<void> {
+  const path = join(home, "fonts.conf");
+  const folder = (name: string) => join(home, name).replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+  const wanted = `<?xml version="1.0"?><!DOCTYPE fontconfig SYSTEM "fonts.dtd"><fontconfig><dir>${folder("fonts")}</dir><cachedir>${folder("fontcache")}</cachedir></fontconfig>\n`;
+  if (existsSync(path) && (await readFile(path, "utf8")) === wanted) return;
+  const partial = `${path}.${crypto.randomUUID()}`;
+  await writeFile(partial, wanted);
+  await rename(partial, path);
 }
 
 async function unpack(): Promise<void> {
@@ -44,11 +59,6 @@ async function unpack(): Promise<void> {
     cwd: root,
     env: { ...process.env, TMPDIR: partial },
   });
-  // Only the fonts of the package: with none configured pages come out blank, with the machine's own each looks different.
-  await writeFile(
-    join(partial, "fonts.conf"),
-    `<?xml version="1.0"?><!DOCTYPE fontconfig SYSTEM "fonts.dtd"><fontconfig><dir>${join(home, "fonts")}</dir><cachedir>${join(home, "fontcache")}</cachedir></fontconfig>\n`,
-  );
   try {
     await rename(partial, home);
   } catch (error) {

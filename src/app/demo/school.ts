@@ -292,8 +292,8 @@ export const courses: readonly DemoCourse[] = [
           },
           {
             by: "amina",
-            file: "work/eratosthenes-mira.pdf",
-            fileName: "earth-amina-and-mira.pdf",
+            file: "work/eratosthenes-amina.pdf",
+            fileName: "how-big-is-the-earth.pdf",
             grade: null,
           },
         ],

@@ -51,7 +51,7 @@ export {
   gradableWork,
   type TaskAddress,
 } from "./contributions/gradable.ts";
-export { gradebookFacts, type TotalsQuestion } from "./contributions/gradebook.ts";
+export { type GradeStanding, gradebookFacts, type TotalsQuestion } from "./contributions/gradebook.ts";
 export {
   type GradedWork,
   type GraderQuestion,

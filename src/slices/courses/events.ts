@@ -27,10 +27,10 @@ type ImportFacts = { importId: string; courseId: string };
 export const membersImported = eventType<ImportFacts>("roster.imported");
 
 type EnrolmentFacts = { enrolmentId: string; courseId: string; personId: string };
-/** Someone joined a course, for the first time or again. */
-export const enrolmentStarted = eventType<EnrolmentFacts & { role: string; origin: string }>(
-  "enrolment.started",
-);
+/** Someone joined a course, for the first time or again. Events of earlier versions don't say which. */
+export const enrolmentStarted = eventType<
+  EnrolmentFacts & { role: string; origin: string; isFirst?: boolean }
+>("enrolment.started");
 export const enrolmentRoleChanged = eventType<EnrolmentFacts & { role: string }>("enrolment.role_changed");
 type AnnouncementFacts = { announcementId: string; courseId: string };
 export const announcementPosted = eventType<AnnouncementFacts & { postedBy: string }>("announcement.posted");

@@ -31,7 +31,8 @@ export const coursesNotifications = [
       // People who were added to a draft haven't heard of it yet.
       if ("publishedBy" in facts)
         return { ...course, to: { roles: ["student", "observer"], except: facts.publishedBy } };
-      return { ...course, to: { personId: facts.personId }, oncePer: position };
+      // The first time has the same key as publishing, so that it's one notification, whichever is handled first.
+      return { ...course, to: { personId: facts.personId }, ...(!facts.isFirst && { oncePer: position }) };
     }),
     async meantFor(database, courseId, personIds) {
       const rows = await tablesOf<CoursesTables>(database)

@@ -1,6 +1,7 @@
 /** Who is excused, which columns are hidden, and totals, for progress reports. */
+import { uuidv7Time } from "#base/ids.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { markKey, type TotalsQuestion } from "#slices/courses/api.ts";
+import { type GradeStanding, markKey, type TotalsQuestion } from "#slices/courses/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import type { GradesTables } from "./tables.ts";
 
@@ -36,22 +37,35 @@ export async function hiddenColumns(
 
 const linesAtOnce = 200;
 
-/**
- * The total of each student in percent, as instructors see it. Null while nothing counts. Loads a few hundred students
- * at a time to save memory.
- */
+/** How each student is doing. Loads a few hundred students at a time to save memory. */
 export async function totalsOfStudents(
   database: Database,
   { courseId, studentIds, now, slices }: TotalsQuestion,
-): Promise<ReadonlyMap<string, number | null>> {
+): Promise<ReadonlyMap<string, GradeStanding>> {
   const db = tablesOf<GradesTables>(database);
-  const totals = new Map<string, number | null>();
+  const totals = new Map<string, GradeStanding>();
   if (studentIds.length === 0) return totals;
   const book = await loadBook(db, courseId, slices);
+  const marks = book.scheme.letters.map(({ from }) => from).filter((from) => from > 0);
+  const passMark = marks.length === 0 ? null : Math.min(...marks);
+  const byDate = book.columns
+    .map((column, at) => ({
+      at,
+      pointsMax: column.pointsMax,
+      date: column.dueAt ?? uuidv7Time(column.columnId),
+    }))
+    .filter(({ pointsMax }) => pointsMax > 0)
+    .sort((one, other) => one.date - other.date);
   for (let start = 0; start < studentIds.length; start += linesAtOnce) {
     const some = studentIds.slice(start, start + linesAtOnce);
     const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now });
-    for (const [studentId, { total }] of lines) totals.set(studentId, total.percent);
+    for (const [studentId, { total, cells }] of lines) {
+      const grades = byDate.flatMap(({ at, pointsMax }) => {
+        const cell = cells[at];
+        return cell?.fate === "counted" && cell.points !== null ? (100 * cell.points) / pointsMax : [];
+      });
+      totals.set(studentId, { total: total.percent, passMark, grades });
+    }
   }
   return totals;
 }

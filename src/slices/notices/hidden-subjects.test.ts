@@ -15,7 +15,7 @@ eachCourse(
   [materialsSlice, itemsSlice, quizzesSlice, noticesSlice],
   (built) => {
     const teach = (name: string, input: JsonObject) =>
-      built().test.must<Record<"courseId" | "sectionId" | "moduleId" | "materialId", string>>(
+      built().test.must<Record<"courseId" | "enrolmentId" | "sectionId" | "moduleId" | "materialId", string>>(
         ...([built().people.instructor.token, name, input] as const),
       );
 
@@ -85,6 +85,31 @@ eachCourse(
       await teach("courses.publishCourse", { courseId });
       assert.deepEqual(await titlesAbout(courseId), [title]);
       assert.deepEqual(await titlesAbout(courseId, people.outsider), []);
+    });
+
+    test("someone who is added right before or after publishing is told once, and again if they're added back", async () => {
+      const { outsider } = built().people;
+      for (const order of [
+        ["publishCourse", "enrolPerson"],
+        ["enrolPerson", "publishCourse"],
+      ]) {
+        const course = {
+          code: order.join("-").slice(0, 12),
+          term: "Spring",
+          title: "Moons",
+          published: false,
+        };
+        const { courseId } = await teach("courses.createCourse", course);
+        const person = { courseId, email: outsider.email, role: "student" };
+        await Promise.all(
+          order.map((name) => teach(`courses.${name}`, name === "enrolPerson" ? person : { courseId })),
+        );
+        assert.deepEqual(await titlesAbout(courseId, outsider), ["Moons"]);
+        const { enrolmentId } = await teach("courses.enrolPerson", person);
+        await teach("courses.endEnrolment", { enrolmentId });
+        await teach("courses.enrolPerson", person);
+        assert.deepEqual(await titlesAbout(courseId, outsider), ["Moons", "Moons"]);
+      }
     });
   },
 );

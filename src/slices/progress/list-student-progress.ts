@@ -11,12 +11,12 @@ import { ProgressFilter, ProgressSort, StudentProgress } from "./schema.ts";
 import { excusedIn, readingOfClass, type Sources, totalsOf, workOfClass } from "./sources.ts";
 import { operation } from "./tables.ts";
 
-type Student = Omit<StudentProgress, "totalPercent"> & { readonly nameKey: string };
+type Student = StudentProgress & { readonly nameKey: string };
 
 /**
  * Lists students with what they have read and submitted, the ones furthest behind first. That is calculated for the
- * whole course, so that each order and filter is right on every page. It takes about a dozen queries for any number of
- * students. Totals are only calculated for one page, unless you sort by them.
+ * whole course, so that each order and filter is right on every page. It takes about a dozen queries, and a few
+ * more for the totals of each 200 students.
  */
 export const listStudentProgress = operation({
   name: "progress.listStudentProgress",
@@ -52,11 +52,8 @@ export const listStudentProgress = operation({
         one.nameKey.includes(search) &&
         (members == null || members.has(one.student.personId)),
     );
-    const totalsFor = (students: readonly Student[]) =>
-      totalsOf({ db, slices }, { courseId, now, studentIds: students.map((one) => one.student.personId) });
-    const sortTotals = sort === "total" ? await totalsFor(wanted) : new Map<string, number | null>();
     const keyed = wanted
-      .map((one) => ({ one, key: keyOf(one, sort, sortTotals) }))
+      .map((one) => ({ one, key: keyOf(one, sort) }))
       .sort((a, b) =>
         compare(
           [a.key, a.one.nameKey, a.one.student.personId],
@@ -74,12 +71,8 @@ export const listStudentProgress = operation({
       ({ one, key }) => [key, one.nameKey, one.student.personId],
       ({ one }) => one,
     );
-    const totals = sort === "total" ? sortTotals : await totalsFor(page.items);
     return {
-      items: page.items.map(({ nameKey: _, ...one }) => ({
-        ...one,
-        totalPercent: totals.get(one.student.personId) ?? null,
-      })),
+      items: page.items.map(({ nameKey: _, ...one }) => one),
       nextCursor: page.nextCursor,
       students: all.length,
       behind: all.filter(({ reasons }) => reasons.length > 0).length,
@@ -100,6 +93,7 @@ async function everybody(
   const reading = await readingOfClass({ db, slices }, { courseId, studentIds, now });
   const excused = await excusedIn({ db, slices }, courseId);
   const work = await workOfClass({ db, slices }, { courseId, studentIds, excused, now });
+  const standings = await totalsOf({ db, slices }, { courseId, studentIds, now });
   const active = await gather(await lastActive.ready(db, slices), async (read) => [await read(db, courseId)]);
   const facts = students.map(({ personId, since }) => {
     const read = reading.of(personId);
@@ -112,6 +106,7 @@ async function everybody(
     return {
       personId,
       since,
+      standing: standings.get(personId),
       count: withPercent({
         read: sum(read, "read"),
         materials: sum(read, "expected"),
@@ -139,6 +134,7 @@ async function everybody(
       late,
       missing,
       lastActiveAt,
+      totalPercent: one.standing?.total ?? null,
       reasons: reasonsOf(one, course),
       nameKey: foldText(name),
     };
@@ -167,12 +163,13 @@ function fits({ reasons, missing }: Student, filter: ProgressFilter): boolean {
 }
 
 /** Ascending: the most urgent comes first. */
-function keyOf(one: Student, sort: ProgressSort, totals: ReadonlyMap<string, number | null>): number {
+function keyOf(one: Student, sort: ProgressSort): number {
   const { count } = one;
   const share = (done: number, all: number) => (all === 0 ? 0 : Math.floor((10_000 * done) / all));
   switch (sort) {
     case "behind":
-      return -weightOf(one);
+      // Among equals, the lower total comes first.
+      return -weightOf(one) * 1_000 + Math.min(999, Math.round(one.totalPercent ?? 100));
     case "name":
       return 0;
     case "read":
@@ -186,7 +183,7 @@ function keyOf(one: Student, sort: ProgressSort, totals: ReadonlyMap<string, num
     case "active":
       return one.lastActiveAt ?? 0;
     case "total":
-      return Math.round((totals.get(one.student.personId) ?? -1) * 100);
+      return Math.round((one.totalPercent ?? -1) * 100);
   }
 }
 

@@ -108,6 +108,34 @@ test("reasons say why somebody has fallen behind, and nothing where they have no
   );
 });
 
+test("a low total and falling grades are reasons, and 0% comes before one missing assignment", () => {
+  const now = at("2026-11-21T08:00:00Z");
+  const reasons = (total: number | null, grades: number[], passMark: number | null = null) =>
+    reasonsOf(
+      {
+        count: counted(0, 12, 2, 2),
+        late: 0,
+        missing: 0,
+        due: 2,
+        lastActiveAt: now,
+        since: now,
+        standing: { total, grades, passMark },
+      },
+      { now, hasContents: true, medianShare: 0 },
+    );
+  assert.deepEqual(reasons(0, [0, 0]), [{ kind: "low_grade", count: 0, of: 50 }]);
+  assert.deepEqual(reasons(55, [55], 60), [{ kind: "low_grade", count: 55, of: 60 }]);
+  assert.deepEqual(reasons(75, [90, 90, 70, 50]), [{ kind: "falling_grades", count: 60, of: 90 }]);
+  assert.deepEqual(
+    [reasons(null, []), reasons(50, [50]), reasons(75, [100, 50]), reasons(75, [50, 70, 90])].flat(),
+    [],
+  );
+  assert(
+    weightOf({ missing: 0, reasons: reasons(0, [0]) }) >
+      weightOf({ missing: 1, reasons: [{ kind: "missing", count: 1, of: 2 }] }),
+  );
+});
+
 test("the median is what half of the class has read at least", () => {
   assert.equal(medianShare([]), 0);
   const of = (read: number) => ({ count: counted(read, 10) });

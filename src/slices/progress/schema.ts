@@ -206,14 +206,14 @@ export const CourseProgress = z
 
 export const BehindReason = z
   .object({
-    kind: z.enum(["missing", "inactive", "reading", "late"]),
+    kind: z.enum(["missing", "inactive", "reading", "late", "low_grade", "falling_grades"]),
     count: z.int().nullable().meta({
       description:
-        "For `missing` and `late`, the number of assignments. For `inactive`, the days since the last activity, or null for never. For `reading`, the number of materials read.",
+        "For `missing` and `late`, the number of assignments. For `inactive`, the days since the last activity, or null for never. For `reading`, the number of materials read. For `low_grade`, the total, and for `falling_grades`, the mean of the last two grades, in percent.",
     }),
     of: z.int().nullable().meta({
       description:
-        "For `missing`, the number of assignments that were due. For `reading`, the number of materials that at least half the class has read.",
+        "For `missing`, the number of assignments that were due. For `reading`, the number of materials that at least half the class has read. For `low_grade`, the percentage that is expected. For `falling_grades`, the mean of the earlier grades.",
     }),
   })
   .meta({ id: "BehindReason" });

@@ -135,7 +135,7 @@ export async function excusedIn({ db, slices }: Sources, courseId: string, stude
   );
 }
 
-/** Each student's total in percent. */
+/** Each student's total and grades. */
 export async function totalsOf({ db, slices }: Sources, question: Omit<TotalsQuestion, "slices">) {
   return new Map(
     await gather(await gradebookFacts.ready(db, slices), ({ totals }) => totals(db, { ...question, slices })),

@@ -7,12 +7,22 @@ export interface TotalsQuestion extends Omit<ClassQuestion, "excused"> {
   readonly slices: Contributors;
 }
 
+/** How a student is doing, as instructors see it in the gradebook. All figures are percentages. */
+export interface GradeStanding {
+  /** Null while nothing counts. */
+  readonly total: number | null;
+  /** Where the lowest letter grade ends, or null if the course has no letters. */
+  readonly passMark: number | null;
+  /** The grades that count, by their due dates. Columns without one count from when they were made. */
+  readonly grades: readonly number[];
+}
+
 /** Without a gradebook, no one is excused, no column is hidden, and there are no totals. */
 export const gradebookFacts = contributionPoint<{
   /** Who is excused from what, by `markKey`: everyone in the course, or one student. */
   excused(database: Database, courseId: string, studentId?: string): Promise<ReadonlySet<string>>;
   /** The ids of the columns that students can't see. `courseIds` is never empty. */
   hiddenColumns(database: Database, courseIds: readonly string[]): Promise<ReadonlySet<string>>;
-  /** Each student's total in percent, as instructors see it. Null while nothing counts. */
-  totals(database: Database, question: TotalsQuestion): Promise<ReadonlyMap<string, number | null>>;
+  /** By student. */
+  totals(database: Database, question: TotalsQuestion): Promise<ReadonlyMap<string, GradeStanding>>;
 }>();

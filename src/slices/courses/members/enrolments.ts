@@ -59,7 +59,7 @@ export async function enrol(
   const fresh = { role, origin, origin_id: originId ?? null, since: now, ended_at: null, ended_by: null };
   const row = { id: known?.id ?? newId(), course_id: courseId, person_id: personId, ...fresh };
   await saveEnrolment(tx, row);
-  emit(enrolmentStarted, { enrolmentId: row.id, courseId, personId, role, origin });
+  emit(enrolmentStarted, { enrolmentId: row.id, courseId, personId, role, origin, isFirst: known === null });
   return row;
 }
 

@@ -55,9 +55,14 @@ function pie({ categories, series }: SlideChart, box: Box): Mark[] {
   });
 }
 
-/** Round steps from zero that cover all values (Heckbert, "Nice numbers for graph labels", 1990). */
-function ticksOf(values: readonly number[]): number[] {
-  const [low, high] = [Math.min(0, ...values), Math.max(0, ...values)];
+/**
+ * Round steps that cover all values (Heckbert, "Nice numbers for graph labels", 1990). They start at zero, except for a
+ * line that varies by less than a sixth, as in PowerPoint.
+ */
+function ticksOf(type: SlideChart["type"], values: readonly number[]): number[] {
+  const [least, most] = [Math.min(...values), Math.max(...values)];
+  const isNarrow = type === "line" && most < 1e6 && most - least > 1e-5 * most && least > (5 / 6) * most;
+  const [low, high] = [isNarrow ? least : Math.min(0, least), Math.max(0, most)];
   if (high - low < 1e-100) return [0, 1];
   const rough = (high - low) / 6;
   const power = 10 ** Math.floor(Math.log10(rough));
@@ -67,17 +72,21 @@ function ticksOf(values: readonly number[]): number[] {
 }
 
 const tickFormat = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
+const narrowTickFormat = new Intl.NumberFormat("en", { useGrouping: false, maximumSignificantDigits: 7 });
 
 function plot({ type, categories, series }: SlideChart, box: Box): Mark[] {
   const area = { x: box.x + 64, y: box.y + 46, width: box.width - 64, height: box.height - 96 };
-  const ticks = ticksOf(series.flatMap(({ values }) => values));
+  const ticks = ticksOf(
+    type,
+    series.flatMap(({ values }) => values),
+  );
   const [low, high] = [Math.min(...ticks), Math.max(...ticks)];
   const yOf = (value: number) => area.y + (area.height * (high - value)) / (high - low);
   const band = area.width / categories.length;
   const grid = ticks.flatMap((tick) => [
     shape({ ...area, y: yOf(tick) - 0.5, height: 1 }, tick === 0 ? "muted" : "panel"),
     fitted(
-      tickFormat.format(tick),
+      (low > 0 ? narrowTickFormat : tickFormat).format(tick),
       { x: box.x, y: yOf(tick) - 10, width: 56, height: 20 },
       { size: chartTextSize, color: "muted", align: "right" },
     ),

@@ -225,6 +225,8 @@ function addChart(slide: PptxSlide, { box, chart, alt }: Extract<Block, { kind: 
     valAxisLabelColor: colorOf("muted"),
     valAxisLabelFontSize: chartTextSize,
     valAxisLineShow: false,
+    // PowerPoint would cut off bars of similar height, which exaggerates their differences.
+    ...(chart.type === "bar" && data.every(({ values }) => Math.min(...values) >= 0) && { valAxisMinVal: 0 }),
     valGridLine: { color: colorOf("panel"), size: 1 },
   });
 }

@@ -297,5 +297,12 @@ eachCourse("the contents of a course", [materialsSlice], (built) => {
     const hidden = await page("Only a draft", { published: false });
     assert((await names("instructor")).includes(`${hidden.title}.md`));
     assert(!(await names("student")).includes(`${hidden.title}.md`));
+    for (const materialId of [hidden.materialId, "unknown"])
+      await assert.rejects(
+        as("student").must("downloadMaterials", { courseId: courseId(), materialIds: [materialId] }),
+        {
+          code: "not_found",
+        },
+      );
   });
 });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { Archive, type ArchiveEntry, textEntry } from "#kernel/files/archive.ts";
 import { belongsToCourse, courseIdField, courseName, outlineOf } from "#slices/courses/api.ts";
 import { materialsAsSeen, seenModuleIds, viewerOf } from "../reading/viewing.ts";
@@ -42,6 +43,8 @@ export const downloadMaterials = operation({
     const chosen = input.materialIds === undefined ? null : new Set(input.materialIds);
     const rows = (await select.execute()).filter(({ id }) => chosen?.has(id) ?? true);
     const seen = (await materialsAsSeen(db, viewer, rows, now)).filter(({ locks }) => locks.length === 0);
+    // The same answer for an unknown id as for a draft, so that it reveals nothing.
+    if (chosen !== null && seen.length < chosen.size) throw refusalOfDecision(denyNotFound("material"));
     const texts = await db
       .selectFrom("material_page_texts")
       .innerJoin("materials", (join) =>

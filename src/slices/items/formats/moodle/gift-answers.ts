@@ -34,7 +34,10 @@ export function readAnswers(braced: string, rich: (part?: string) => string, rea
     .split(/(?=[=~])/)
     .filter((part) => part.trim() !== "");
   const onOwnLines = typed.match(/^[ \t]*[=~]/gm)?.length ?? 0;
-  if ((onOwnLines > 1 && onOwnLines < parts.length) || hasEquation(braced.trim().replace(/^#/, "").replaceAll(/~\s*=/g, "~")))
+  if (
+    (onOwnLines > 1 && onOwnLines < parts.length) ||
+    hasEquation(braced.trim().replace(/^#/, "").replaceAll(/~\s*=/g, "~"))
+  )
     reading.note(
       "An = or ~ in the middle of a line starts another answer. If it's part of the text, write \\= or \\~.",
     );
