@@ -59,7 +59,7 @@ export async function openCsvFile(open: () => Promise<Readable>, options: CsvOpt
   throw new UnreadableImport("The file is empty.");
 }
 
-/** The same for a text in memory, without waiting for anything. It's parsed at once, so keep large ones off the main thread. */
+/** The same for a text in memory, without waiting for anything. It's parsed in one go, so keep large ones off the main thread. */
 export function readCsvText(
   text: string,
   options: CsvOptions,

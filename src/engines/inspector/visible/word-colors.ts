@@ -21,7 +21,7 @@ const themeNames: Readonly<Record<string, string>> = {
   followedHyperlink: "folHlink",
 };
 
-/** Readers for the elements that have a color. A theme color wins over the number beside it, as in Word. */
+/** Readers for the elements that have a color. A theme color wins over the number next to it, as in Word. */
 export function wordColors(theme: Xml | null) {
   const [scheme] = theme === null ? [] : allIn(theme, "clrScheme");
 

@@ -38,7 +38,7 @@ export async function setCourseState(
       .set({ ...step.changes, ...nextVersion(row, changedBy(actor), now) })
       .where("id", "=", courseId)
       .execute();
-    // No one could follow or cancel them any more, and each call sends people's words to a model and costs money.
+    // No one could follow or cancel jobs for the chat model now, and each call sends people's words to a model and costs money.
     if (step.changes.trashed_at || step.changes.archived_at)
       await abortCourseJobs(context, context.slices, {
         courseId,

@@ -85,7 +85,7 @@ function validItem({ content: found, hasShortTexts, ...details }: Draft, reading
       raiseBest([...key.options, ...key.answers, ...key.numbers], reading);
   for (const { text, match, credit } of [content, ...content.gaps].flatMap(({ answers }) => answers))
     if (match === "wildcard" && credit > 0 && /^\*+$|\d\*\d/.test(text))
-      reading.note(`In the answer "${excerpt(text)}", * stands for any text. For a star, write \\*.`);
+      reading.note(`In the answer "${excerpt(text)}", * matches any text. For a star, write \\*.`);
   const problems = new Set(problemsOf(content).map((problem) => reasonFor(problem, content)));
   if (problems.size > 0) throw new Refused([...problems].join(" "));
   const fitting = Object.entries({ title, ...details }).filter(([name, value]) => {
