@@ -42,7 +42,7 @@ import { openBus } from "./open-bus.ts";
 import { openDoors } from "./open-doors.ts";
 import { embedderOf } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
-import { modelsOn, openModelHost } from "./open-models.ts";
+import { modelFilesIn, modelsOn, openModelHost } from "./open-models.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
 import { type Helpers, startHelpers } from "./processes/supervisor.ts";
 import { daysLeft, openServedCertificate, type ServedCertificate } from "./served-certificate.ts";
@@ -161,7 +161,9 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       log,
     });
     opened.push(() => heavyReaders.close());
-    const modelHost = await openModelHost(config, clock);
+    const modelFiles = modelFilesIn(config, clock);
+    opened.push(() => modelFiles.close());
+    const modelHost = await openModelHost(config, clock, modelFiles);
     opened.push(() => modelHost.close());
     const mailer = openMailer(config);
     opened.push(() => mailer.close());
@@ -191,7 +193,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       random,
       publicUrl,
       log,
-      languageModels: modelsOn(modelHost, { config, clock, log }),
+      languageModels: modelsOn(modelHost, { config, clock, log, nodeFiles: modelFiles }),
       heavyReader: heavyReaders.read,
       group,
       diskSpace: () => diskSpaceOf(paths.data),
@@ -313,6 +315,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       },
       start() {
         if (needs.background) kernel.start();
+        else kernel.startLocalWork();
       },
       async reload() {
         await certificate?.reload();

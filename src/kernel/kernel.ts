@@ -11,8 +11,7 @@ import type { BlobStore } from "#engines/blobs/port.ts";
 import { createMemoryBus } from "#engines/bus/memory.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { asCaller, background as lyceumItself } from "#engines/caller.ts";
-import { localHost } from "#engines/chat/host.ts";
-import { createModels, type Models } from "#engines/chat/models.ts";
+import type { Models } from "#engines/chat/models.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import type { Store } from "#engines/store/port.ts";
@@ -85,8 +84,7 @@ export interface KernelParts {
   readonly group?: Group | null;
   /** Default: one that reaches no other process. */
   readonly bus?: Bus;
-  /** Default: called from this process, with no default model. */
-  readonly languageModels?: Models;
+  readonly languageModels: Models;
   /** Free disk space, to show to people. */
   readonly diskSpace?: DiskSpace | null;
   /** When the TLS certificate expires, in milliseconds UTC. Null without one. */
@@ -150,6 +148,8 @@ export interface Kernel {
   unready(): string | null;
   /** Starts the background work: subscribers, jobs and schedules. Some of it runs only on the leader. */
   start(): void;
+  /** Starts only the care of this node's own files, such as its search index and models. For a node that runs no jobs. */
+  startLocalWork(): void;
   /** Does all pending background work. For tests, which don't call `start`. */
   settle(): Promise<void>;
   /** Stops the background work. The caller closes the store and the blobs. */
@@ -182,7 +182,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     hasOnlyCopies:
       group === null ? null : (nodeId) => hasOnlyCopies({ store, replicas: group.blobs }, nodeId),
     lastUse,
-    languageModels: parts.languageModels ?? createModels(localHost({ clock }), { clock }),
+    languageModels: parts.languageModels,
     command: async ({ name }, input) =>
       (await kernel.callAs({ kind: "system", name: "job" }, name, input as JsonValue)).output as never,
     leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
@@ -210,13 +210,15 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
       ? null
       : createReadiness({ store, cluster, leadership, reports: nodeReports, clock });
   await readiness?.arrived(arriveMsMax);
-  const background: readonly Background[] = isMain
-    ? [
-        await clusterWork({ parts, services, leadership, restoredCopy }),
-        nodeWork({ parts, services, leadership }),
-        ...(reports === null ? [] : [reports]),
-      ]
-    : [];
+  const localWork = isMain ? nodeWork({ parts, services, leadership }) : null;
+  const background: readonly Background[] =
+    localWork !== null
+      ? [
+          await clusterWork({ parts, services, leadership, restoredCopy }),
+          localWork,
+          ...(reports === null ? [] : [reports]),
+        ]
+      : [];
 
   const streams = createOpenStreams(clock);
   const sight = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
@@ -266,6 +268,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     start() {
       for (const each of background) each.start();
     },
+    startLocalWork: () => localWork?.start(),
     async settle() {
       for (const each of background) await each.settle();
     },

@@ -14,6 +14,7 @@ import type { JsonObject, JsonValue } from "#base/json.ts";
 import { type Random, seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { Bus } from "#engines/bus/port.ts";
+import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
@@ -77,6 +78,8 @@ export interface TestKernelOptions {
   readonly bus?: Bus;
   /** An embedding model, which the caller closes. Default: none. */
   readonly embedder?: KernelParts["embedder"];
+  /** Where models are downloaded from. Default: nowhere. */
+  readonly modelHub?: string;
   /** Default: `http://school.test`. */
   readonly publicUrl?: string;
   /** Creates identity's authenticator. Default: the simple one. */
@@ -97,7 +100,9 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
   const keyring = createKeyring({ store, masterKey: random.bytes(32), clock, random });
   const tokens = createTokenSealer({ keyring, random });
+  const languageModels = openTestModels(clock, join(folder, "models"), options.modelHub);
   const parts: KernelParts = {
+    languageModels,
     store,
     blobs,
     inspector,
@@ -158,6 +163,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     },
     async close() {
       await kernel.close();
+      await languageModels.close();
       await textIndex.close();
       await blobs.close();
       if (options.store === undefined) await store.close();

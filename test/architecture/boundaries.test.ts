@@ -178,7 +178,7 @@ test("slices only hold files themselves where their README says why", () => {
   const holding = codeUnder("src/slices/").filter(({ code }) => /\bblobs\.(hold|release)\(/.test(code));
   assert.deepEqual(
     new Set(holding.map(({ file }) => dirname(file).replace("src/slices/", ""))),
-    new Set(["decks/exports", "materials/documents", "materials/material"]),
+    new Set(["decks/exports", "materials/documents", "materials/material", "models/files"]),
     "Use attachments().",
   );
 });

@@ -5,7 +5,7 @@ import { systemClock } from "#base/clock.ts";
 import type { ModelHost } from "#engines/chat/host.ts";
 import { type Completion, ModelFailure } from "#engines/chat/port.ts";
 import type { Finding } from "../finding.ts";
-import { openModelHost } from "../open-models.ts";
+import { modelFilesIn, openModelHost } from "../open-models.ts";
 import type { Config } from "../settings/config.ts";
 
 /** A server may have to load its model first. */
@@ -19,7 +19,7 @@ const greeting: Completion = {
 /** Only warnings, because the tutor still quotes without a model. */
 export async function chatModelFindings(config: Config): Promise<Finding[]> {
   const { tutorUrl, modelFile, modelUrl } = config;
-  const host = await openModelHost(config, systemClock);
+  const host = await openModelHost(config, systemClock, modelFilesIn(config, systemClock));
   try {
     if (tutorUrl !== null) return [await tutoringServerFinding(host)];
     if (modelFile !== null) return [await fileFinding(modelFile)];

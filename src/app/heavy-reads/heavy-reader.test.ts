@@ -11,6 +11,7 @@ import { type Clock, ManualClock, systemClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
 import { systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
+import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { openPostgresStore } from "#engines/store/postgres/open.ts";
@@ -90,6 +91,7 @@ async function openSchool(
     blobs,
     inspector: createFileInspector(),
     mailer: createRecordingMailer(),
+    languageModels: openTestModels(clock, join(folder, "models")),
     textIndex,
     slices,
     authenticator: createAuthenticator(tokens),

@@ -6,20 +6,23 @@ import type { HelperParts, MainParts } from "./protocol.ts";
 /** The host, and the part that the main process delivers pieces to. */
 export function helperModels(
   node: MainParts["node"],
+  files: MainParts["chatFiles"],
 ): { modelHost: ModelHost } & Pick<HelperParts, "answers"> {
   const inbox = new Inbox();
   return {
     answers: inbox,
     modelHost: {
-      complete: (server, completion, signal) =>
+      complete: (target, completion, signal) =>
         inbox.receive((id) => {
           node
-            .complete({ id, server, completion }, signal)
+            .complete({ id, target, completion }, signal)
             .catch((error: unknown) =>
               inbox.deliver(id, { type: "failure", kind: "cut_off", detail: String(error) }),
             );
         }, signal),
       find: node.findModelServers,
+      fingerprint: node.modelFingerprint,
+      files,
       close: async () => {},
     },
   };

@@ -16,7 +16,7 @@ import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { createLog } from "../log.ts";
 import { openDoors } from "../open-doors.ts";
 import { openMailer } from "../open-mailer.ts";
-import { modelsOn } from "../open-models.ts";
+import { modelFilesIn, modelsOn } from "../open-models.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { slices } from "../slices.ts";
 import { version } from "../version.ts";
@@ -49,8 +49,8 @@ const reader = await openStoreToRead(
 );
 const { store, commits, state, update } = helperStore({ main, reader, state: first, clock });
 const { blobs, uploads } = helperBlobs(main, log);
-const { modelHost, answers } = helperModels(node);
 const { bus, inbox } = helperBus(main, busNode);
+const { modelHost, answers } = helperModels(node, main.remote("chatFiles"));
 const tokens = createTokenSealer({ keyring: createKeyring({ store, masterKey, clock, random }), random });
 const kernel = await openKernel({
   store,
@@ -72,7 +72,7 @@ const kernel = await openKernel({
   random,
   publicUrl: () => config.publicUrl ?? "",
   log,
-  languageModels: modelsOn(modelHost, { config, clock, log }),
+  languageModels: modelsOn(modelHost, { config, clock, log, nodeFiles: modelFilesIn(config, clock) }),
   heavyReader: node.heavyRead,
   mainProcess: {
     command: ({ request: { signal, ...request }, ...call }) => node.command({ ...call, request }, signal),

@@ -66,6 +66,7 @@ export function mainParts(
     blobs,
     textIndex,
     embedder,
+    chatFiles: kernel.services.languageModels.host.files,
     node: {
       setup: async () => ({ ...options.setup, state: stateOf(options) }),
       ready,
@@ -77,13 +78,14 @@ export function mainParts(
       reach: async (wanted) => (await store.read(async () => null, wanted)).position,
       append: (id, offset, source) => blobs.appendToUpload(id, offset, chunksOf(source)),
       checkBlob: (blob) => checkBlob(blobs, blob),
-      async complete({ id, server, completion }, signal) {
+      async complete({ id, target, completion }, signal) {
         for await (const piece of relayed(
-          kernel.services.languageModels.host.complete(server, completion, signal),
+          kernel.services.languageModels.host.complete(target, completion, signal),
         ))
           answers.deliver(id, piece);
       },
       findModelServers: kernel.services.languageModels.find,
+      modelFingerprint: kernel.services.languageModels.host.fingerprint,
       metricsText: doors.http.metricsText,
     },
   };

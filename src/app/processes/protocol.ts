@@ -4,8 +4,7 @@ import type { RateLimits } from "#api/http/rate-limits.ts";
 import type { Counted } from "#api/http/request-counts.ts";
 import type { BlobStat, BlobStore, Upload } from "#engines/blobs/port.ts";
 import type { Bus } from "#engines/bus/port.ts";
-import type { ModelHost } from "#engines/chat/host.ts";
-import type { OpenAiServer } from "#engines/chat/openai.ts";
+import type { ChatTarget, ModelHost } from "#engines/chat/host.ts";
 import type { Completion } from "#engines/chat/port.ts";
 import type { Inbox } from "#engines/chat/relay.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
@@ -67,10 +66,11 @@ export interface MainParts {
     checkBlob(blob: BlobStat): Promise<unknown>;
     /** Calls a chat model. The pieces arrive with `answers.deliver(id)`. */
     complete(
-      call: { id: number; server: OpenAiServer | null; completion: Completion },
+      call: { id: number; target: ChatTarget; completion: Completion },
       signal: AbortSignal,
     ): Promise<void>;
     readonly findModelServers: ModelHost["find"];
+    readonly modelFingerprint: ModelHost["fingerprint"];
     metricsText(): Promise<string>;
   };
   readonly bus: Pick<Bus, "send"> & {
@@ -82,6 +82,7 @@ export interface MainParts {
   readonly blobs: BlobStore;
   readonly textIndex: TextIndex;
   readonly embedder: Embedder;
+  readonly chatFiles: ModelHost["files"];
 }
 
 export interface HelperParts {

@@ -5,7 +5,8 @@
  * because people might rely on a setting that is silently ignored.
  */
 import { isIP } from "node:net";
-import { chatUrl, isPrivateUrl, looksHosted } from "#engines/chat/addresses.ts";
+import { chatUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
+import { defaultHub } from "#engines/model-files/hub.ts";
 
 export type Source = "flag" | "environment" | "file" | "data folder" | "installed service" | "default";
 
@@ -141,6 +142,29 @@ export const settings = {
     name: "model-file",
     summary: "A chat model that Lyceum runs itself, instead of model-url.",
     takes: "the path of a GGUF file",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  modelAdapter: setting<string | null>({
+    name: "model-adapter",
+    summary: "A LoRA adapter for model-file. For a downloaded model, add it under School > Language models.",
+    takes: "the path of a GGUF file",
+    fallback: null,
+    parse: nonEmpty,
+  }),
+  modelHub: setting({
+    name: "model-hub",
+    summary:
+      "Where models are downloaded from: Hugging Face, or a mirror of it. The variable HF_ENDPOINT works too.",
+    takes: "an address that starts with https:// or http://",
+    fallback: defaultHub,
+    parse: serverUrl,
+  }),
+  modelFolder: setting<string | null>({
+    name: "model-folder",
+    summary:
+      "A folder with GGUF files, for your own models or a server without internet. Lyceum offers them to admins, and copies a model from there instead of downloading it.",
+    takes: "a path",
     fallback: null,
     parse: nonEmpty,
   }),
@@ -370,7 +394,9 @@ export function readConfig(sources: ConfigSources): { config: Config; provenance
   return { config: config as Config, provenance: provenance as Provenance };
 }
 
-function* modelFaults({ modelUrl, modelName, modelFile, tutorUrl, tutorToken }: Config): Iterable<string> {
+function* modelFaults(config: Config): Iterable<string> {
+  const { modelUrl, modelName, modelFile, modelAdapter, tutorUrl, tutorToken } = config;
+  if (modelAdapter !== null && modelFile === null) yield "LYCEUM_MODEL_ADAPTER also needs LYCEUM_MODEL_FILE.";
   if ([modelUrl, modelFile, tutorUrl].filter((each) => each !== null).length > 1)
     yield "Set only one of LYCEUM_MODEL_URL, LYCEUM_MODEL_FILE and LYCEUM_TUTOR_URL.";
   if (tutorUrl !== null && tutorToken === null) yield "LYCEUM_TUTOR_URL also needs LYCEUM_TUTOR_TOKEN.";
@@ -438,6 +464,13 @@ function gather(sources: ConfigSources, faults: string[]): ReadonlyMap<string, I
       text: installedData,
       source: "installed service",
       spelling: "the installed service",
+    });
+  // Other programs share this variable, so any setting of Lyceum's own comes first.
+  if (environment.HF_ENDPOINT)
+    given.set(settings.modelHub.name, {
+      text: environment.HF_ENDPOINT,
+      source: "environment",
+      spelling: "HF_ENDPOINT",
     });
   for (const [source, each] of [["data folder", folderFile] as const, ["file", file] as const]) {
     if (each === null) continue;

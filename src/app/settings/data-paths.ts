@@ -15,6 +15,8 @@ export function dataPathsOf(config: Config) {
     outbox: join(data, "outbox"),
     /** Derived from the store. If it's deleted, it's built again. */
     textIndex: join(data, "text-index"),
+    /** Downloaded models. They aren't in backups. If they're deleted, they're downloaded again. */
+    models: join(data, "models"),
     masterKey: resolve(config.masterKey ?? join(data, "master.key")),
     /** The node's identity in its cluster, with its certificate. */
     cluster,

@@ -4,7 +4,7 @@ import type { Config, Role } from "./config.ts";
 export interface Needs {
   /** HTTP and gRPC for people and programs. */
   readonly doors: boolean;
-  /** Subscribers, jobs and schedules. */
+  /** Subscribers, jobs and schedules of the whole school. Every node looks after its own index and models. */
   readonly background: boolean;
 }
 

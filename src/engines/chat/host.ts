@@ -1,13 +1,23 @@
 /** The process that talks to models: this one, the node's main process, or a tutoring server. */
 import { LRUCache } from "lru-cache";
-import { z } from "zod";
 import type { Clock } from "#base/clock.ts";
+import type { LocalModelFiles, ModelFiles } from "../model-files/port.ts";
 import { looksHosted } from "./addresses.ts";
-import { ggufAdapter } from "./gguf/adapter.ts";
-import { getJson } from "./http.ts";
+import { type GgufPaths, ggufRunner } from "./gguf/adapter.ts";
+import { fileFingerprint } from "./gguf/fingerprint.ts";
+import { listChatModels } from "./model-list.ts";
 import { type OpenAiServer, openAiAdapter } from "./openai.ts";
 import { type ChatPiece, type Complete, type Completion, ModelFailure } from "./port.ts";
-import { queued } from "./queue.ts";
+import { createQueue } from "./queue.ts";
+
+/** A model among the host's model files, with a LoRA adapter or without. Both are named by their checksums. */
+export interface StoredModel {
+  readonly file: string;
+  readonly adapter: string | null;
+}
+
+/** Null is the default model from the host's own settings. */
+export type ChatTarget = OpenAiServer | StoredModel | null;
 
 export interface FoundServer {
   /** The program that usually listens on this port. */
@@ -17,21 +27,23 @@ export interface FoundServer {
 }
 
 export interface ModelHost {
-  /** Without a server, it uses the default model from the host's own settings. */
-  complete(
-    server: OpenAiServer | null,
-    completion: Completion,
-    signal: AbortSignal,
-  ): AsyncGenerator<ChatPiece, void>;
+  complete(target: ChatTarget, completion: Completion, signal: AbortSignal): AsyncGenerator<ChatPiece, void>;
   /** The model servers on the host's machine. Null if the host itself can't be reached. */
   find(signal: AbortSignal): Promise<FoundServer[] | null>;
+  /** Changes when the default model does, even if it keeps its name. Null if that can't be found out now. */
+  fingerprint(): Promise<string | null>;
+  /** The model files on the host's machine. */
+  readonly files: ModelFiles;
   close(): Promise<void>;
 }
 
 export interface HostOptions {
   readonly clock: Clock;
+  /** The caller closes them. */
+  readonly files: LocalModelFiles;
   /** The default model is a GGUF file, or a model on a server of the school. */
   readonly modelFile?: string | null;
+  readonly modelAdapter?: string | null;
   readonly modelUrl?: string | null;
   readonly modelName?: string | null;
   /** Where to look for servers. */
@@ -49,47 +61,75 @@ const usualPorts = {
 
 /** Talks to models from this process. Nothing is loaded before the first call. */
 export function localHost(options: HostOptions): ModelHost {
-  const { clock, modelFile = null, modelUrl = null, modelName = null, ports = usualPorts } = options;
-  const file = modelFile === null ? null : ggufAdapter(modelFile, clock);
-  const fileAdapter = file === null ? null : queued(file.complete, { clock, parallelMax: 1 });
+  const {
+    clock,
+    files,
+    modelFile = null,
+    modelAdapter = null,
+    modelUrl = null,
+    ports = usualPorts,
+  } = options;
+  const runner = ggufRunner(clock);
+  files.onRemoved(runner.unload);
+  // One queue for all files, so that only one model is in memory.
+  const fileQueue = createQueue({ clock, parallelMax: 1 });
+  const onFile = (paths: GgufPaths) => fileQueue(runner.adapter(paths));
   const adapters = new LRUCache<string, Complete, OpenAiServer>({
     max: 8,
-    memoMethod: (_key, _stale, { context }) => queued(openAiAdapter(context), { clock }),
+    memoMethod: (_key, _stale, { context }) => createQueue({ clock })(openAiAdapter(context)),
   });
-  const adapterOf = (server: OpenAiServer) => adapters.memo(JSON.stringify(server), { context: server });
-  let model = modelName ?? undefined;
+  const onServer = (server: OpenAiServer) => adapters.memo(JSON.stringify(server), { context: server });
+  let model = options.modelName ?? undefined;
 
-  async function defaultAdapter(signal: AbortSignal): Promise<Complete> {
-    if (fileAdapter !== null) return fileAdapter;
+  async function defaultServer(signal: AbortSignal): Promise<OpenAiServer> {
     if (modelUrl === null)
-      throw new ModelFailure("down", "Set model-url or model-file on the tutoring server.");
-    model ??= (await chatModelsAt(modelUrl, signal)).find((name) => !looksHosted(modelUrl, name));
+      throw new ModelFailure(
+        "down",
+        "The tutoring server has no model of its own. Download one, or set model-url there.",
+      );
+    model ??= (await modelNamesAt(modelUrl, signal)).find((name) => !looksHosted(modelUrl, name));
     if (model === undefined) throw new ModelFailure("down", `${modelUrl} has no chat model.`);
-    return adapterOf({ url: modelUrl, model, key: null });
+    return { url: modelUrl, model, key: null };
+  }
+
+  function storedPath(sha256: string): string {
+    const path = files.pathOf(sha256);
+    if (path === null) throw new ModelFailure("down", "This machine is still downloading the model.");
+    return path;
+  }
+
+  async function adapterFor(target: ChatTarget, signal: AbortSignal): Promise<Complete> {
+    if (target === null)
+      return modelFile === null
+        ? onServer(await defaultServer(signal))
+        : onFile({ model: modelFile, adapter: modelAdapter });
+    if ("url" in target) return onServer(target);
+    return onFile({ model: storedPath(target.file), adapter: target.adapter && storedPath(target.adapter) });
   }
 
   return {
-    async *complete(server, completion, signal) {
-      yield* (server === null ? await defaultAdapter(signal) : adapterOf(server))(completion, signal);
+    files,
+    async *complete(target, completion, signal) {
+      yield* (await adapterFor(target, signal))(completion, signal);
     },
     async find(signal) {
       const tries = Object.entries(ports).map(async ([port, program]) => {
         const url = `http://127.0.0.1:${port}/v1`;
-        return { program, url, models: await chatModelsAt(url, signal) };
+        return { program, url, models: (await modelNamesAt(url, signal)).slice(0, 50) };
       });
       return (await Promise.allSettled(tries)).flatMap((each) =>
         each.status === "fulfilled" ? each.value : [],
       );
     },
-    close: async () => file?.close(),
+    fingerprint: () =>
+      (modelFile === null
+        ? defaultServer(new AbortController().signal).then((server) => JSON.stringify(server))
+        : fileFingerprint(modelAdapter === null ? [modelFile] : [modelFile, modelAdapter])
+      ).catch(() => null),
+    close: runner.close,
   };
 }
 
-/** Ollama without models says null. */
-const modelList = z.object({ data: z.array(z.object({ id: z.string().max(200) })).nullable() });
-
-async function chatModelsAt(url: string, signal: AbortSignal): Promise<string[]> {
-  const { data } = await getJson(`${url}/models`, modelList, { headers: {}, signal, timeoutMs: 5_000 });
-  const names = (data ?? []).map(({ id }) => id);
-  return names.filter((name) => !/embed|minilm|rerank|whisper|\bbge-/i.test(name)).slice(0, 50);
+async function modelNamesAt(url: string, signal: AbortSignal): Promise<string[]> {
+  return (await listChatModels({ url, key: null }, signal)).map(({ name }) => name);
 }

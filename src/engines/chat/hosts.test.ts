@@ -1,26 +1,37 @@
 /** Models in a file, on a tutoring server, and found on the machine. */
 import assert from "node:assert/strict";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { hash } from "node:crypto";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import test, { after } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
+import { openModelFiles } from "../model-files/open.ts";
 import { pauseMs } from "./breaker.ts";
 import { chatModel } from "./chat-model.ts";
 import { idleMs } from "./gguf/adapter.ts";
-import { localHost, type ModelHost } from "./host.ts";
+import { type ChatTarget, localHost, type ModelHost } from "./host.ts";
 import { createModels } from "./models.ts";
-import type { OpenAiServer } from "./openai.ts";
 import type { ChatRequest } from "./port.ts";
 import { remoteHost } from "./remote/client.ts";
 import { startTutoringServer } from "./remote/server.ts";
 import { startModelServer } from "./testing/model-server.ts";
-import { tinyModel } from "./testing/tiny-model.ts";
+import { tinyAdapter, tinyModel } from "./testing/tiny-model.ts";
 
 const clock = new ManualClock();
 const server = await startModelServer();
 after(() => server.close());
+const folder = await mkdtemp(join(tmpdir(), "lyceum-gguf-"));
+const files = openModelFiles({
+  clock,
+  folder: join(folder, "models"),
+  sourceFolder: folder,
+  diskReserveBytes: 0,
+});
+after(() => files.close().then(() => rm(folder, { recursive: true })));
 const { signal } = new AbortController();
 const request: ChatRequest = {
   system: "Be brief.",
@@ -30,18 +41,17 @@ const request: ChatRequest = {
 };
 const schema = z.object({ color: z.enum(["red", "blue"]).nullable() });
 
-function modelOn(host: ModelHost, target: OpenAiServer | null = null) {
-  return chatModel(createModels(host, { clock }).chat(target, 1_000), {
+function modelOn(host: ModelHost, target: ChatTarget = null) {
+  return chatModel(createModels(host, { clock, nodeFiles: files }).chat(target, 1_000), {
     name: "test",
     seesImages: true,
   });
 }
 
 test("a GGUF file streams and follows a schema, and its failures stay in its process", async (t) => {
-  const folder = await mkdtemp(join(tmpdir(), "lyceum-gguf-"));
   const modelFile = join(folder, "tiny.gguf");
-  const host = localHost({ clock, modelFile });
-  t.after(() => host.close().then(() => rm(folder, { recursive: true })));
+  const host = localHost({ files, clock, modelFile });
+  t.after(() => host.close());
   await writeFile(modelFile, "This is not a model.");
   await assert.rejects(modelOn(host).text(request), { kind: "down", detail: /GGUF/ });
 
@@ -54,6 +64,13 @@ test("a GGUF file streams and follows a schema, and its failures stay in its pro
   ]);
   assert.partialDeepStrictEqual(pieces.at(-1), { type: "end", isTruncated: true });
   assert.deepEqual(Object.keys(object), ["color"]);
+  const tokensRead = async (question: string) => {
+    const messages = [{ role: "user", text: `${"The sources. ".repeat(20)}${question}` }] as const;
+    const end = (await Array.fromAsync(model.stream({ ...request, messages }))).at(-1);
+    return (end?.type === "end" && end.usage?.inputTokens) || Number.NaN;
+  };
+  const [first, second] = [await tokensRead("Why?"), await tokensRead("How?")];
+  assert(second < first / 4, "a second call with the same beginning finds it in the cache");
   await assert.rejects(model.object({ ...request, system: "long ".repeat(2_100), schema }), {
     kind: "rejected",
     detail: /too long/,
@@ -72,8 +89,9 @@ test("a GGUF file streams and follows a schema, and its failures stay in its pro
 test("a tutoring server", async (t) => {
   const token = "t".repeat(32);
   const ports = { [new URL(server.url).port]: "Ollama", 2: "vLLM" };
+  const local = localHost({ files, clock, modelUrl: server.url, ports });
   const start = (port: number) =>
-    startTutoringServer(localHost({ clock, modelUrl: server.url, ports }), {
+    startTutoringServer(local, {
       host: "127.0.0.1",
       port,
       token,
@@ -82,7 +100,7 @@ test("a tutoring server", async (t) => {
   let tutor = await start(0);
   const url = `http://127.0.0.1:${tutor.port}`;
   const [host, stranger] = [remoteHost({ url, token }), remoteHost({ url, token: "guess" })];
-  t.after(() => Promise.all([host.close(), stranger.close(), tutor.close()]));
+  t.after(() => Promise.all([host.close(), stranger.close(), tutor.close(), local.close()]));
 
   await t.test("refuses a wrong token", async () => {
     await assert.rejects(modelOn(stranger).text(request), { kind: "unauthorized" });
@@ -106,7 +124,7 @@ test("a tutoring server", async (t) => {
       { role: "tool", text: "done", callId: "1" },
     ] as const;
     const tools = [{ name: "zoom", description: "Zooms in.", input: { type: "object" } }];
-    for (const each of [localHost({ clock }), host])
+    for (const each of [localHost({ files, clock }), host])
       await modelOn(each, { url: server.url, model: "m", key: "k" }).object({
         ...request,
         messages,
@@ -115,6 +133,42 @@ test("a tutoring server", async (t) => {
       });
     const [direct, remote] = server.requests.map(({ body, headers }) => [body, headers.authorization]);
     assert.deepEqual(remote, direct);
+  });
+
+  await t.test("gets a model file and an adapter, runs them, and deletes them", async () => {
+    await writeFile(join(folder, "own.gguf"), tinyModel());
+    const file = { ...(await host.files.resolve({ repository: "", fileName: "own.gguf" })), requestedAt: 1 };
+    await assert.rejects(
+      host.files.resolve({ repository: "", fileName: "x.gguf" }),
+      /isn't in the model folder/,
+    );
+    const answer = (adapter: string | null) => modelOn(host, { file: file.sha256, adapter }).text(request);
+    await assert.rejects(answer(null), { kind: "down", detail: /still downloading/ });
+    while (!(await host.files.sync([file]))[0]?.isReady) await setTimeout(2);
+    const put = async (bytes: Buffer) => {
+      const sha256 = hash("sha256", bytes);
+      await host.files.put({ sha256, bytes: bytes.length }, Readable.from([bytes]));
+      return sha256;
+    };
+    assert.notEqual(await answer(await put(tinyAdapter())), await answer(null));
+    await assert.rejects(answer(await put(tinyAdapter(64))), { detail: /made for exactly this model/ });
+    await host.files.sync([]);
+    assert.deepEqual(await readdir(join(folder, "models")), []);
+  });
+
+  await t.test("has one queue for all nodes", async () => {
+    const other = remoteHost({ url, token });
+    server.reply = () => ({ text: "It", end: "hang" });
+    const call = (on: ModelHost, id: string, until: AbortSignal) =>
+      on.complete(null, { ...request, caller: { id, isBatch: false, parallelMax: 1 } }, until);
+    const leaving = new AbortController();
+    await call(host, "ada", leaving.signal).next();
+    const waiting = call(other, "ben", signal);
+    assert.deepEqual((await waiting.next()).value, { type: "queued", place: 1 });
+    server.reply = () => "Yes.";
+    leaving.abort();
+    assert.partialDeepStrictEqual(await Array.fromAsync(waiting), [{ place: 0 }, { text: "Yes." }]);
+    await other.close();
   });
 
   await t.test("passes on failures, and stops the model when the reader leaves", async () => {

@@ -1,47 +1,58 @@
 /** The service behind the slice `models`: chat and web search with time limits, and a memory of what is down. */
 import { LRUCache } from "lru-cache";
 import type { Clock } from "#base/clock.ts";
+import type { LocalModelFiles } from "../model-files/port.ts";
 import type { WebSearch } from "../web-search/port.ts";
 import { type SearchServer, searchAdapter } from "../web-search/search.ts";
 import { Breaker } from "./breaker.ts";
 import { guarded } from "./guard.ts";
-import type { ModelHost } from "./host.ts";
-import type { OpenAiServer } from "./openai.ts";
+import type { ChatTarget, ModelHost } from "./host.ts";
+import { listChatModels } from "./model-list.ts";
 import type { Complete } from "./port.ts";
 
 export interface Models extends Pick<ModelHost, "find"> {
   /** The name of the model in the node's settings, which is used until an admin chooses one. */
   readonly defaultName: string | null;
-  /** Null for the default model. */
-  chat(server: OpenAiServer | null, firstPieceMs: number): Complete;
+  chat(target: ChatTarget, firstPieceMs: number): Complete;
   search(server: SearchServer): WebSearch;
   /** Whether calls fail immediately, because the server has just failed. */
-  isDown(server: OpenAiServer | SearchServer | null): boolean;
+  isDown(server: ChatTarget | SearchServer): boolean;
   /** Lets the next call try the server, for an admin's test. */
-  forgetFailures(server: OpenAiServer | SearchServer | null): void;
-  /** For the node's helper processes. */
+  forgetFailures(server: ChatTarget | SearchServer): void;
+  readonly listChatModels: typeof listChatModels;
+  /** Where chat models run. Its files are `nodeFiles`, unless there is a tutoring server. */
   readonly host: ModelHost;
+  /** The model files on this node. */
+  readonly nodeFiles: LocalModelFiles;
 }
 
-/** `onOutage` is called when a server that worked stops working. */
+interface ModelsOptions {
+  readonly clock: Clock;
+  readonly nodeFiles: LocalModelFiles;
+  readonly defaultName?: string | null;
+  /** Called when a server that worked stops working. */
+  readonly onOutage?: (server: string, problem: string) => void;
+}
+
+/** The service on top of a host. */
 export function createModels(
   host: ModelHost,
-  {
-    clock,
-    defaultName = null,
-    onOutage,
-  }: { clock: Clock; defaultName?: string | null; onOutage?: (server: string, problem: string) => void },
+  { clock, nodeFiles, defaultName = null, onOutage }: ModelsOptions,
 ): Models {
   const breakers = new LRUCache<string, Breaker, string>({
     max: 16,
     memoMethod: (_key, _stale, { context }) =>
       new Breaker(clock, ({ message }) => onOutage?.(context, message)),
   });
-  const breakerOf = (server: OpenAiServer | SearchServer | null) =>
-    breakers.memo(JSON.stringify(server), { context: server?.url ?? defaultName ?? "" });
+  const breakerOf = (server: ChatTarget | SearchServer) =>
+    breakers.memo(JSON.stringify(server), {
+      context: server === null ? (defaultName ?? "") : "url" in server ? server.url : server.file,
+    });
   return {
     defaultName,
     host,
+    nodeFiles,
+    listChatModels,
     find: (signal) => host.find(signal),
     chat: (server, firstPieceMs) =>
       guarded((completion, signal) => host.complete(server, completion, signal), {

@@ -6,7 +6,7 @@ import { ManualClock } from "#base/clock.ts";
 import { Breaker } from "./breaker.ts";
 import { guarded } from "./guard.ts";
 import { type Complete, ModelFailure } from "./port.ts";
-import { queued, queueLimits, waitMsMax } from "./queue.ts";
+import { createQueue, queueLimits, waitMsMax } from "./queue.ts";
 
 const firstPieceMs = 60_000;
 
@@ -24,7 +24,11 @@ function openModel(parallelMax = 1) {
     yield { type: "text", text: "Yes." };
     yield { type: "end", isTruncated: false, usage: null };
   };
-  const complete = guarded(queued(adapter, { clock }), { clock, breaker: new Breaker(clock), firstPieceMs });
+  const complete = guarded(createQueue({ clock })(adapter), {
+    clock,
+    breaker: new Breaker(clock),
+    firstPieceMs,
+  });
   const open = (id: string, signal = new AbortController().signal) => {
     const caller = { id, isBatch: id.startsWith("job"), parallelMax };
     return complete({ system: id, messages: [], tokensMax: 10, caller }, signal);

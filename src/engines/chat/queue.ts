@@ -25,59 +25,63 @@ interface Call {
 
 type Event = { readonly piece: ChatPiece } | { readonly error: unknown };
 
-/** Puts a queue in front of `adapter`. `parallelMax` overrides what callers say about the server. */
-export function queued(
-  adapter: Complete,
-  { clock, parallelMax }: { readonly clock: Clock; readonly parallelMax?: number },
-): Complete {
+/** Returns a function that puts an adapter behind the queue. `parallelMax` overrides what callers say about the server. */
+export function createQueue({
+  clock,
+  parallelMax,
+}: {
+  readonly clock: Clock;
+  readonly parallelMax?: number;
+}) {
   const queue = new Queue();
-  return async function* (completion, outer) {
-    const caller = { ...(completion.caller ?? unknownCaller), ...(parallelMax && { parallelMax }) };
-    if (queue.isFull(caller)) throw new ModelFailure("busy");
-    const left = new AbortController();
-    const signal = AbortSignal.any([outer, left.signal]);
-    // Pieces are buffered, so that a reader who stalls doesn't keep the model from the next person.
-    const emitter = new EventEmitter();
-    const events = on(emitter, "event", { signal, close: ["close"] }) as AsyncIterable<[Event]>;
-    const send = (event: Event) => emitter.emit("event", event);
-    const turn = Promise.withResolvers<void>();
-    signal.addEventListener("abort", () => turn.reject(signal.reason));
-    const stopTimer = caller.isBatch
-      ? null
-      : clock.after(waitMsMax, () => turn.reject(new ModelFailure("busy")));
-    const call: Call = {
-      caller,
-      place: null,
-      moved(place) {
-        const isWaiting = place > 0 || call.place !== null;
-        if (isWaiting && completion.caller !== undefined) send({ piece: { type: "queued", place } });
-        if (place === 0) turn.resolve();
-      },
-    };
+  return (adapter: Complete): Complete =>
+    async function* (completion, outer) {
+      const caller = { ...(completion.caller ?? unknownCaller), ...(parallelMax && { parallelMax }) };
+      if (queue.isFull(caller)) throw new ModelFailure("busy");
+      const left = new AbortController();
+      const signal = AbortSignal.any([outer, left.signal]);
+      // Pieces are buffered, so that a reader who stalls doesn't keep the model from the next person.
+      const emitter = new EventEmitter();
+      const events = on(emitter, "event", { signal, close: ["close"] }) as AsyncIterable<[Event]>;
+      const send = (event: Event) => emitter.emit("event", event);
+      const turn = Promise.withResolvers<void>();
+      signal.addEventListener("abort", () => turn.reject(signal.reason));
+      const stopTimer = caller.isBatch
+        ? null
+        : clock.after(waitMsMax, () => turn.reject(new ModelFailure("busy")));
+      const call: Call = {
+        caller,
+        place: null,
+        moved(place) {
+          const isWaiting = place > 0 || call.place !== null;
+          if (isWaiting && completion.caller !== undefined) send({ piece: { type: "queued", place } });
+          if (place === 0) turn.resolve();
+        },
+      };
 
-    async function run(): Promise<void> {
+      async function run(): Promise<void> {
+        try {
+          queue.add(call);
+          await turn.promise.finally(stopTimer);
+          for await (const piece of adapter(completion, signal)) send({ piece });
+        } catch (error) {
+          send({ error });
+        } finally {
+          queue.remove(call);
+          emitter.emit("close");
+        }
+      }
+
+      void run();
       try {
-        queue.add(call);
-        await turn.promise.finally(stopTimer);
-        for await (const piece of adapter(completion, signal)) send({ piece });
-      } catch (error) {
-        send({ error });
+        for await (const [event] of events) {
+          if ("error" in event) throw event.error;
+          yield event.piece;
+        }
       } finally {
-        queue.remove(call);
-        emitter.emit("close");
+        left.abort();
       }
-    }
-
-    void run();
-    try {
-      for await (const [event] of events) {
-        if ("error" in event) throw event.error;
-        yield event.piece;
-      }
-    } finally {
-      left.abort();
-    }
-  };
+    };
 }
 
 class Queue {

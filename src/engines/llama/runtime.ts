@@ -1,9 +1,12 @@
 /** llama.cpp inside a process that `start-process.ts` has started. Only such a process may import this. */
+import { writeFile } from "node:fs";
 import { getLlama, type Llama, LlamaLogLevel } from "node-llama-cpp";
 import { gpuOf } from "./build.ts";
 
 // The model works in other threads, so this runs even if it hangs.
 process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
+// If memory runs out, Linux then ends this process and not the school. Other systems don't have the file.
+writeFile("/proc/self/oom_score_adj", "1000", { flag: "r+" }, () => {});
 // Ctrl+C reaches the whole group. The parent ends this process when it has answered its last requests.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
 

@@ -8,6 +8,7 @@ import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
+import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
@@ -150,6 +151,7 @@ async function setUp(t: TestContext, jobs: readonly Job[] = []) {
       blobs: blobs.store,
       inspector: createFileInspector(),
       mailer: createRecordingMailer(),
+      languageModels: openTestModels(clock, join(folder, "models")),
       textIndex,
       slices: [doorSlice(() => void runs.push(id), jobs)],
       authenticator: guests,

@@ -7,6 +7,7 @@ import type { Kysely } from "kysely";
 import type { z } from "zod";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
+import type { ModelFiles } from "#engines/model-files/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { UnderView } from "../access/view.ts";
 import type { UploadedBlob } from "../files/held-blobs.ts";
@@ -68,6 +69,8 @@ export interface ReadPrepareContext<Tables, Input, Found = unknown> extends Comm
   readonly uploads: Pick<BlobStore, "unfinishedUploads">;
   /** The name of the chat model in this node's settings, or null. */
   readonly defaultModel: string | null;
+  /** For looking at the machines that run models. */
+  readonly modelFiles: () => Readonly<Record<"node" | "chat", Pick<ModelFiles, "machine">>>;
 }
 
 export interface PrepareContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {

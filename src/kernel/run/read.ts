@@ -53,7 +53,7 @@ export interface ReadParts {
   readonly embedder?: Embedder | undefined;
   readonly blobs?: Pick<BlobStore, "unfinishedUploads" | "open"> | null;
   readonly slices: readonly Slice[];
-  readonly languageModels?: Pick<Models, "defaultName">;
+  readonly languageModels?: Pick<Models, "defaultName" | "host" | "nodeFiles">;
   /** Missing in a separate process, which sends nothing. */
   readonly mailer?: Pick<Mailer, "kind">;
   /** Missing in a separate process. The caller has already checked. */
@@ -115,6 +115,13 @@ async function factsOf(
     files: present(blobs ?? null, `${operation.name} runs where there are files`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
     defaultModel: parts.languageModels?.defaultName ?? null,
+    modelFiles() {
+      const { nodeFiles, host } = present(
+        parts.languageModels,
+        `${operation.name} runs where there are models`,
+      );
+      return { node: nodeFiles, chat: host.files };
+    },
     read: async (work) => (await store.read((database) => work(tablesOf<never>(database)), options)).value,
   });
 }

@@ -8,6 +8,7 @@ import { seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
 import { createPeerBus } from "#engines/bus/peers.ts";
+import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
@@ -80,6 +81,7 @@ export async function openKernelGroup(
       blobs: blobs.store,
       inspector: createFileInspector(),
       mailer: createRecordingMailer(),
+      languageModels: openTestModels(clock, join(folder, id, "models")),
       textIndex,
       slices,
       authenticator: actorAuthenticator,

@@ -8,6 +8,8 @@ export const modelsPerson = personLifeFor<ModelsTables>()({
     model_rules: "nobody",
     model_tests: "nobody",
     model_trials: "nobody",
+    model_files: "nobody",
+    model_downloads: "nobody",
     model_consents: { key: ["person_id"], theirs: ["person_id"], shown: "Allowed language models" },
     model_usage: {
       key: ["id"],

@@ -6,6 +6,7 @@ import { lineField } from "#kernel/declare/line-field.ts";
 
 export const requestRetentionMs = 30 * dayMs;
 export const usageRetentionMs = 366 * dayMs;
+export const waitSecondsMax = 120;
 export const recordedLengthMax = 20_000;
 /** Costs are stored in millionths, so that they add up exactly. */
 export const million = 1_000_000;
@@ -68,7 +69,7 @@ export const ServerInput = z.strictObject({
   waitSeconds: z
     .int()
     .min(1)
-    .max(120)
+    .max(waitSecondsMax)
     .optional()
     .meta({ description: "How long to wait for the first word. Default: 30 if hosted, otherwise 60." }),
   inputPrice: price("input"),
@@ -166,3 +167,11 @@ export const trialOutcomeField = z
   .enum(["passed", "failed", "skipped"])
   .meta({ description: "A trial is skipped if the model failed one that it builds on." });
 export type TrialOutcome = z.output<typeof trialOutcomeField>;
+
+export const modelKindField = z.enum(["chat", "embedding"]).meta({ description: "What the model is for." });
+export type ModelKind = z.output<typeof modelKindField>;
+
+export const modelNameField = lineField(
+  300,
+  "A name from `models.listModels`, or any GGUF file on the hub: owner/repository/file.gguf.",
+);

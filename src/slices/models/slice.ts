@@ -5,8 +5,16 @@ import { getUsage } from "./calls/get-usage.ts";
 import { listRequests } from "./calls/list-requests.ts";
 import { trimRecords } from "./calls/trim-records.ts";
 import { modelsLife } from "./course-life.ts";
+import { deleteModel } from "./files/delete-model.ts";
+import { listModels } from "./files/list-models.ts";
+import { pullModel } from "./files/pull-model.ts";
+import { removeAdapter } from "./files/remove-adapter.ts";
+import { reportDownload } from "./files/report-download.ts";
+import { setAdapter } from "./files/set-adapter.ts";
+import { syncFiles } from "./files/sync-files.ts";
 import { models } from "./migrations/0001-models.ts";
 import { tests } from "./migrations/0002-tests.ts";
+import { files } from "./migrations/0003-files.ts";
 import { modelsPerson } from "./person-life.ts";
 import { getConsent } from "./rules/get-consent.ts";
 import { getCourseModel } from "./rules/get-course-model.ts";
@@ -14,6 +22,7 @@ import { getSettings } from "./rules/get-settings.ts";
 import { setConsent } from "./rules/set-consent.ts";
 import { updateRules } from "./rules/update-rules.ts";
 import { findServers } from "./servers/find-servers.ts";
+import { listServerModels } from "./servers/list-server-models.ts";
 import { removeServer } from "./servers/remove-server.ts";
 import { setServer } from "./servers/set-server.ts";
 import { testServer } from "./servers/test-server.ts";
@@ -42,11 +51,19 @@ export const modelsSlice = {
     ...modelCommands,
     getTest,
     startTest,
+    listServerModels,
+    listModels,
+    pullModel,
+    deleteModel,
+    setAdapter,
+    removeAdapter,
+    reportDownload,
   ],
-  migrations: [models, tests],
+  migrations: [models, tests, files],
   tables: modelsTables,
   jobs: [testJob],
   schedules: [trimRecords, keepTested],
+  nodeSchedules: [syncFiles],
   course: modelsLife,
   person: modelsPerson,
 } as const satisfies Slice;

@@ -3,7 +3,7 @@ import type { FailureKind } from "#engines/chat/port.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Consent, ServerKind, TestState, TrialOutcome } from "./schema.ts";
+import type { Consent, ModelKind, ServerKind, TestState, TrialOutcome } from "./schema.ts";
 
 /** The school's chat model and its web search. */
 export interface ModelServersTable {
@@ -99,6 +99,39 @@ export interface ModelTrialsTable {
   duration_ms: number;
 }
 
+/** A GGUF file that the school wants on its machines. `engines/model-files/port.ts` explains where it comes from. */
+export interface ModelFilesTable {
+  /** The name that it was pulled by, or its model's `adapterId`. */
+  id: string;
+  kind: ModelKind | "adapter";
+  /** What people call it. */
+  label: string;
+  repository: string;
+  /** In the repository or the model folder. Empty for an adapter, which is a blob. */
+  path: string;
+  revision: string;
+  sha256: string;
+  bytes: number;
+  /** At least one machine has had all of it. */
+  is_ready: number;
+  /** At most one of each kind, and none while a server of that kind is saved. */
+  is_used: number;
+  /** It will be used when it's ready. At most one of each kind. */
+  is_next: number;
+  requested_at: number;
+}
+
+/** A machine that doesn't have all of a file yet. */
+export interface ModelDownloadsTable {
+  file_id: string;
+  machine_id: string;
+  /** Its name. */
+  machine: string;
+  bytes_done: number;
+  problem: string | null;
+  reported_at: number;
+}
+
 export interface ModelsTables {
   model_servers: ModelServersTable;
   model_rules: ModelRulesTable;
@@ -107,6 +140,8 @@ export interface ModelsTables {
   model_requests: ModelRequestsTable;
   model_tests: ModelTestsTable;
   model_trials: ModelTrialsTable;
+  model_files: ModelFilesTable;
+  model_downloads: ModelDownloadsTable;
 }
 
 /** All tables, with the columns that contain personal data. */
@@ -118,6 +153,8 @@ export const modelsTables: Readonly<Record<keyof ModelsTables, TableFacts>> = {
   model_requests: { personal: ["person_id", "text"] },
   model_tests: { personal: [] },
   model_trials: { personal: [] },
+  model_files: { personal: [] },
+  model_downloads: { personal: [] },
 };
 
 /** Declares an operation with these tables. */

@@ -1,5 +1,6 @@
 /** The adapter for a chat model in a GGUF file. Its process starts with the first call and ends when it's idle. */
 import { availableParallelism } from "node:os";
+import { isDeepStrictEqual } from "node:util";
 import type { Clock } from "#base/clock.ts";
 import { startProcess } from "../../llama/start-process.ts";
 import { type Complete, ModelFailure } from "../port.ts";
@@ -8,21 +9,30 @@ import type { ChatAnswer, ChatCall } from "./chat-process.ts";
 
 export const idleMs = 900_000;
 
+export interface GgufPaths {
+  readonly model: string;
+  /** A LoRA adapter for that model. */
+  readonly adapter: string | null;
+}
+
+export interface GgufRunner {
+  /** A call with other paths replaces the running model, so calls must not overlap. */
+  adapter(paths: GgufPaths): Complete;
+  /** Frees the memory if the running model uses this file. */
+  unload(path: string): void;
+  close(): Promise<void>;
+}
+
 /** Nothing is read or started before the first call. */
-export function ggufAdapter(
-  path: string,
-  clock: Clock,
-): { readonly complete: Complete; close(): Promise<void> } {
+export function ggufRunner(clock: Clock): GgufRunner {
   // The other half is for the school itself.
   const threads = Math.max(1, Math.floor(availableParallelism() / 2));
   let running: ReturnType<typeof start> | null = null;
   let cancelEnd = () => {};
 
-  function start() {
-    const { child, ended, end } = startProcess(new URL("./chat-process.ts", import.meta.url), [
-      path,
-      String(threads),
-    ]);
+  function start(paths: GgufPaths) {
+    const args = [paths.model, String(threads), paths.adapter ?? ""];
+    const { child, ended, end } = startProcess(new URL("./chat-process.ts", import.meta.url), args);
     const inbox = new Inbox();
     let isResponsive = true;
     const endWhenIdle = () => {
@@ -46,7 +56,7 @@ export function ggufAdapter(
       if (isResponsive) endWhenIdle();
       isResponsive = false;
     }
-    return { inbox, end, send };
+    return { paths, inbox, end, send };
   }
 
   async function close(): Promise<void> {
@@ -57,18 +67,23 @@ export function ggufAdapter(
   }
 
   return {
-    async *complete(completion, signal) {
-      running ??= start();
-      const { inbox, send } = running;
-      let stop = () => {};
-      try {
-        yield* inbox.receive((id) => {
-          send({ id, completion });
-          stop = () => send({ id, completion: null });
-        }, signal);
-      } finally {
-        stop();
-      }
+    adapter: (paths) =>
+      async function* (completion, signal) {
+        if (running !== null && !isDeepStrictEqual(running.paths, paths)) await close();
+        running ??= start(paths);
+        const { inbox, send } = running;
+        let stop = () => {};
+        try {
+          yield* inbox.receive((id) => {
+            send({ id, completion });
+            stop = () => send({ id, completion: null });
+          }, signal);
+        } finally {
+          stop();
+        }
+      },
+    unload(path) {
+      if (running?.paths.model === path || running?.paths.adapter === path) void close();
     },
     close,
   };

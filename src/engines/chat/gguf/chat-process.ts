@@ -1,9 +1,9 @@
 /** The program that runs a GGUF chat model, one call after the other. */
-import { type ChatHistoryItem, type GbnfJsonObjectSchema, LlamaChat } from "node-llama-cpp";
+import type { ChatHistoryItem, GbnfJsonObjectSchema, LlamaChat } from "node-llama-cpp";
 import type { JsonObject } from "#base/json.ts";
-import { loadRuntime } from "../../llama/runtime.ts";
 import type { Completion } from "../port.ts";
 import type { Relayed } from "../relay.ts";
+import { loadChat } from "./load-chat.ts";
 
 export interface ChatCall {
   readonly id: number;
@@ -16,11 +16,7 @@ export interface ChatAnswer {
   readonly piece: Relayed;
 }
 
-const [modelPath = "", threadsText] = process.argv.slice(2);
-const threads = Number(threadsText);
-/** Enough for the passages and a conversation. A model's full context can take many gigabytes. */
-const contextTokensMax = 8_192;
-
+const [modelPath = "", threads, adapterPath = ""] = process.argv.slice(2);
 const open = new Map<number, AbortController>();
 let loaded: LlamaChat | null = null;
 let queue = Promise.resolve();
@@ -32,27 +28,18 @@ process.on("message", ({ id, completion }: ChatCall) => {
   const send = (piece: Relayed) => void process.send?.({ id, piece } satisfies ChatAnswer);
   queue = queue.then(async () => {
     try {
-      loaded ??= await load();
+      loaded ??= await loadChat({ modelPath, adapterPath, threads: Number(threads) });
       await answer(loaded, completion, controller.signal, send);
     } catch (error) {
-      send({ type: "failure", kind: loaded === null ? "down" : "rejected", detail: String(error) });
+      send({
+        type: "failure",
+        kind: loaded === null ? "down" : "rejected",
+        detail: error instanceof Error ? error.message : String(error),
+      });
     }
     open.delete(id);
   });
 });
-
-async function load(): Promise<LlamaChat> {
-  const llama = await loadRuntime(threads);
-  try {
-    const model = await llama.loadModel({ modelPath });
-    const contextSize = Math.min(contextTokensMax, model.trainContextSize);
-    const context = await model.createContext({ contextSize, threads });
-    return new LlamaChat({ contextSequence: context.getSequence() });
-  } catch (error) {
-    await llama.dispose();
-    throw error;
-  }
-}
 
 async function answer(
   chat: LlamaChat,

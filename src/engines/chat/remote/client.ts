@@ -1,10 +1,11 @@
 /** The school's side of a tutoring server. */
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
-import { TutoringService } from "../../peer/generated/tutor.ts";
+import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.ts";
 import type { ModelHost } from "../host.ts";
 import { ModelFailure } from "../port.ts";
 import { decodePiece, encodeRequest, messageBytesMax } from "./codec.ts";
+import { remoteFiles } from "./files.ts";
 
 /** Each call on a failed connection gets the error itself. */
 function ignoreError(): void {}
@@ -29,9 +30,9 @@ export function remoteHost({ url, token }: { readonly url: string; readonly toke
   const client = createClient(TutoringService, transport);
   const headers = { authorization: `Bearer ${token}` };
   return {
-    async *complete(server, completion, signal) {
+    async *complete(target, completion, signal) {
       try {
-        for await (const piece of client.complete(encodeRequest(server, completion), { headers, signal }))
+        for await (const piece of client.complete(encodeRequest(target, completion), { headers, signal }))
           yield decodePiece(piece);
       } catch (error) {
         if (error instanceof ModelFailure) throw error;
@@ -46,6 +47,12 @@ export function remoteHost({ url, token }: { readonly url: string; readonly toke
         ({ servers }) => servers,
         () => null,
       ),
+    fingerprint: () =>
+      client.getFingerprint({}, { headers, timeoutMs: 10_000 }).then(
+        ({ fingerprint = null }) => fingerprint,
+        () => null,
+      ),
+    files: remoteFiles(createClient(ModelFilesService, transport), headers),
     close: async () => sessionManager.abort(),
   };
 }

@@ -6,7 +6,7 @@ import type {
   CompleteResponse,
   CompleteResponseSchema,
 } from "../../peer/generated/tutor.ts";
-import type { OpenAiServer } from "../openai.ts";
+import type { ChatTarget } from "../host.ts";
 import { type ChatMessage, type ChatPiece, type Completion, failureKinds, ModelFailure } from "../port.ts";
 import type { Relayed } from "../relay.ts";
 
@@ -14,11 +14,14 @@ import type { Relayed } from "../relay.ts";
 export const messageBytesMax = 32 * 1024 * 1024;
 
 export function encodeRequest(
-  server: OpenAiServer | null,
+  target: ChatTarget,
   { system, messages, tokensMax, temperature = 0, tools = [], jsonSchema, caller }: Completion,
 ): MessageInitShape<typeof CompleteRequestSchema> {
   return {
-    server: server === null ? undefined : { ...server, key: server.key ?? undefined },
+    ...(target !== null &&
+      ("url" in target
+        ? { server: { ...target, key: target.key ?? undefined } }
+        : { storedModel: { ...target, adapter: target.adapter ?? undefined } })),
     system,
     messages: messages.map((message) => ({
       ...message,
@@ -33,8 +36,8 @@ export function encodeRequest(
   };
 }
 
-export function decodeRequest(request: CompleteRequest): [OpenAiServer | null, Completion] {
-  const { server, system, tokensMax, temperature, jsonSchema, caller } = request;
+export function decodeRequest(request: CompleteRequest): [ChatTarget, Completion] {
+  const { system, tokensMax, temperature, jsonSchema, caller } = request;
   const messages = request.messages.map(({ role, text, images, toolCalls, callId }): ChatMessage => {
     if (role === "tool") return { role, text, callId };
     return role === "assistant" ? { role, text, toolCalls } : { role: "user", text, images };
@@ -42,9 +45,14 @@ export function decodeRequest(request: CompleteRequest): [OpenAiServer | null, C
   const tools = request.tools.map((tool) => ({ ...tool, input: JSON.parse(tool.input) }));
   const completion = { system, messages, tokensMax, temperature, tools, ...(caller && { caller }) };
   return [
-    server === undefined ? null : { url: server.url, model: server.model, key: server.key ?? null },
+    decodeTarget(request),
     jsonSchema === "" ? completion : { ...completion, jsonSchema: JSON.parse(jsonSchema) },
   ];
+}
+
+function decodeTarget({ server, storedModel }: CompleteRequest): ChatTarget {
+  if (server !== undefined) return { url: server.url, model: server.model, key: server.key ?? null };
+  return storedModel === undefined ? null : { file: storedModel.file, adapter: storedModel.adapter ?? null };
 }
 
 export function encodePiece(piece: Relayed): MessageInitShape<typeof CompleteResponseSchema> {

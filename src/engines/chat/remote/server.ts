@@ -1,14 +1,15 @@
-/** The tutoring server's door. It stores nothing, and only answers callers that have its token. */
+/** The tutoring server's door. It stores nothing but model files, and only answers callers that have its token. */
 import { hash, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createSecureServer, createServer, type Http2Session } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { Code } from "@connectrpc/connect";
 import { connectNodeAdapter } from "@connectrpc/connect-node";
-import { TutoringService } from "../../peer/generated/tutor.ts";
+import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.ts";
 import type { ModelHost } from "../host.ts";
 import { relayed } from "../relay.ts";
 import { decodeRequest, encodePiece, messageBytesMax } from "./codec.ts";
+import { modelFilesService } from "./files.ts";
 
 type Tls = { readonly cert: string; readonly key: string };
 
@@ -32,12 +33,13 @@ export async function startTutoringServer(
     grpcWeb: false,
     readMaxBytes: messageBytesMax,
     routes: (router) =>
-      router.service(TutoringService, {
+      router.service(ModelFilesService, modelFilesService(models.files)).service(TutoringService, {
         async *complete(request, { signal }) {
           for await (const piece of relayed(models.complete(...decodeRequest(request), signal)))
             yield encodePiece(piece);
         },
         findServers: async (_request, { signal }) => ({ servers: (await models.find(signal)) ?? [] }),
+        getFingerprint: async () => ({ fingerprint: (await models.fingerprint()) ?? undefined }),
       }),
   });
   const digest = (text: string) => hash("sha256", text, "buffer");

@@ -15,7 +15,7 @@ import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2
 export const file_lyceum_peer_v1_tutor: GenFile =
   /*@__PURE__*/
   fileDesc(
-    "ChpseWNldW0vcGVlci92MS90dXRvci5wcm90bxIObHljZXVtLnBlZXIudjEivAUKD0NvbXBsZXRlUmVxdWVzdBI2CgZzZXJ2ZXIYASABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuU2VydmVyEg4KBnN5c3RlbRgCIAEoCRI2CghtZXNzYWdlcxgDIAMoCzIkLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5UdXJuEhIKCnRva2Vuc19tYXgYBCABKA0SEwoLdGVtcGVyYXR1cmUYBSABKAESMwoFdG9vbHMYBiADKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuVG9vbBITCgtqc29uX3NjaGVtYRgHIAEoCRI2CgZjYWxsZXIYCCABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuQ2FsbGVyGj4KBlNlcnZlchILCgN1cmwYASABKAkSDQoFbW9kZWwYAiABKAkSEAoDa2V5GAMgASgJSACIAQFCBgoEX2tleRorCgVJbWFnZRISCgptZWRpYV90eXBlGAEgASgJEg4KBmJhc2U2NBgCIAEoCRqYAQoEVHVybhIMCgRyb2xlGAEgASgJEgwKBHRleHQYAiABKAkSNQoGaW1hZ2VzGAMgAygLMiUubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXF1ZXN0LkltYWdlEiwKCnRvb2xfY2FsbHMYBCADKAsyGC5seWNldW0ucGVlci52MS5Ub29sQ2FsbBIPCgdjYWxsX2lkGAUgASgJGjgKBFRvb2wSDAoEbmFtZRgBIAEoCRITCgtkZXNjcmlwdGlvbhgCIAEoCRINCgVpbnB1dBgDIAEoCRo8CgZDYWxsZXISCgoCaWQYASABKAkSEAoIaXNfYmF0Y2gYAiABKAgSFAoMcGFyYWxsZWxfbWF4GAMgASgNIjMKCFRvb2xDYWxsEgoKAmlkGAEgASgJEgwKBG5hbWUYAiABKAkSDQoFaW5wdXQYAyABKAkipAMKEENvbXBsZXRlUmVzcG9uc2USDgoEdGV4dBgBIAEoCUgAEhEKB3Rob3VnaHQYAiABKAlIABItCgl0b29sX2NhbGwYAyABKAsyGC5seWNldW0ucGVlci52MS5Ub29sQ2FsbEgAEjMKA2VuZBgEIAEoCzIkLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVzcG9uc2UuRW5kSAASOwoHZmFpbHVyZRgFIAEoCzIoLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVzcG9uc2UuRmFpbHVyZUgAEhAKBnF1ZXVlZBgGIAEoDUgAGjQKBVVzYWdlEhQKDGlucHV0X3Rva2VucxgBIAEoDRIVCg1vdXRwdXRfdG9rZW5zGAIgASgNGlIKA0VuZBIUCgxpc190cnVuY2F0ZWQYASABKAgSNQoFdXNhZ2UYAiABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlLlVzYWdlGicKB0ZhaWx1cmUSDAoEa2luZBgBIAEoCRIOCgZkZXRhaWwYAiABKAlCBwoFcGllY2UiFAoSRmluZFNlcnZlcnNSZXF1ZXN0IooBChNGaW5kU2VydmVyc1Jlc3BvbnNlEjsKB3NlcnZlcnMYASADKAsyKi5seWNldW0ucGVlci52MS5GaW5kU2VydmVyc1Jlc3BvbnNlLlNlcnZlcho2CgZTZXJ2ZXISDwoHcHJvZ3JhbRgBIAEoCRILCgN1cmwYAiABKAkSDgoGbW9kZWxzGAMgAygJMroBCg9UdXRvcmluZ1NlcnZpY2USTwoIQ29tcGxldGUSHy5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QaIC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlMAESVgoLRmluZFNlcnZlcnMSIi5seWNldW0ucGVlci52MS5GaW5kU2VydmVyc1JlcXVlc3QaIy5seWNldW0ucGVlci52MS5GaW5kU2VydmVyc1Jlc3BvbnNlYgZwcm90bzM",
+    "ChpseWNldW0vcGVlci92MS90dXRvci5wcm90bxIObHljZXVtLnBlZXIudjEivgYKD0NvbXBsZXRlUmVxdWVzdBI2CgZzZXJ2ZXIYASABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuU2VydmVyEg4KBnN5c3RlbRgCIAEoCRI2CghtZXNzYWdlcxgDIAMoCzIkLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5UdXJuEhIKCnRva2Vuc19tYXgYBCABKA0SEwoLdGVtcGVyYXR1cmUYBSABKAESMwoFdG9vbHMYBiADKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuVG9vbBITCgtqc29uX3NjaGVtYRgHIAEoCRI2CgZjYWxsZXIYCCABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuQ2FsbGVyEkEKDHN0b3JlZF9tb2RlbBgJIAEoCzIrLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5TdG9yZWRNb2RlbBo+CgZTZXJ2ZXISCwoDdXJsGAEgASgJEg0KBW1vZGVsGAIgASgJEhAKA2tleRgDIAEoCUgAiAEBQgYKBF9rZXkaKwoFSW1hZ2USEgoKbWVkaWFfdHlwZRgBIAEoCRIOCgZiYXNlNjQYAiABKAkamAEKBFR1cm4SDAoEcm9sZRgBIAEoCRIMCgR0ZXh0GAIgASgJEjUKBmltYWdlcxgDIAMoCzIlLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5JbWFnZRIsCgp0b29sX2NhbGxzGAQgAygLMhgubHljZXVtLnBlZXIudjEuVG9vbENhbGwSDwoHY2FsbF9pZBgFIAEoCRo4CgRUb29sEgwKBG5hbWUYASABKAkSEwoLZGVzY3JpcHRpb24YAiABKAkSDQoFaW5wdXQYAyABKAkaPAoGQ2FsbGVyEgoKAmlkGAEgASgJEhAKCGlzX2JhdGNoGAIgASgIEhQKDHBhcmFsbGVsX21heBgDIAEoDRo9CgtTdG9yZWRNb2RlbBIMCgRmaWxlGAEgASgJEhQKB2FkYXB0ZXIYAiABKAlIAIgBAUIKCghfYWRhcHRlciIzCghUb29sQ2FsbBIKCgJpZBgBIAEoCRIMCgRuYW1lGAIgASgJEg0KBWlucHV0GAMgASgJIqQDChBDb21wbGV0ZVJlc3BvbnNlEg4KBHRleHQYASABKAlIABIRCgd0aG91Z2h0GAIgASgJSAASLQoJdG9vbF9jYWxsGAMgASgLMhgubHljZXVtLnBlZXIudjEuVG9vbENhbGxIABIzCgNlbmQYBCABKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlLkVuZEgAEjsKB2ZhaWx1cmUYBSABKAsyKC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlLkZhaWx1cmVIABIQCgZxdWV1ZWQYBiABKA1IABo0CgVVc2FnZRIUCgxpbnB1dF90b2tlbnMYASABKA0SFQoNb3V0cHV0X3Rva2VucxgCIAEoDRpSCgNFbmQSFAoMaXNfdHJ1bmNhdGVkGAEgASgIEjUKBXVzYWdlGAIgASgLMiYubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXNwb25zZS5Vc2FnZRonCgdGYWlsdXJlEgwKBGtpbmQYASABKAkSDgoGZGV0YWlsGAIgASgJQgcKBXBpZWNlIhQKEkZpbmRTZXJ2ZXJzUmVxdWVzdCKKAQoTRmluZFNlcnZlcnNSZXNwb25zZRI7CgdzZXJ2ZXJzGAEgAygLMioubHljZXVtLnBlZXIudjEuRmluZFNlcnZlcnNSZXNwb25zZS5TZXJ2ZXIaNgoGU2VydmVyEg8KB3Byb2dyYW0YASABKAkSCwoDdXJsGAIgASgJEg4KBm1vZGVscxgDIAMoCSIXChVHZXRGaW5nZXJwcmludFJlcXVlc3QiQgoWR2V0RmluZ2VycHJpbnRSZXNwb25zZRIYCgtmaW5nZXJwcmludBgBIAEoCUgAiAEBQg4KDF9maW5nZXJwcmludCJ5CglNb2RlbEZpbGUSEgoKcmVwb3NpdG9yeRgBIAEoCRIRCglmaWxlX25hbWUYAiABKAkSEAoIcmV2aXNpb24YAyABKAkSDgoGc2hhMjU2GAQgASgJEg0KBWJ5dGVzGAUgASgBEhQKDHJlcXVlc3RlZF9hdBgGIAEoASITChFHZXRNYWNoaW5lUmVxdWVzdCLTAQoSR2V0TWFjaGluZVJlc3BvbnNlEgoKAmlkGAEgASgJEhQKDG1lbW9yeV9ieXRlcxgCIAEoARINCgVjb3JlcxgDIAEoDRIXCg9mcmVlX2Rpc2tfYnl0ZXMYBCABKAESQwoMZm9sZGVyX2ZpbGVzGAUgAygLMi0ubHljZXVtLnBlZXIudjEuR2V0TWFjaGluZVJlc3BvbnNlLkZvbGRlckZpbGUaLgoKRm9sZGVyRmlsZRIRCglmaWxlX25hbWUYASABKAkSDQoFYnl0ZXMYAiABKAEiOwoSUmVzb2x2ZUZpbGVSZXF1ZXN0EhIKCnJlcG9zaXRvcnkYASABKAkSEQoJZmlsZV9uYW1lGAIgASgJIj4KE1Jlc29sdmVGaWxlUmVzcG9uc2USJwoEZmlsZRgBIAEoCzIZLmx5Y2V1bS5wZWVyLnYxLk1vZGVsRmlsZSI9ChBTeW5jRmlsZXNSZXF1ZXN0EikKBndhbnRlZBgBIAMoCzIZLmx5Y2V1bS5wZWVyLnYxLk1vZGVsRmlsZSKcAQoRU3luY0ZpbGVzUmVzcG9uc2USNwoGc3RhdGVzGAEgAygLMicubHljZXVtLnBlZXIudjEuU3luY0ZpbGVzUmVzcG9uc2UuU3RhdGUaTgoFU3RhdGUSDgoGc2hhMjU2GAEgASgJEhAKCGlzX3JlYWR5GAIgASgIEhIKCmJ5dGVzX2RvbmUYAyABKAESDwoHcHJvYmxlbRgEIAEoCSJICg5QdXRGaWxlUmVxdWVzdBInCgRmaWxlGAEgASgLMhkubHljZXVtLnBlZXIudjEuTW9kZWxGaWxlEg0KBWNodW5rGAIgASgMIhEKD1B1dEZpbGVSZXNwb25zZTKbAgoPVHV0b3JpbmdTZXJ2aWNlEk8KCENvbXBsZXRlEh8ubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXF1ZXN0GiAubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXNwb25zZTABElYKC0ZpbmRTZXJ2ZXJzEiIubHljZXVtLnBlZXIudjEuRmluZFNlcnZlcnNSZXF1ZXN0GiMubHljZXVtLnBlZXIudjEuRmluZFNlcnZlcnNSZXNwb25zZRJfCg5HZXRGaW5nZXJwcmludBIlLmx5Y2V1bS5wZWVyLnYxLkdldEZpbmdlcnByaW50UmVxdWVzdBomLmx5Y2V1bS5wZWVyLnYxLkdldEZpbmdlcnByaW50UmVzcG9uc2Uy4AIKEU1vZGVsRmlsZXNTZXJ2aWNlElMKCkdldE1hY2hpbmUSIS5seWNldW0ucGVlci52MS5HZXRNYWNoaW5lUmVxdWVzdBoiLmx5Y2V1bS5wZWVyLnYxLkdldE1hY2hpbmVSZXNwb25zZRJWCgtSZXNvbHZlRmlsZRIiLmx5Y2V1bS5wZWVyLnYxLlJlc29sdmVGaWxlUmVxdWVzdBojLmx5Y2V1bS5wZWVyLnYxLlJlc29sdmVGaWxlUmVzcG9uc2USUAoJU3luY0ZpbGVzEiAubHljZXVtLnBlZXIudjEuU3luY0ZpbGVzUmVxdWVzdBohLmx5Y2V1bS5wZWVyLnYxLlN5bmNGaWxlc1Jlc3BvbnNlEkwKB1B1dEZpbGUSHi5seWNldW0ucGVlci52MS5QdXRGaWxlUmVxdWVzdBofLmx5Y2V1bS5wZWVyLnYxLlB1dEZpbGVSZXNwb25zZSgBYgZwcm90bzM",
   );
 
 /**
@@ -23,7 +23,7 @@ export const file_lyceum_peer_v1_tutor: GenFile =
  */
 export type CompleteRequest = Message<"lyceum.peer.v1.CompleteRequest"> & {
   /**
-   * Missing for the tutoring server's own model.
+   * Without this and `stored_model`, the tutoring server's own model answers.
    *
    * @generated from field: lyceum.peer.v1.CompleteRequest.Server server = 1;
    */
@@ -65,6 +65,11 @@ export type CompleteRequest = Message<"lyceum.peer.v1.CompleteRequest"> & {
    * @generated from field: lyceum.peer.v1.CompleteRequest.Caller caller = 8;
    */
   caller?: CompleteRequest_Caller | undefined;
+
+  /**
+   * @generated from field: lyceum.peer.v1.CompleteRequest.StoredModel stored_model = 9;
+   */
+  storedModel?: CompleteRequest_StoredModel | undefined;
 };
 
 /**
@@ -223,6 +228,29 @@ export type CompleteRequest_Caller = Message<"lyceum.peer.v1.CompleteRequest.Cal
 export const CompleteRequest_CallerSchema: GenMessage<CompleteRequest_Caller> =
   /*@__PURE__*/
   messageDesc(file_lyceum_peer_v1_tutor, 0, 4);
+
+/**
+ * @generated from message lyceum.peer.v1.CompleteRequest.StoredModel
+ */
+export type CompleteRequest_StoredModel = Message<"lyceum.peer.v1.CompleteRequest.StoredModel"> & {
+  /**
+   * @generated from field: string file = 1;
+   */
+  file: string;
+
+  /**
+   * @generated from field: optional string adapter = 2;
+   */
+  adapter?: string | undefined;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.CompleteRequest.StoredModel.
+ * Use `create(CompleteRequest_StoredModelSchema)` to create a new message.
+ */
+export const CompleteRequest_StoredModelSchema: GenMessage<CompleteRequest_StoredModel> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 0, 5);
 
 /**
  * @generated from message lyceum.peer.v1.ToolCall
@@ -442,6 +470,304 @@ export const FindServersResponse_ServerSchema: GenMessage<FindServersResponse_Se
   messageDesc(file_lyceum_peer_v1_tutor, 4, 0);
 
 /**
+ * @generated from message lyceum.peer.v1.GetFingerprintRequest
+ */
+export type GetFingerprintRequest = Message<"lyceum.peer.v1.GetFingerprintRequest"> & {};
+
+/**
+ * Describes the message lyceum.peer.v1.GetFingerprintRequest.
+ * Use `create(GetFingerprintRequestSchema)` to create a new message.
+ */
+export const GetFingerprintRequestSchema: GenMessage<GetFingerprintRequest> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 5);
+
+/**
+ * @generated from message lyceum.peer.v1.GetFingerprintResponse
+ */
+export type GetFingerprintResponse = Message<"lyceum.peer.v1.GetFingerprintResponse"> & {
+  /**
+   * @generated from field: optional string fingerprint = 1;
+   */
+  fingerprint?: string | undefined;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.GetFingerprintResponse.
+ * Use `create(GetFingerprintResponseSchema)` to create a new message.
+ */
+export const GetFingerprintResponseSchema: GenMessage<GetFingerprintResponse> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 6);
+
+/**
+ * Sizes and times are doubles, like JavaScript's numbers. They're exact up to 2^53.
+ *
+ * @generated from message lyceum.peer.v1.ModelFile
+ */
+export type ModelFile = Message<"lyceum.peer.v1.ModelFile"> & {
+  /**
+   * @generated from field: string repository = 1;
+   */
+  repository: string;
+
+  /**
+   * @generated from field: string file_name = 2;
+   */
+  fileName: string;
+
+  /**
+   * @generated from field: string revision = 3;
+   */
+  revision: string;
+
+  /**
+   * @generated from field: string sha256 = 4;
+   */
+  sha256: string;
+
+  /**
+   * @generated from field: double bytes = 5;
+   */
+  bytes: number;
+
+  /**
+   * @generated from field: double requested_at = 6;
+   */
+  requestedAt: number;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.ModelFile.
+ * Use `create(ModelFileSchema)` to create a new message.
+ */
+export const ModelFileSchema: GenMessage<ModelFile> = /*@__PURE__*/ messageDesc(file_lyceum_peer_v1_tutor, 7);
+
+/**
+ * @generated from message lyceum.peer.v1.GetMachineRequest
+ */
+export type GetMachineRequest = Message<"lyceum.peer.v1.GetMachineRequest"> & {};
+
+/**
+ * Describes the message lyceum.peer.v1.GetMachineRequest.
+ * Use `create(GetMachineRequestSchema)` to create a new message.
+ */
+export const GetMachineRequestSchema: GenMessage<GetMachineRequest> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 8);
+
+/**
+ * @generated from message lyceum.peer.v1.GetMachineResponse
+ */
+export type GetMachineResponse = Message<"lyceum.peer.v1.GetMachineResponse"> & {
+  /**
+   * @generated from field: string id = 1;
+   */
+  id: string;
+
+  /**
+   * @generated from field: double memory_bytes = 2;
+   */
+  memoryBytes: number;
+
+  /**
+   * @generated from field: uint32 cores = 3;
+   */
+  cores: number;
+
+  /**
+   * @generated from field: double free_disk_bytes = 4;
+   */
+  freeDiskBytes: number;
+
+  /**
+   * @generated from field: repeated lyceum.peer.v1.GetMachineResponse.FolderFile folder_files = 5;
+   */
+  folderFiles: GetMachineResponse_FolderFile[];
+};
+
+/**
+ * Describes the message lyceum.peer.v1.GetMachineResponse.
+ * Use `create(GetMachineResponseSchema)` to create a new message.
+ */
+export const GetMachineResponseSchema: GenMessage<GetMachineResponse> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 9);
+
+/**
+ * @generated from message lyceum.peer.v1.GetMachineResponse.FolderFile
+ */
+export type GetMachineResponse_FolderFile = Message<"lyceum.peer.v1.GetMachineResponse.FolderFile"> & {
+  /**
+   * @generated from field: string file_name = 1;
+   */
+  fileName: string;
+
+  /**
+   * @generated from field: double bytes = 2;
+   */
+  bytes: number;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.GetMachineResponse.FolderFile.
+ * Use `create(GetMachineResponse_FolderFileSchema)` to create a new message.
+ */
+export const GetMachineResponse_FolderFileSchema: GenMessage<GetMachineResponse_FolderFile> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 9, 0);
+
+/**
+ * @generated from message lyceum.peer.v1.ResolveFileRequest
+ */
+export type ResolveFileRequest = Message<"lyceum.peer.v1.ResolveFileRequest"> & {
+  /**
+   * @generated from field: string repository = 1;
+   */
+  repository: string;
+
+  /**
+   * @generated from field: string file_name = 2;
+   */
+  fileName: string;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.ResolveFileRequest.
+ * Use `create(ResolveFileRequestSchema)` to create a new message.
+ */
+export const ResolveFileRequestSchema: GenMessage<ResolveFileRequest> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 10);
+
+/**
+ * @generated from message lyceum.peer.v1.ResolveFileResponse
+ */
+export type ResolveFileResponse = Message<"lyceum.peer.v1.ResolveFileResponse"> & {
+  /**
+   * @generated from field: lyceum.peer.v1.ModelFile file = 1;
+   */
+  file?: ModelFile | undefined;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.ResolveFileResponse.
+ * Use `create(ResolveFileResponseSchema)` to create a new message.
+ */
+export const ResolveFileResponseSchema: GenMessage<ResolveFileResponse> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 11);
+
+/**
+ * @generated from message lyceum.peer.v1.SyncFilesRequest
+ */
+export type SyncFilesRequest = Message<"lyceum.peer.v1.SyncFilesRequest"> & {
+  /**
+   * @generated from field: repeated lyceum.peer.v1.ModelFile wanted = 1;
+   */
+  wanted: ModelFile[];
+};
+
+/**
+ * Describes the message lyceum.peer.v1.SyncFilesRequest.
+ * Use `create(SyncFilesRequestSchema)` to create a new message.
+ */
+export const SyncFilesRequestSchema: GenMessage<SyncFilesRequest> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 12);
+
+/**
+ * @generated from message lyceum.peer.v1.SyncFilesResponse
+ */
+export type SyncFilesResponse = Message<"lyceum.peer.v1.SyncFilesResponse"> & {
+  /**
+   * @generated from field: repeated lyceum.peer.v1.SyncFilesResponse.State states = 1;
+   */
+  states: SyncFilesResponse_State[];
+};
+
+/**
+ * Describes the message lyceum.peer.v1.SyncFilesResponse.
+ * Use `create(SyncFilesResponseSchema)` to create a new message.
+ */
+export const SyncFilesResponseSchema: GenMessage<SyncFilesResponse> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 13);
+
+/**
+ * @generated from message lyceum.peer.v1.SyncFilesResponse.State
+ */
+export type SyncFilesResponse_State = Message<"lyceum.peer.v1.SyncFilesResponse.State"> & {
+  /**
+   * @generated from field: string sha256 = 1;
+   */
+  sha256: string;
+
+  /**
+   * @generated from field: bool is_ready = 2;
+   */
+  isReady: boolean;
+
+  /**
+   * @generated from field: double bytes_done = 3;
+   */
+  bytesDone: number;
+
+  /**
+   * Empty if there is none.
+   *
+   * @generated from field: string problem = 4;
+   */
+  problem: string;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.SyncFilesResponse.State.
+ * Use `create(SyncFilesResponse_StateSchema)` to create a new message.
+ */
+export const SyncFilesResponse_StateSchema: GenMessage<SyncFilesResponse_State> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 13, 0);
+
+/**
+ * The first message has the file, and the others have its bytes.
+ *
+ * @generated from message lyceum.peer.v1.PutFileRequest
+ */
+export type PutFileRequest = Message<"lyceum.peer.v1.PutFileRequest"> & {
+  /**
+   * @generated from field: lyceum.peer.v1.ModelFile file = 1;
+   */
+  file?: ModelFile | undefined;
+
+  /**
+   * @generated from field: bytes chunk = 2;
+   */
+  chunk: Uint8Array;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.PutFileRequest.
+ * Use `create(PutFileRequestSchema)` to create a new message.
+ */
+export const PutFileRequestSchema: GenMessage<PutFileRequest> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 14);
+
+/**
+ * @generated from message lyceum.peer.v1.PutFileResponse
+ */
+export type PutFileResponse = Message<"lyceum.peer.v1.PutFileResponse"> & {};
+
+/**
+ * Describes the message lyceum.peer.v1.PutFileResponse.
+ * Use `create(PutFileResponseSchema)` to create a new message.
+ */
+export const PutFileResponseSchema: GenMessage<PutFileResponse> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 15);
+
+/**
  * @generated from service lyceum.peer.v1.TutoringService
  */
 export const TutoringService: GenService<{
@@ -465,4 +791,54 @@ export const TutoringService: GenService<{
     input: typeof FindServersRequestSchema;
     output: typeof FindServersResponseSchema;
   };
+  /**
+   * Identifies the tutoring server's own model, so that the school tests it again when it changes.
+   *
+   * @generated from rpc lyceum.peer.v1.TutoringService.GetFingerprint
+   */
+  getFingerprint: {
+    methodKind: "unary";
+    input: typeof GetFingerprintRequestSchema;
+    output: typeof GetFingerprintResponseSchema;
+  };
 }> = /*@__PURE__*/ serviceDesc(file_lyceum_peer_v1_tutor, 0);
+
+/**
+ * The model files on the tutoring server. See src/engines/model-files/port.ts. Errors for admins are FAILED_PRECONDITION.
+ *
+ * @generated from service lyceum.peer.v1.ModelFilesService
+ */
+export const ModelFilesService: GenService<{
+  /**
+   * @generated from rpc lyceum.peer.v1.ModelFilesService.GetMachine
+   */
+  getMachine: {
+    methodKind: "unary";
+    input: typeof GetMachineRequestSchema;
+    output: typeof GetMachineResponseSchema;
+  };
+  /**
+   * @generated from rpc lyceum.peer.v1.ModelFilesService.ResolveFile
+   */
+  resolveFile: {
+    methodKind: "unary";
+    input: typeof ResolveFileRequestSchema;
+    output: typeof ResolveFileResponseSchema;
+  };
+  /**
+   * @generated from rpc lyceum.peer.v1.ModelFilesService.SyncFiles
+   */
+  syncFiles: {
+    methodKind: "unary";
+    input: typeof SyncFilesRequestSchema;
+    output: typeof SyncFilesResponseSchema;
+  };
+  /**
+   * @generated from rpc lyceum.peer.v1.ModelFilesService.PutFile
+   */
+  putFile: {
+    methodKind: "client_streaming";
+    input: typeof PutFileRequestSchema;
+    output: typeof PutFileResponseSchema;
+  };
+}> = /*@__PURE__*/ serviceDesc(file_lyceum_peer_v1_tutor, 1);

@@ -1,5 +1,6 @@
 /** Deletes old requests and usage, a limited number at a time. */
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { forgetSilentDownloads } from "../files/files.ts";
 import { requestRetentionMs, usageRetentionMs } from "../schema.ts";
 import type { ModelsTables } from "../tables.ts";
 import { monthOf } from "./usage.ts";
@@ -29,6 +30,7 @@ export const trimRecords = scheduleFor<ModelsTables>()({
       const ids = old[table].map(({ id }) => id);
       if (ids.length > 0) await write(({ tx }) => tx.deleteFrom(table).where("id", "in", ids).execute());
     }
+    await forgetSilentDownloads({ read, write }, now);
     return Object.values(old).some((rows) => rows.length === chunkMax);
   },
 });

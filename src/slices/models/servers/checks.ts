@@ -19,7 +19,7 @@ const yellowSquare: ChatImage = {
 export function modelUnderTest(models: Models, server: Server): ChatModel {
   const target = chatServerOf(server);
   models.forgetFailures(target);
-  const seesImages = target !== null && !server.isHosted;
+  const seesImages = server.url !== "" && !server.isHosted;
   return chatModel(models.chat(target, server.waitSeconds * 1_000), { name: server.name, seesImages });
 }
 

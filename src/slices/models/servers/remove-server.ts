@@ -1,10 +1,11 @@
 import { z } from "zod";
+import { stopUsingFiles } from "../files/files.ts";
 import { managesModels } from "../policy.ts";
 import { requireTables } from "../rules/rules.ts";
 import { serverKindField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
-/** It's safe to repeat. */
+/** It's safe to repeat. A downloaded model stays on the disk until `models.deleteModel`. */
 export const removeServer = operation({
   name: "models.removeServer",
   summary: "Stops using the school's chat model or web search, and deletes its key.",
@@ -15,6 +16,7 @@ export const removeServer = operation({
   async handle({ tx, input }) {
     await requireTables(tx);
     await tx.deleteFrom("model_servers").where("kind", "=", input.kind).execute();
+    if (input.kind === "chat") await stopUsingFiles(tx, "chat");
     return {};
   },
 });

@@ -3,19 +3,28 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { chatUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
 import { firstPieceMsDefault } from "#engines/chat/guard.ts";
+import type { ChatTarget, StoredModel } from "#engines/chat/host.ts";
 import type { Models } from "#engines/chat/models.ts";
-import type { OpenAiServer } from "#engines/chat/openai.ts";
 import type { Complete, Usage } from "#engines/chat/port.ts";
 import { type SearchServer, searchProviders } from "#engines/web-search/search.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
-import type { ModelRules, ModelServer, ServerInput, ServerKind } from "../schema.ts";
+import { fileInUse } from "../files/files.ts";
+import {
+  type ModelRules,
+  type ModelServer,
+  type ServerInput,
+  type ServerKind,
+  waitSecondsMax,
+} from "../schema.ts";
 import type { ModelServersTable, ModelsTables } from "../tables.ts";
 import { openKey } from "./sealed-key.ts";
 
-/** A server with its key. The default model from the node's settings has an empty `url`. */
+/** A server with its key. `url` is empty for a downloaded model, and for the default model from the node's settings. */
 export interface Server extends Omit<ModelServer, "hasKey"> {
   readonly key: string | null;
+  /** Only for a downloaded model. */
+  readonly stored?: StoredModel;
 }
 
 const providerField = z.enum(searchProviders);
@@ -43,7 +52,7 @@ export function shownServer(row: ModelServersTable): ModelServer {
   };
 }
 
-/** The saved server with its key, or else the default model, or null. */
+/** The saved server with its key, or else the downloaded or the default model, or null. */
 export async function serverInUse(
   db: Kysely<ModelsTables>,
   { tokens, languageModels: models }: Pick<Services, "tokens" | "languageModels">,
@@ -61,11 +70,18 @@ export async function chatModelInUse(
 ): Promise<Server | null> {
   const row = await savedServer(db, "chat");
   if (row !== undefined) return { ...shownServer(row), key: null };
-  if (defaultName === null) return null;
+  const used = await fileInUse(db, "chat");
+  if (used === null) return defaultName === null ? null : ownModel(defaultName);
+  const stored = { file: used.model.sha256, adapter: used.adapter?.sha256 ?? null };
+  // The first call after a pause also loads the model, on half of the cores.
+  return { ...ownModel(used.model.label), waitSeconds: waitSecondsMax, stored };
+}
+
+function ownModel(name: string): Server {
   return {
     kind: "chat",
     url: "",
-    name: defaultName,
+    name,
     key: null,
     isHosted: false,
     seesImages: false,
@@ -107,8 +123,8 @@ function defaultWaitSeconds(isHosted: boolean): number {
 }
 
 /** The server as the chat engine takes it. */
-export function chatServerOf({ url, name, key }: Server): OpenAiServer | null {
-  return url === "" ? null : { url, model: name, key };
+export function chatServerOf({ url, name, key, stored }: Server): ChatTarget {
+  return url === "" ? (stored ?? null) : { url, model: name, key };
 }
 
 /** Hosted servers take many calls. This only keeps a rush from using up the provider's rate limit at once. */

@@ -1,3 +1,4 @@
+import { stopUsingFiles } from "../files/files.ts";
 import { managesModels } from "../policy.ts";
 import { requireTables } from "../rules/rules.ts";
 import { ModelServer, ServerInput } from "../schema.ts";
@@ -42,7 +43,10 @@ export const setServer = operation({
       .values(row)
       .onConflict((conflict) => conflict.column("kind").doUpdateSet(row))
       .execute();
-    if (row.kind === "chat") await testIfNeeded(context);
+    if (row.kind === "chat") {
+      await stopUsingFiles(tx, "chat");
+      await testIfNeeded(context);
+    }
     return shownServer(row);
   },
 });

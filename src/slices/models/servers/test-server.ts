@@ -11,10 +11,10 @@ import { costOf, enteredServer, searchServerOf, serverInUse } from "./servers.ts
 /** All calls for one answer of the tutor, roughly. */
 const typicalAnswer = { inputTokens: 5_000, outputTokens: 500 };
 
-/** It only sends fixed texts, and saves nothing. */
+/** It only sends fixed texts, and saves nothing. `models.startTest` decides what the model is used for. */
 export const testServer = operation({
   name: "models.testServer",
-  summary: "Tests a chat model for its speed, abilities and cost, or tries a web search.",
+  summary: "Checks the connection to a chat model or a web search, and shows its speed and cost.",
   kind: "stream",
   deadlineMs: 600_000,
   input: z.strictObject({

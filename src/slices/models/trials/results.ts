@@ -9,9 +9,9 @@ import type { Trial } from "./trial.ts";
 /** By ability. */
 export type Results = ReadonlyMap<string, ModelTrialsTable>;
 
-/** Results belong to exactly one model. Another key, price or timeout doesn't make it another. */
-export function modelKey({ url, name }: Pick<Server, "url" | "name">): string {
-  return JSON.stringify([url, name]);
+/** Results belong to exactly one model and adapter. Another key, price or timeout doesn't make it another. */
+export function modelKey({ url, name, stored }: Pick<Server, "url" | "name" | "stored">): string {
+  return JSON.stringify(stored === undefined ? [url, name] : [stored.file, stored.adapter]);
 }
 
 /** False during an upgrade from 0.2. Until then, no model counts as tested. */

@@ -12,7 +12,7 @@ import { allTrials } from "./trial.ts";
 /** Results are kept for this many models, so that going back to one needs no new test. */
 const modelsMax = 20;
 
-type TestStep = Step<ModelsTables> & { readonly slices: Contributors };
+export type TestStep = Step<ModelsTables> & { readonly slices: Contributors };
 
 /** The latest test of a model. */
 export function latestTest(db: Kysely<ModelsTables>, chat: Server): Promise<ModelTestsTable | undefined> {
