@@ -47,7 +47,7 @@ function parseSpan(source: string, groups: Partial<Record<string, string>>): Sho
   const { backslashes, block, code, alt = "", address, stars, words = "" } = groups;
   if (backslashes !== "") return { kind: "text", source, text: source.slice(1) };
   if (block !== undefined) return { kind: "codeBlock", source, text: block };
-  if (code !== undefined) return { kind: "code", source, text: code.replace(/^ (.*\S.*) $/, "$1") };
+  if (code !== undefined) return { kind: "code", source, text: code.trim() || code };
   if (address !== undefined) return { kind: "image", source, address, alt: plainInlineText(alt) };
   if (stars !== undefined)
     return { kind: stars === "*" ? "em" : "strong", source, parts: parseShortText(words) };

@@ -16,11 +16,9 @@ const decimalSigns = [".", ","];
 
 /** The number in `text`, or `ambiguous` if there are two readings. */
 export function readNumber(text: string): TypedNumber {
-  const plain = text
+  const plain = plainSigns(text)
     .normalize("NFKC")
     .trim()
-    .replace(/^[\u2212\u2013]/, "-")
-    .replaceAll("\u2019", "'")
     // NFKC turns narrow and non-breaking spaces into normal ones.
     .replaceAll(/\s/g, " ");
   const values = new Set<number>();
@@ -42,22 +40,49 @@ export function numberIn(text: string): number {
 }
 
 function readAs(text: string, thousands: string, decimal: string): number | null {
-  const whole = thousands === "" ? "\\d*" : `[1-9]\\d{0,2}(?:[${thousands}]\\d{3})+`;
-  const match = new RegExp(`^([+-]?)(${whole})(?:[${decimal}](\\d*))?$`).exec(text);
+  const digits = digitsAs(text, thousands, decimal);
+  return digits === null ? null : Number(digits);
+}
+
+/** The number without groups and with a decimal point, such as `-1250.5`. India groups 1,25,000, and calculators 1.414 213. */
+function digitsAs(text: string, thousands: string, decimal: string): string | null {
+  const groups = `[1-9]\\d{0,2}(?:[${thousands}]\\d{3})+|[1-9]\\d?(?:[${thousands}]\\d{2})+[${thousands}]\\d{3}`;
+  const whole = thousands === "" ? "\\d*" : groups;
+  const fraction = "\\d*|(?:\\d{3}[ '])+\\d{1,4}|(?:\\d{5} )+\\d{1,5}";
+  const match = new RegExp(`^([+-]?)(${whole})(?:[${decimal}](${fraction}))?$`).exec(text);
   if (match === null) return null;
   const [, sign, digits = "", decimals = ""] = match;
   if (digits === "" && decimals === "") return null;
-  const value = Number(`${digits.replaceAll(/\D/g, "")}.${decimals}`);
-  return sign === "-" ? -value : value;
+  return `${sign}${digits.replaceAll(/\D/g, "")}.${decimals.replaceAll(/\D/g, "")}`;
+}
+
+/** ٤٢ and ४२ as 42. Unicode has the digits of each script in a row, from 0 to 9. */
+export function asciiDigits(text: string): string {
+  return text.replaceAll(/(?![0-9])\p{Nd}/gu, (digit) => {
+    const code = digit.codePointAt(0) ?? 0;
+    let first = code;
+    while (/\p{Nd}/u.test(String.fromCodePoint(first - 1))) first--;
+    return String((code - first) % 10);
+  });
+}
+
+/** With the digits, dashes and separators of an English keyboard, and without marks for the direction of text. */
+function plainSigns(text: string): string {
+  return asciiDigits(text)
+    .replaceAll(/\p{Default_Ignorable_Code_Point}/gu, "")
+    .replaceAll(/[\p{Pd}−]/gu, "-")
+    .replaceAll(/[’‘ʼ´\u066c]/g, "'")
+    .replaceAll("\u066b", ".")
+    .replaceAll("\u060c", ",");
 }
 
 /** NFKC alone would turn 10³ into 103, and 1½ into 11/2. */
 export const plainDigits = (text: string) =>
-  text
+  plainSigns(text)
     .replaceAll(/[⁺⁻⁰¹²³⁴-⁹]+/g, "^$&")
     .replaceAll(/[¼-¾⅐-⅞]/g, " $&")
     .normalize("NFKC")
-    .replaceAll(/[−–]/g, "-")
+    .replaceAll(/−/g, "-")
     .replaceAll("⁄", "/")
     .replaceAll(/\s+/g, " ")
     .trim()
@@ -72,7 +97,7 @@ function decimals(text: string): number[] {
 
 /** What a student's answer can mean: nothing, one number, or two for 1,250. Also reads 1e3, 2×10⁻³, 3/4 and 1½. */
 export function readingsOf(typed: string): number[] {
-  const text = plainDigits(typed).replace(/^(-?)10 ?\^/, (_, sign) => `${sign}1*10^`);
+  const text = plainDigits(typed);
   const fraction = /^([+-]?)(?:(\d+) (?=[1-9]))?(\d+) ?\/ ?(-?\d+)$/.exec(text);
   if (fraction !== null) {
     const [, sign, whole = 0, above, below] = fraction;
@@ -80,8 +105,51 @@ export function readingsOf(typed: string): number[] {
       Number.isFinite,
     );
   }
-  const [, digits, power] =
-    /^([+-]?[\d.,]+) ?(?:e|[x×*·] ?10 ?(?:\^|\*\*)) ?\(?([+-]?\d+)\)?$/i.exec(text) ?? [];
-  if (digits === undefined) return decimals(text).filter(Number.isFinite);
-  return [Number(`${digits.replace(",", ".")}e${power}`)].filter(Number.isFinite);
+  const power = scientific(text);
+  return (power === null ? decimals(text) : [Number(`${power.digits}e${power.exponent}`)]).filter(
+    Number.isFinite,
+  );
+}
+
+/** The parts of 2.5e3, 2,5 × 10^3 or 10^3. */
+function scientific(text: string): { readonly digits: string; readonly exponent: number } | null {
+  const [, factor, exponent] =
+    /^([+-]?[\d., ]*[\d.,]) ?(?:e|[x×*·⋅] ?10 ?(?:\^|\*\*)) ?\(?([+-]?\d+)\)?$/i.exec(
+      text.replace(/^(-?)10 ?\^/, (_, sign) => `${sign}1*10^`),
+    ) ?? [];
+  const digits = factor === undefined ? null : digitsAs(factor, "", ".,");
+  return digits === null ? null : { digits, exponent: Number(exponent) };
+}
+
+/** As many as fit into an answer. */
+export const wholeDigitsMax = 500;
+
+/** The exact value of a whole number, however it's grouped or written. Null for any other text. */
+export function wholeNumberIn(typed: string): bigint | null {
+  const text = plainDigits(typed);
+  const ungrouped = () =>
+    thousandsSigns.flatMap((thousands) =>
+      decimalSigns.flatMap((decimal) =>
+        thousands === decimal ? [] : (digitsAs(text, thousands, decimal) ?? []),
+      ),
+    );
+  const { digits, exponent } = scientific(text) ?? {
+    digits: /^\d+$/.test(text) ? text : ungrouped()[0],
+    exponent: 0,
+  };
+  if (digits === undefined) return null;
+  const [whole = "", typedDecimals = ""] = digits.split(".");
+  const decimals = typedDecimals.slice(0, typedDecimals.search(/(?<!0)0*$/));
+  if (exponent < decimals.length || whole.length + exponent > wholeDigitsMax) return null;
+  return BigInt(
+    `${whole.replace(/^[+-]?/, (sign) => (sign === "-" ? "-0" : "0"))}${decimals.padEnd(exponent, "0")}`,
+  );
+}
+
+/** `readingsOf`, but a whole number that floating point would round is a bigint. */
+export function exactReadings(typed: string): (number | bigint)[] {
+  const readings = readingsOf(typed);
+  if (readings.some((reading) => Math.abs(reading) <= Number.MAX_SAFE_INTEGER)) return readings;
+  const whole = wholeNumberIn(typed);
+  return whole === null ? readings : [whole];
 }

@@ -17,7 +17,7 @@ interface Shape {
 export type Values = Readonly<Record<string, readonly (JsonValue | undefined)[]>>;
 
 /** Operations with more inputs than this need their own values. */
-const inputsMax = 600;
+const inputsMax = 800;
 
 export function inputsOf(
   { input, name }: RegisteredOperation,

@@ -1,5 +1,7 @@
 /** A quiz with a graded attempt, in the school for the authorization matrix. */
+
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import type { BuiltPerson } from "#slices/identity/fixtures.ts";
 
@@ -14,7 +16,13 @@ export async function quizInputs(
   const content = { type: "file_upload", text: "Describe a cell." };
   const { itemId = "" } = await make(instructor, "items.createItem", { courseId, content });
   const sections = [{ slots: [{ itemId }] }];
-  const createQuiz = { courseId, title: "Cell quiz", sections, published: true };
+  const createQuiz = {
+    courseId,
+    title: "Cell quiz",
+    sections,
+    published: true,
+    closesAt: kernel.clock.now() + 365 * dayMs,
+  };
   const { quizId = "" } = await make(instructor, "quizzes.createQuiz", createQuiz);
   const setAccommodation = { courseId, studentId: student.id, extraAttempts: 1 };
   const { accommodationId = "" } = await make(instructor, "quizzes.setAccommodation", setAccommodation);

@@ -90,7 +90,7 @@ eachCourse(
       await take(quizId, "classmate", "Mars");
       await buildAttempt(built(), quizId, { responses: [{ text: "Mars" }], isOpen: true });
       const student = { courseId, studentId: people.student.id };
-      const general = await call("quizzes.setAccommodation", { ...student, timeFactor: 2 });
+      const { accommodationId } = await call("quizzes.setAccommodation", { ...student, timeFactor: 2 });
       await call("quizzes.setAccommodation", { ...student, quizId, extraMinutes: 5 });
       await assert.rejects(
         call("quizzes.setAccommodation", { ...student, quizId, closesAt: start }),
@@ -115,7 +115,7 @@ eachCourse(
       assert.equal(await gradeOf(quizId, "classmate"), null);
       clock.advance(minuteMs);
       assert.equal(await gradeOf(quizId, "classmate"), 1);
-      await call("quizzes.removeAccommodation", general);
+      await call("quizzes.removeAccommodation", { accommodationId });
     });
 
     test("each method picks its attempt", async () => {

@@ -55,6 +55,7 @@ before(async () => {
     now: kernel.clock.now(),
     people,
     must: (author, operation, input) => kernel.must(people[author].token, operation, input),
+    settle: () => kernel.kernel.settle(),
     upload: (author, fileName, text) =>
       kernel.upload(`person:${people[author].id}`, fileName, new TextEncoder().encode(text)),
   }));

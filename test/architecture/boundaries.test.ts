@@ -30,7 +30,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   courses: ["identity"],
   observers: ["identity", "courses"],
   materials: ["identity", "courses"],
-  assignments: ["identity", "courses", "observers"],
+  assignments: ["identity", "courses", "observers", "materials"],
   calendar: ["identity", "courses"],
   queries: ["identity", "courses", "materials", "assignments"],
   grades: ["identity", "courses", "observers"],
@@ -42,7 +42,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models"],
   items: ["identity", "courses", "materials", "assignments", "search", "models"],
   decks: ["identity", "courses", "materials", "search", "models", "items"],
-  quizzes: ["identity", "courses", "assignments", "items"],
+  quizzes: ["identity", "courses", "materials", "assignments", "items"],
   access: ["identity", "courses"],
 };
 
@@ -233,10 +233,10 @@ test("the web app takes only types from the one file that app offers, and the ru
   assert.deepEqual(
     sharedWithWeb
       .flatMap(importsOf)
-      .filter(({ line }) => !/^import type\b/.test(line))
+      .filter(({ to, line }) => !/^import type\b/.test(line) && !sharedWithWeb.includes(to))
       .map(({ from, to }) => `${from} imports ${to}`),
     [],
-    "What the browser gets as well must import nothing but types.",
+    "What the browser gets as well must import nothing but types and other shared files.",
   );
   const wrong = filesUnder("web/src")
     .flatMap(importsOf)

@@ -43,6 +43,8 @@ export interface MarkedSchool {
     operation: string,
     input: JsonObject,
   ): Promise<Output>;
+  /** Waits for subscribers. */
+  settle(): Promise<unknown>;
   upload(author: Author, fileName: string, text: string): Promise<string>;
 }
 
@@ -230,6 +232,8 @@ export async function makeMarkedCourse(
     learners,
   );
   await makeAssignment("draft", {}, staff, staff);
+  const dueSoon = { published: true, dueAt: school.now + dayMs };
+  const hiddenAssignmentId = await makeAssignment("in a draft module", dueSoon, staff, staff);
   await makeAssignment(
     "scheduled",
     { published: true, availableFrom: later, dueAt: later + dayMs },
@@ -329,6 +333,9 @@ export async function makeMarkedCourse(
     question: mark("course answer", "published", "question", everyone),
     answer: mark("course answer", "published", "answer", everyone),
   });
-  await makeMarkedQuizzes(school, { courseId, later, mark, staff });
+  const { hiddenQuizId } = await makeMarkedQuizzes(school, { courseId, later, mark, staff });
+  await school.settle();
+  for (const assignmentId of [hiddenAssignmentId, hiddenQuizId])
+    await must("teacher", "materials.placeAssignment", { courseId, assignmentId, moduleId: draftModuleId });
   return { courseId, markers };
 }

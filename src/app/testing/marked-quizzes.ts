@@ -1,4 +1,4 @@
-/** The quizzes of the marked course: a draft, one that opens later, and an exam whose results aren't released. */
+/** The quizzes of the marked course: a draft, one for a draft module, one that opens later, and an exam whose results aren't released. */
 import type { MarkedSchool, Role } from "./marked-course.ts";
 
 type Mark = (noun: string, state: string, field: string, readers: readonly Role[]) => string;
@@ -6,7 +6,7 @@ type Mark = (noun: string, state: string, field: string, readers: readonly Role[
 export async function makeMarkedQuizzes(
   { must }: MarkedSchool,
   { courseId, later, mark, staff }: { courseId: string; later: number; mark: Mark; staff: readonly Role[] },
-): Promise<void> {
+): Promise<{ readonly hiddenQuizId: string }> {
   const learners = [...staff, "student", "classmate"] as const;
   const hidden = (field: string) => mark("quiz", "not released", field, staff);
   const content = {
@@ -20,15 +20,17 @@ export async function makeMarkedQuizzes(
   const create = (state: string, readers: readonly Role[]) =>
     must("teacher", "quizzes.createQuiz", {
       courseId,
-      title: mark("quiz", state, "title", state === "draft" ? staff : [...learners, "parent"]),
+      title: mark("quiz", state, "title", state.includes("draft") ? staff : [...learners, "parent"]),
       instructions: mark("quiz", state, "instructions", readers),
       sections: [{ slots: [{ itemId }] }],
       published: state !== "draft",
       opensAt: state === "open" ? null : later,
+      closesAt: state === "in a draft module" ? later + 1 : null,
       reviewGrade: "on_release",
       password,
     });
   await create("draft", staff);
+  const { quizId: hiddenQuizId = "" } = await create("in a draft module", staff);
   await create("scheduled", staff);
   const { quizId = "" } = await create("open", learners);
   const { attemptId = "" } = await must("student", "quizzes.startAttempt", { quizId, password });
@@ -42,4 +44,5 @@ export async function makeMarkedQuizzes(
     points: 1,
     comment: hidden("comment"),
   });
+  return { hiddenQuizId };
 }

@@ -4,6 +4,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { groupSetUses } from "#slices/courses/api.ts";
+import { withHiddenModules } from "#slices/materials/api.ts";
 import { dueKey } from "./assignment/settings.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
 import { feedbackBytes } from "./grading/feedback-files.ts";
@@ -15,16 +16,25 @@ import type { AssignmentsTables } from "./tables.ts";
 const assignmentRows = coursePartFor<AssignmentsTables>()({
   choice: "assignments",
   isItem: true,
-  read: ({ db, courseId }) =>
-    db.selectFrom("assignments").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+  read: async ({ db, courseId }) =>
+    withHiddenModules(
+      db,
+      courseId,
+      await db
+        .selectFrom("assignments")
+        .selectAll()
+        .where("course_id", "=", courseId)
+        .orderBy("id")
+        .execute(),
+    ),
   idOf: (row) => row.id,
   dates: (row) =>
     (["available_from", "due_at", "until_at"] as const).flatMap((field) => {
       const at = row[field];
       return at === null ? [] : [{ title: row.title, field, at }];
     }),
-  async write({ tx, now, courseId, by, newIdOf, shift, relinked }, rows) {
-    for (const row of rows) {
+  async write({ tx, now, courseId, by, newIdOf, newIdIfCopied, shift, relinked }, rows) {
+    for (const { hiddenModuleId, ...row } of rows) {
       const dueAt = shift(row.due_at);
       await tx
         .insertInto("assignments")
@@ -32,6 +42,8 @@ const assignmentRows = coursePartFor<AssignmentsTables>()({
           ...row,
           id: newIdOf(row.id),
           course_id: courseId,
+          // It was hidden with its module, so it must not appear without it.
+          published: hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? 0 : row.published,
           instructions: relinked(row.instructions),
           available_from: shift(row.available_from),
           due_at: dueAt,

@@ -9,6 +9,7 @@ import type { BlobTables } from "#kernel/files/blob-holds.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { sendFile } from "../materials/fixtures.ts";
+import { materialsSlice } from "../materials/slice.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "./fixtures.ts";
 import type { Rubric } from "./grading/grading-schema.ts";
 import { assignmentsSlice } from "./slice.ts";
@@ -20,7 +21,7 @@ const tables = Object.keys(assignmentsTables) as readonly (keyof AssignmentsTabl
 /** These belong to people and stay when a course is deleted. */
 const ofPeople: readonly (keyof AssignmentsTables)[] = ["grading_comments"];
 
-eachCourse("a course with work and grades, deleted for good", [assignmentsSlice], (built) => {
+eachCourse("a course with work and grades, deleted for good", [materialsSlice, assignmentsSlice], (built) => {
   const must = <Output>(as: Persona, operation: string, input: JsonObject) =>
     built().test.must<Output>(built().people[as].token, operation, input);
   const give = async (as: Persona, fileName: string) =>

@@ -1,8 +1,9 @@
 /** The dates of assignments in a period, as they apply to one person. For calendars. */
 import { tablesOf } from "#engines/store/port.ts";
 import { type CalendarQuestion, type DatedThing, groupsOfPersonAnywhere } from "#slices/courses/api.ts";
-import { sightOfRow } from "./assignment/seen-assignments.ts";
+import { loadVisibility } from "#slices/materials/api.ts";
 import { datesOf, extensionKey, extensionsOf } from "./deadlines/extensions.ts";
+import { decideSee } from "./policy.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 /** Assignments with a date between `from` and `to`, given the extensions of the person and their groups. */
@@ -13,7 +14,6 @@ export async function datedAssignments({
   from,
   to,
   limit,
-  now,
 }: CalendarQuestion): Promise<DatedThing[]> {
   const personId = actor.kind === "person" ? actor.personId : "";
   const groupIds = await groupsOfPersonAnywhere(database, personId);
@@ -60,9 +60,10 @@ export async function datedAssignments({
     .limit(limit)
     .execute();
   const attending = new Map(courses.map((course) => [course.courseId, course]));
+  const isVisible = await loadVisibility(database, rows);
   const seen = rows.filter((row) => {
     const access = attending.get(row.course_id)?.access ?? { kind: "outsider" };
-    return sightOfRow(access, row, now) !== "nothing";
+    return decideSee(access, { published: isVisible(row) }).allowed;
   });
   const extensions = await extensionsOf(
     db,

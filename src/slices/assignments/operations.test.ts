@@ -7,6 +7,7 @@ import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { type BuiltCourse, type Persona, personas } from "../courses/fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../courses/testing.ts";
 import { pdfOf, sendFile } from "../materials/fixtures.ts";
+import { materialsSlice } from "../materials/slice.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission, matrixInputs } from "./fixtures.ts";
 import type { Assignment } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
@@ -491,7 +492,7 @@ const scenarios: readonly Row[] = [
   },
 ];
 
-runScenarios("assignments", [assignmentsSlice], scenarios);
+runScenarios("assignments", [materialsSlice, assignmentsSlice], scenarios);
 
 test("every operation of the slice has scenarios", () => {
   assert.deepEqual(
@@ -500,7 +501,7 @@ test("every operation of the slice has scenarios", () => {
   );
 });
 
-eachCourse("work over time", [assignmentsSlice], (built) => {
+eachCourse("work over time", [materialsSlice, assignmentsSlice], (built) => {
   onSqlite().test("after the due date it is taken and marked late; extending the date takes that back, and changes no receipt", async () => {
     const { test: kernel, people } = built();
     const assignment = await buildAssignment(built(), { dueInMs: 1_000 });

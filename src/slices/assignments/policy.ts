@@ -1,5 +1,5 @@
 /**
- * Who may see assignments, submit and grade. Students see published assignments and their own work. For them, nothing
+ * Who may see assignments, submit and grade. Students see published assignments that no module hides, and their own work. For them, nothing
  * else exists. Observers of a course see none of it. Observers of a student see that student's results, by their own
  * policies.
  */
@@ -28,6 +28,7 @@ import {
   takesPart,
   teaches,
 } from "#slices/courses/api.ts";
+import { isVisibleToStudents } from "#slices/materials/api.ts";
 import { pseudonymKeyOf } from "./grading/pseudonyms.ts";
 import { hadPartIn } from "./submissions/owners.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "./tables.ts";
@@ -136,8 +137,11 @@ async function wouldTellWhose(
 }
 
 function assignmentRule(decide: (access: CourseAccess, facts: { readonly published: boolean }) => Decision) {
-  return ({ row, access }: FoundRow<AssignmentsTable>): Decision => {
-    const facts = { published: row.published === 1 };
+  return async (
+    { row, access }: FoundRow<AssignmentsTable>,
+    { database }: Pick<Question<unknown>, "database">,
+  ): Promise<Decision> => {
+    const facts = { published: await isVisibleToStudents(database, row) };
     return withFact(decide(access, facts), "assignment", row.id, facts);
   };
 }
@@ -157,7 +161,7 @@ export const seesAssignment = assignmentRows.policy("can see the assignment", ma
 export const handsInAssignment = assignmentRows.policy(
   "is a student of the published assignment's course",
   async (found, question) => {
-    const decision = assignmentRule(decideHandIn)(found);
+    const decision = await assignmentRule(decideHandIn)(found, question);
     return decision.allowed && (await wouldTellWhose(question, found.row.id)) ? staysAnonymous : decision;
   },
 );
@@ -188,6 +192,10 @@ function submissionRule(decide: (access: CourseAccess, facts: { readonly isOwn: 
   ): Promise<Decision> => {
     const { actor, database, inDetail } = question;
     if (await wouldTellWhose(question, row.assignment_id)) return denyNotFound("submission");
+    // An assignment with submissions is always published, but a module can still hide it.
+    const assignment = { id: row.assignment_id, course_id: row.course_id, published: 1 } as const;
+    if (!teaches(access) && !(await isVisibleToStudents(database, assignment)))
+      return denyNotFound("submission");
     const ofGroup = row.group_id !== null;
     const isOwn =
       actor.kind === "person" &&

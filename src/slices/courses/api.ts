@@ -154,6 +154,7 @@ export {
   studiesAtPresent,
 } from "./members/students.ts";
 export {
+  hiddenModuleIds,
   type ModuleInOutline,
   moduleOf,
   outlineOf,
@@ -283,4 +284,18 @@ export async function draftCourseIds(
     .where("published", "=", 0)
     .execute();
   return new Set(rows.map(({ id }) => id));
+}
+
+/** When each of these courses was archived. Those that aren't archived are left out. */
+export async function archivedSince(
+  database: Database,
+  ids: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
+  if (ids.length === 0) return new Map();
+  const rows = await tablesOf<CoursesTables>(database)
+    .selectFrom("courses")
+    .select(["id", "archived_at"])
+    .where("id", "in", ids)
+    .execute();
+  return new Map(rows.flatMap(({ id, archived_at }) => (archived_at === null ? [] : [[id, archived_at]])));
 }

@@ -7,6 +7,7 @@ export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";
 export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
+export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";
 export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";
 export { score } from "./item/score.ts";

@@ -79,5 +79,9 @@ export const ListedItem = z
   .meta({ id: "ListedItem" });
 export type ListedItem = z.output<typeof ListedItem>;
 
-export const StoredItem = ListedItem.extend({ content: ItemContent }).meta({ id: "StoredItem" });
+export const warningsField = z.array(z.string()).describe("Probable mistakes that don't prevent saving.");
+
+export const StoredItem = ListedItem.extend({ content: ItemContent, warnings: warningsField }).meta({
+  id: "StoredItem",
+});
 export type StoredItem = z.output<typeof StoredItem>;

@@ -1,5 +1,12 @@
 /** What other slices may use from materials. Everything else in this folder is private. */
 
+export {
+  hiddenActivities,
+  isVisibleToStudents,
+  loadVisibility,
+  visibleToStudents,
+  withHiddenModules,
+} from "./contents/hidden-activities.ts";
 export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
 export { Material, materialIdField, materialIdsField, revisionField } from "./schema.ts";
 export { materialSubject } from "./subjects.ts";

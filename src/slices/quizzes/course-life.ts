@@ -1,6 +1,7 @@
 /** Copies quizzes with a course, with new dates and without attempts, and deletes them with it. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
+import { withHiddenModules } from "#slices/materials/api.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
 import { sectionsOf } from "./quiz/quizzes.ts";
 import type { QuizzesTables } from "./tables.ts";
@@ -8,15 +9,19 @@ import type { QuizzesTables } from "./tables.ts";
 const quizRows = coursePartFor<QuizzesTables>()({
   choice: "quizzes",
   isItem: true,
-  read: ({ db, courseId }) =>
-    db.selectFrom("quizzes").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+  read: async ({ db, courseId }) =>
+    withHiddenModules(
+      db,
+      courseId,
+      await db.selectFrom("quizzes").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+    ),
   idOf: (row) => row.id,
   dates: ({ title, opens_at, closes_at }) =>
     Object.entries({ available_from: opens_at, until_at: closes_at }).flatMap(([field, at]) =>
       at === null ? [] : { title, field, at },
     ),
-  async write({ tx, now, courseId, by, newIdOf, shift, relinked }, rows) {
-    for (const row of rows) {
+  async write({ tx, now, courseId, by, newIdOf, newIdIfCopied, shift, relinked }, rows) {
+    for (const { hiddenModuleId, ...row } of rows) {
       const sections = sectionsOf(row).map((section) => ({
         ...section,
         instructions: relinked(section.instructions),
@@ -28,6 +33,8 @@ const quizRows = coursePartFor<QuizzesTables>()({
           ...row,
           id: newIdOf(row.id),
           course_id: courseId,
+          // It was hidden with its module, so it must not appear without it.
+          published: hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? 0 : row.published,
           instructions: relinked(row.instructions),
           opens_at: shift(row.opens_at),
           closes_at: shift(row.closes_at),

@@ -1,6 +1,7 @@
 /** Attempts and accommodations belong to the student, and are erased with them. */
 import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
+import { attemptConflicts, submitDoubleAttempt } from "./attempts/merge-attempts.ts";
 import { exportedAttempts } from "./results/export-attempts.ts";
 import type { QuizzesTables } from "./tables.ts";
 
@@ -14,6 +15,8 @@ const ofStudent = { key: ["id"], theirs: ["student_id"], shown: { by: exportedAt
 
 export const quizzesPerson = personLifeFor<QuizzesTables>()({
   sections: [exportedAttempts],
+  merge: submitDoubleAttempt,
+  mergeConflicts: attemptConflicts,
   tables: {
     quizzes: { key: ["id"], authored: ["updated_by"] },
     quiz_accommodations: {

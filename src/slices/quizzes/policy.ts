@@ -1,6 +1,8 @@
-/** Who may see, take and change quizzes. For students, drafts don't exist. Observers of a course see no quizzes. */
+/** Who may see, take and change quizzes. For students, drafts and quizzes in a hidden module don't exist. Observers of a course see no quizzes. */
+
+import type { Database } from "#engines/store/port.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
-import { allowIf, type Decision, denyNotFound } from "#kernel/declare/policy.ts";
+import { allowIf, type Decision, denyNotFound, type Question } from "#kernel/declare/policy.ts";
 import {
   type CourseAccess,
   coursePolicy,
@@ -12,6 +14,7 @@ import {
   takesPart,
   teaches,
 } from "#slices/courses/api.ts";
+import { isVisibleToStudents, loadVisibility } from "#slices/materials/api.ts";
 import type { QuizzesTable, QuizzesTables } from "./tables.ts";
 
 /** The quizzes of a course, including drafts. */
@@ -19,16 +22,28 @@ export const quizRows = courseRow<QuizzesTables>()({ table: "quizzes", noun: "qu
 
 const observersDoNot = "Observers of a course can't see its quizzes.";
 
-/** Whether someone may know of a quiz: its title and dates. Everything that lists quizzes asks here. */
-export function knowsOf(access: CourseAccess, { published }: Pick<QuizzesTable, "published">): boolean {
-  return teaches(access) || (studies(access) && published === 1);
+/** Whether someone may know of a quiz: its title and dates. */
+const knowsOf = (access: CourseAccess, isVisible: boolean) =>
+  teaches(access) || (studies(access) && isVisible);
+
+/** The quizzes that someone may know of, given their access to each course. Everything that lists quizzes asks here. */
+export async function knownQuizzes(
+  database: Database,
+  quizzes: readonly QuizzesTable[],
+  accessTo: (courseId: string) => CourseAccess | undefined,
+): Promise<QuizzesTable[]> {
+  const isVisible = await loadVisibility(database, quizzes);
+  return quizzes.filter((quiz) => knowsOf(accessTo(quiz.course_id) ?? { kind: "outsider" }, isVisible(quiz)));
 }
 
-function quizRule(claim: (access: CourseAccess, row: QuizzesTable) => boolean, otherwise: string) {
-  return ({ row, access }: FoundRow<QuizzesTable>): Decision => {
-    const published = row.published === 1;
+function quizRule(claim: (access: CourseAccess, isVisible: boolean) => boolean, otherwise: string) {
+  return async (
+    { row, access }: FoundRow<QuizzesTable>,
+    { database }: Pick<Question<unknown>, "database">,
+  ): Promise<Decision> => {
+    const published = await isVisibleToStudents(database, row);
     const decision =
-      published || teaches(access) ? allowIf(claim(access, row), otherwise) : denyNotFound("quiz");
+      published || teaches(access) ? allowIf(claim(access, published), otherwise) : denyNotFound("quiz");
     return withFact(decision, "quiz", row.id, { published });
   };
 }
@@ -49,7 +64,7 @@ export const seesQuiz = quizRows.policy("can see the quiz", maySeeQuiz);
 export const takesQuiz = quizRows.policy(
   "is a student of the published quiz's course",
   quizRule(
-    (access, row) => studies(access) && row.published === 1,
+    (access, isVisible) => studies(access) && isVisible,
     "Only students of the course can take a published quiz.",
   ),
 );

@@ -14,6 +14,12 @@ export type Correction = z.output<typeof Correction>;
 
 export const publishedField = z.boolean().meta({ description: "Whether students can see the quiz." });
 
+export const warningsField = z
+  .array(z.string())
+  .describe("Probable mistakes in the questions. They don't keep the quiz from being published.");
+
 /** What commands that change a quiz return. */
-export const SavedQuiz = z.object({ quizId: z.string(), version: z.int() }).meta({ id: "SavedQuiz" });
+export const SavedQuiz = z
+  .object({ quizId: z.string(), version: z.int(), warnings: warningsField })
+  .meta({ id: "SavedQuiz" });
 export type SavedQuiz = z.output<typeof SavedQuiz>;

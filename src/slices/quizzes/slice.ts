@@ -16,6 +16,7 @@ import { quizActs, quizThing } from "./contributions/things.ts";
 import { dueQuizzes, lastAttempts } from "./contributions/work.ts";
 import { quizzesLife } from "./course-life.ts";
 import { quizzes } from "./migrations/0001-quizzes.ts";
+import { keyVersions } from "./migrations/0002-key-versions.ts";
 import { quizzesPerson } from "./person-life.ts";
 import { createQuiz } from "./quiz/create-quiz.ts";
 import { deleteQuiz } from "./quiz/delete-quiz.ts";
@@ -62,7 +63,7 @@ export const quizzesSlice = {
     regradeItem,
     getQuizStatistics,
   ],
-  migrations: [quizzes],
+  migrations: [quizzes, keyVersions],
   tables: quizzesTables,
   course: quizzesLife,
   person: quizzesPerson,

@@ -1,6 +1,6 @@
 /** Where quizzes are shown, and who sees them. */
 import { loadAccessByCourse, type Subject } from "#slices/courses/api.ts";
-import { knowsOf } from "./policy.ts";
+import { knownQuizzes } from "./policy.ts";
 import { quizzesByIds } from "./quiz/quizzes.ts";
 
 export const quizSubject = {
@@ -13,9 +13,7 @@ export const quizSubject = {
       actor,
       rows.map((row) => row.course_id),
     );
-    const seen = rows.filter((row) =>
-      knowsOf(accessByCourse.get(row.course_id) ?? { kind: "outsider" }, row),
-    );
+    const seen = await knownQuizzes(database, rows, (courseId) => accessByCourse.get(courseId));
     return new Map(seen.map((row) => [row.id, { courseId: row.course_id, title: row.title }]));
   },
 } satisfies Subject;

@@ -114,7 +114,10 @@ export interface QuizAnswersTable extends ManualGradeColumns {
   section_id: string;
   slot_id: string;
   item_id: string;
+  /** The version that the student saw. It never changes, because it gives the response its meaning. */
   item_version: number;
+  /** The newer version whose key scores the answer since a regrade, or null. */
+  key_version: number | null;
   /** Decides the variant and the order of options. Students never see it. */
   seed: number;
   points_max_hundredths: number;

@@ -246,6 +246,7 @@ async function markCourse(
       assert(response.ok, `${name} was answered ${response.status}`);
       return (await response.json()) as Output;
     },
+    settle: () => new Promise((resolve) => setTimeout(resolve, 1_000)),
     upload: (author, fileName, text) => sendText(door.url, authors[author].token, text, fileName),
   });
   return markers;

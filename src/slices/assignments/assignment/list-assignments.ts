@@ -2,6 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { courseIdField, courseTimeZone, studies, teaches, type WorkState } from "#slices/courses/api.ts";
+import { visibleToStudents } from "#slices/materials/api.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { Assignment, AssignmentFilter, AssignmentSort } from "../schema.ts";
 import { type AssignmentFacts, countsOf, factColumns, ownStatesOf } from "../submissions/work-states.ts";
@@ -84,8 +85,12 @@ async function factsOf(
   courseId: string,
   isTeacher: boolean,
 ): Promise<AssignmentFacts[]> {
-  const select = db.selectFrom("assignments").select(factColumns).where("course_id", "=", courseId);
-  return isTeacher ? select.execute() : select.where("published", "=", 1).execute();
+  const rows = await db
+    .selectFrom("assignments")
+    .select(factColumns)
+    .where("course_id", "=", courseId)
+    .execute();
+  return isTeacher ? rows : visibleToStudents(db, rows);
 }
 
 async function instructionsOf(db: Kysely<AssignmentsTables>, rows: readonly AssignmentFacts[]) {

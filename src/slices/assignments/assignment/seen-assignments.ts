@@ -2,6 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { type CourseAccess, loadAccessByCourse } from "#slices/courses/api.ts";
+import { loadVisibility } from "#slices/materials/api.ts";
 import { type Sight, sightOf } from "../policy.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 
@@ -28,15 +29,17 @@ export async function assignmentsSeenBy(
     actor,
     rows.map((row) => row.course_id),
   );
+  const isVisible = await loadVisibility(database, rows);
   return new Map(
     rows.flatMap((row) => {
-      const sight = sightOfRow(accessByCourse.get(row.course_id) ?? { kind: "outsider" }, row, now);
+      const access = accessByCourse.get(row.course_id) ?? { kind: "outsider" };
+      const sight = sightOf(access, { published: isVisible(row), availableFrom: row.available_from }, now);
       return sight === "nothing" ? [] : [[row.id, { courseId: row.course_id, title: row.title, sight }]];
     }),
   );
 }
 
-/** How much of this assignment someone may read, given their role in the course. */
+/** How much someone may read of an assignment that a policy or `visibleToStudents` has already let through. */
 export function sightOfRow(
   access: CourseAccess,
   row: Pick<AssignmentsTable, "published" | "available_from">,

@@ -4,13 +4,14 @@ import { test } from "node:test";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildBareCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
+import { materialsSlice } from "../../materials/slice.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "../fixtures.ts";
 import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import { deskOf, setting } from "../testing.ts";
 import type { Extension } from "./extension-schema.ts";
 
-eachCourse("extensions", [assignmentsSlice], (built) => {
+eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
   const teach = <Output>(name: string, input: object) =>
     built().test.must<Output>(built().people.instructor.token, `assignments.${name}`, { ...input });
   const refusal = async (name: string, input: object) => {
@@ -140,7 +141,7 @@ eachCourse("extensions", [assignmentsSlice], (built) => {
   });
 });
 
-eachCourse("where everybody stands", [assignmentsSlice], (built) => {
+eachCourse("where everybody stands", [materialsSlice, assignmentsSlice], (built) => {
   test("students find what to do, those who teach what to grade", async () => {
     const { test: kernel, people, course } = built();
     const now = kernel.clock.now();
@@ -210,7 +211,7 @@ eachCourse("where everybody stands", [assignmentsSlice], (built) => {
   });
 });
 
-eachCourse("a course without students", [assignmentsSlice], (built) => {
+eachCourse("a course without students", [materialsSlice, assignmentsSlice], (built) => {
   onSqlite().test("lists its assignments, which no one has to submit", async () => {
     const { test: kernel, people } = built();
     const { courseId } = await buildBareCourse(kernel, people.instructor, { code: "EMPTY-1" });
@@ -225,7 +226,7 @@ eachCourse("a course without students", [assignmentsSlice], (built) => {
   });
 });
 
-eachCourse("work of groups", [assignmentsSlice], (built) => {
+eachCourse("work of groups", [materialsSlice, assignmentsSlice], (built) => {
   onSqlite().test("any member submits the shared draft for the group, and its members at that time are recorded", async () => {
     const { test: kernel, people, course } = built();
     const { instructor, student, classmate } = people;

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hourMs } from "#base/time-units.ts";
 import { eachCourse } from "../../courses/testing.ts";
+import { materialsSlice } from "../../materials/slice.ts";
 import { buildExtension, buildGrade, buildSubmission } from "../fixtures.ts";
 import type { GradeChange } from "../grading/grading-schema.ts";
 import { assignmentsSlice } from "../slice.ts";
@@ -23,7 +24,7 @@ interface Preview {
   }[];
 }
 
-eachCourse("late deductions", [assignmentsSlice], (built) => {
+eachCourse("late deductions", [materialsSlice, assignmentsSlice], (built) => {
   const teach = <Output>(name: string, input: object) =>
     built().test.must<Output>(built().people.instructor.token, `assignments.${name}`, { ...input });
 

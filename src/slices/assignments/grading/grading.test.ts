@@ -7,6 +7,7 @@ import type { Archive } from "#kernel/files/archive.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { sendFile } from "../../materials/fixtures.ts";
+import { materialsSlice } from "../../materials/slice.ts";
 import type { Extension } from "../deadlines/extension-schema.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../fixtures.ts";
 import type { Assignment } from "../schema.ts";
@@ -21,7 +22,7 @@ interface ToGrade {
   readonly nextSubmissionId: string | null;
 }
 
-eachCourse("grading", [assignmentsSlice], (built) => {
+eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
   const must = <Output>(as: Persona, operation: string, input: JsonObject) =>
     built().test.must<Output>(built().people[as].token, `assignments.${operation}`, input);
   const refused = async (as: Persona, operation: string, input: JsonObject): Promise<string> => {

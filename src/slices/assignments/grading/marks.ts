@@ -9,6 +9,7 @@ import {
   type StudentMark,
   unmarked,
 } from "#slices/courses/api.ts";
+import { hiddenActivities } from "#slices/materials/api.ts";
 import { isExpectedOf, missingAfter } from "../deadlines/dates.ts";
 import { datesOf } from "../deadlines/extensions.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
@@ -18,7 +19,10 @@ import { hiddenAssignments } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
-/** The published assignments of a course, earliest due date first. */
+/**
+ * The published assignments of a course, earliest due date first. One in a hidden module is left out, unless it has
+ * submissions: hiding a module must not change anyone's total.
+ */
 export async function markedAssignments(database: Database, courseId: string): Promise<GradedWork[]> {
   const db = tablesOf<AssignmentsTables>(database);
   const hidden = new Set((await hiddenAssignments(db, courseId).execute()).map((row) => row.assignment_id));
@@ -36,12 +40,15 @@ export async function markedAssignments(database: Database, courseId: string): P
     .orderBy("due_key")
     .orderBy("id")
     .execute();
-  return rows.map(({ id, untilAt, ...rest }) => ({
-    ...rest,
-    id,
-    hidesNames: hidden.has(id),
-    missingAfter: missingAfter({ dueAt: rest.dueAt, untilAt }),
-  }));
+  const leftOut = await hiddenWithoutWork(db, courseId);
+  return rows
+    .filter(({ id }) => !leftOut.includes(id))
+    .map(({ id, untilAt, ...rest }) => ({
+      ...rest,
+      id,
+      hidesNames: hidden.has(id),
+      missingAfter: missingAfter({ dueAt: rest.dueAt, untilAt }),
+    }));
 }
 
 /**
@@ -153,4 +160,16 @@ async function ownDates(db: Db, courseId: string): Promise<readonly OwnDates[]> 
       ownMissingAfter: missingAfter(own) === missingAfter(everybodys) ? null : missingAfter(own),
     };
   });
+}
+
+async function hiddenWithoutWork(db: Db, courseId: string): Promise<string[]> {
+  const ids = [...(await hiddenActivities(db, [courseId])).keys()];
+  if (ids.length === 0) return [];
+  const submitted = await db
+    .selectFrom("submissions")
+    .select("assignment_id")
+    .distinct()
+    .where("assignment_id", "in", ids)
+    .execute();
+  return ids.filter((id) => !submitted.some((row) => row.assignment_id === id));
 }

@@ -10,6 +10,7 @@ import {
   type NewGradesQuestion,
   type WaitingWork,
 } from "#slices/courses/api.ts";
+import { hiddenActivities } from "#slices/materials/api.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { pseudonymKeys } from "./pseudonyms.ts";
@@ -90,6 +91,7 @@ export async function gradesReleasedSince(
   { personId, courseIds, since, limit }: NewGradesQuestion,
 ): Promise<NewGrade[]> {
   const db = tablesOf<AssignmentsTables>(database);
+  const inHiddenModules = [...(await hiddenActivities(db, courseIds)).keys()];
   const rows = await db
     .selectFrom("grades")
     .innerJoin("assignments", "assignments.id", "grades.assignment_id")
@@ -104,6 +106,7 @@ export async function gradesReleasedSince(
     .where("grades.student_id", "=", personId)
     .where("grades.released_at", ">", since)
     .where("assignments.published", "=", 1)
+    .$if(inHiddenModules.length > 0, (query) => query.where("assignments.id", "not in", inHiddenModules))
     .orderBy("grades.released_at", "desc")
     .limit(limit)
     .execute();

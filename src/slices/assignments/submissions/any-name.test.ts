@@ -10,6 +10,7 @@ import type { Archive } from "#kernel/files/archive.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildPerson } from "../../identity/fixtures.ts";
+import { materialsSlice } from "../../materials/slice.ts";
 import { buildAssignment } from "../fixtures.ts";
 import { assignmentsSlice } from "../slice.ts";
 import type { SubmissionListLine } from "./submission-list-schema.ts";
@@ -22,7 +23,7 @@ const names = [
   { name: "CON", file: "evil\u202Edm.exe.md", folder: "_CON", inZip: "evildm.exe.md" },
 ] as const;
 
-eachCourse("names in any letters", [assignmentsSlice], (built) => {
+eachCourse("names in any letters", [materialsSlice, assignmentsSlice], (built) => {
   test("receipts, the list, the zip and its manifest keep them; each receipt is genuine", async () => {
     const { test: kernel, people, course } = built();
     const { instructor, assistant } = people;

@@ -2,6 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { type AttemptedWork, attemptedWork, groupsOfPerson } from "#slices/courses/api.ts";
+import { visibleToStudents } from "#slices/materials/api.ts";
 import { type AssignmentDates, windowAt } from "../deadlines/dates.ts";
 import { datesOf, extensionKey, extensionsOf } from "../deadlines/extensions.ts";
 import { assignmentSubject } from "../subjects.ts";
@@ -19,10 +20,10 @@ export const attemptedAssignments = attemptedWork({
   async open({ database, actor, now }, courseId) {
     const db = tablesOf<AssignmentsTables>(database);
     const { personId } = personOf(actor);
-    const rows = await assignmentsIn(db, courseId)
-      .select("instructions")
-      .where("published", "=", 1)
-      .execute();
+    const rows = await visibleToStudents(
+      db,
+      await assignmentsIn(db, courseId).select("instructions").execute(),
+    );
     if (rows.length === 0) return [];
     const groups = await groupsOfPerson(db, courseId, personId);
     const ids = rows.map(({ id }) => id);
@@ -34,7 +35,7 @@ export const attemptedAssignments = attemptedWork({
       const dates = datesOf(row, extension);
       const isFinal = states.get(row.id)?.state === "graded" && !mayFollowGrade(row, extension);
       const isOpen = ["open", "late"].includes(windowAt(dates, now)) && !isFinal;
-      return isOpen ? [{ ...workOf(row, dates), text: row.instructions }] : [];
+      return isOpen ? [{ ...workOf(row, dates), loadText: async () => row.instructions }] : [];
     });
   },
 });

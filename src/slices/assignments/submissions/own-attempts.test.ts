@@ -4,12 +4,13 @@ import { test } from "node:test";
 import { anonymous } from "#kernel/declare/actor.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { sendFile } from "../../materials/fixtures.ts";
+import { materialsSlice } from "../../materials/slice.ts";
 import { buildGrade } from "../fixtures.ts";
 import { gradesSection, submissionsSection } from "../personal-data/export-person.ts";
 import { assignmentsSlice } from "../slice.ts";
 import { deskOf, setting } from "../testing.ts";
 
-eachCourse("a student who has left a group", [assignmentsSlice], (built) => {
+eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice], (built) => {
   test("gets only their own attempts and the feedback on them: on the page, as files and in the export", async () => {
     const { test: kernel, people, course } = built();
     const { instructor, student, classmate } = people;

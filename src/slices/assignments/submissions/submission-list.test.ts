@@ -6,6 +6,7 @@ import { seededRandom } from "#base/random.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildPerson } from "../../identity/fixtures.ts";
+import { materialsSlice } from "../../materials/slice.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../fixtures.ts";
 import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
@@ -20,7 +21,7 @@ interface List {
 
 const sorts = ["name", "state", "received", "points"] as const;
 
-eachCourse("the list of submissions", [assignmentsSlice], (built) => {
+eachCourse("the list of submissions", [materialsSlice, assignmentsSlice], (built) => {
   const must = <Output>(as: Persona, operation: string, input: JsonObject) =>
     built().test.must<Output>(built().people[as].token, `assignments.${operation}`, input);
   /** All rows, one per page. */

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { pdfOf } from "../../materials/fixtures.ts";
+import { materialsSlice } from "../../materials/slice.ts";
 import { buildAssignment, buildGrade } from "../fixtures.ts";
 import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
@@ -12,7 +13,7 @@ import { deskOf, setting } from "../testing.ts";
 
 const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes).digest("hex");
 
-eachCourse("handing in", [assignmentsSlice], (built) => {
+eachCourse("handing in", [materialsSlice, assignmentsSlice], (built) => {
   onSqlite().test("text and files stay in the draft, on every device, until they are submitted together", async () => {
     const assignment = await setting(built(), { filesMax: 3, acceptsText: true });
     const desk = deskOf(built(), assignment);

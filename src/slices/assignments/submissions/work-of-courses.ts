@@ -13,6 +13,7 @@ import {
   type OwnWork,
   type PersonQuestion,
 } from "#slices/courses/api.ts";
+import { visibleToStudents } from "#slices/materials/api.ts";
 import { isExpectedOf, isLate, windowAt } from "../deadlines/dates.ts";
 import { datesOf, extensionKey } from "../deadlines/extensions.ts";
 import { hiddenAssignments } from "../grading/pseudonyms.ts";
@@ -27,13 +28,13 @@ type Db = Kysely<AssignmentsTables>;
 /** More than anyone has in a term. If there are more, the earliest due ones count. */
 const assignmentsMax = 1_000;
 
-/** The published assignments of these courses, earliest due first, with the state of `personId`. */
+/** The visible assignments of these courses, earliest due first, with the state of `personId`. */
 export async function workOfPerson(
   database: Database,
   { personId, courseIds, now }: PersonQuestion,
 ): Promise<(OwnWork & MyState)[]> {
   const db = tablesOf<AssignmentsTables>(database);
-  const rows = await db
+  const published = await db
     .selectFrom("assignments")
     .select(factColumns)
     .where("course_id", "in", courseIds)
@@ -42,6 +43,7 @@ export async function workOfPerson(
     .orderBy("id")
     .limit(assignmentsMax)
     .execute();
+  const rows = await visibleToStudents(db, published);
   const isAnyOfGroups = rows.some(({ group_set_id }) => group_set_id !== null);
   const groupOfSet = isAnyOfGroups ? await groupsOfPersonAnywhere(db, personId) : new Map<string, string>();
   const states = await statesAnywhere(db, rows, { groupOfSet, personId, now });
@@ -61,7 +63,7 @@ async function hiddenOf(db: Db, rows: readonly AssignmentFacts[]): Promise<Reado
 }
 
 /**
- * The progress of these students with the published assignments of a course. `excused` contains keys from `markKey`.
+ * The progress of these students with the visible assignments of a course. `excused` contains keys from `markKey`.
  * Takes a fixed number of queries and one row per submission.
  */
 export async function workOfCourse(
@@ -70,12 +72,13 @@ export async function workOfCourse(
 ): Promise<CourseWork> {
   const db = tablesOf<AssignmentsTables>(database);
   const hidden = new Set((await hiddenAssignments(db, courseId).execute()).map((row) => row.assignment_id));
-  const all = await db
+  const published = await db
     .selectFrom("assignments")
     .select(factColumns)
     .where("course_id", "=", courseId)
     .where("published", "=", 1)
     .execute();
+  const all = await visibleToStudents(db, published);
   const assignments = all.filter(({ id }) => !hidden.has(id));
   const counted = await workThatCounts(db, { assignments: assignments.map(({ id }) => id) });
   const extensions = await extensionsOfCourse(db, courseId);

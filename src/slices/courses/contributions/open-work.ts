@@ -8,6 +8,8 @@ export interface AttemptedWork {
   readonly title: string;
   /** Whether it's worth any points. */
   readonly isGraded: boolean;
+  /** An exam is closed book, unless an instructor chooses otherwise. */
+  readonly isExam?: boolean;
   /** When the time for it is up, or null. Late work can stay open after that. */
   readonly endsAt: number | null;
 }
@@ -17,8 +19,13 @@ export const attemptedWork = contributionPoint<{
   readonly about: Subject;
   /** All in the course, drafts included, with the dates for everyone. */
   inCourse(database: Database, courseId: string): Promise<readonly AttemptedWork[]>;
-  /** What this student can work on right now, with their own dates and the text of the task. */
-  open(student: Viewing, courseId: string): Promise<readonly (AttemptedWork & { readonly text: string })[]>;
+  /** What this student can work on right now, with their own dates. `loadText` gives the text of the task. */
+  open(
+    student: Viewing,
+    courseId: string,
+  ): Promise<readonly (AttemptedWork & { loadText(): Promise<string> })[]>;
+  /** The courses in which the student may have an exam open. Every search asks, so it must be quick. */
+  coursesWithExams?(student: Viewing, courseIds: readonly string[]): Promise<readonly string[]>;
 }>();
 
 /** A course in which someone may look nothing up right now. */

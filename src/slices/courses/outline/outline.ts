@@ -44,6 +44,25 @@ export async function shownModuleIds(database: Database, courseId: string): Prom
   return [...modules, ...sections.flatMap((section) => section.modules)].map(({ moduleId }) => moduleId);
 }
 
+/** The modules of these courses that students don't see: drafts, those in a draft section, and removed ones. */
+export async function hiddenModuleIds(database: Database, courseIds: readonly string[]): Promise<string[]> {
+  if (courseIds.length === 0) return [];
+  const rows = await tablesOf<CoursesTables>(database)
+    .selectFrom("course_modules as module")
+    .leftJoin("course_sections as section", "section.id", "module.section_id")
+    .select("module.id")
+    .where("module.course_id", "in", [...new Set(courseIds)])
+    .where((each) =>
+      each.or([
+        each("module.published", "=", 0),
+        each("section.published", "=", 0),
+        each("module.removed_at", "is not", null),
+      ]),
+    )
+    .execute();
+  return rows.map(({ id }) => id);
+}
+
 /** The removed modules, latest first. */
 export async function removedModules(database: Database, courseId: string): Promise<CourseModule[]> {
   const rows = await tablesOf<CoursesTables>(database)

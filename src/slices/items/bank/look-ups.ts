@@ -3,9 +3,11 @@ import { type Kysely, sql } from "kysely";
 import { present } from "#base/assert.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { itemWarnings } from "../item/warnings.ts";
 import type { ItemPool, StoredItem } from "../schema.ts";
 import type { ItemsTable, ItemsTables } from "../tables.ts";
 import { joinNames, listedItemOf, tidyTags, versionIdOf } from "./rows.ts";
+import { parseContent } from "./stored-content.ts";
 
 interface VersionRef {
   readonly itemId: string;
@@ -20,8 +22,14 @@ const withContent = (database: Database) =>
     .select(["content", "item_versions.version as shown"]);
 
 function storedItemOf(row: ItemsTable & { content: string; shown: number }): StoredItem {
-  const content: StoredItem["content"] = JSON.parse(row.content);
-  return { ...listedItemOf(row), version: row.shown, type: content.type, content };
+  const content = parseContent(row.content);
+  return {
+    ...listedItemOf(row),
+    version: row.shown,
+    type: content.type,
+    content,
+    warnings: itemWarnings(content),
+  };
 }
 
 /** The newest versions, by id, also of archived items. Ids from other courses are left out. */

@@ -6,6 +6,7 @@ import type { ItemContent } from "../item/content.ts";
 import { fingerprintOf } from "../item/part-ids.ts";
 import type { ListedItem, NewItem } from "../schema.ts";
 import type { ItemsTable, ItemsTables } from "../tables.ts";
+import { serializeContent } from "./stored-content.ts";
 
 const excerptLengthMax = 120;
 const searchedLengthMax = 4_000;
@@ -77,7 +78,7 @@ export async function insertVersion(
       course_id: row.course_id,
       item_id: row.id,
       version: row.version,
-      content: JSON.stringify(content),
+      content: serializeContent(content),
       created_by: row.updated_by,
       created_at: row.updated_at,
     })

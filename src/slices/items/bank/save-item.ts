@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
+import { itemWarnings } from "../item/warnings.ts";
 import { itemRows } from "../policy.ts";
 import { type NewItem, type StoredItem, versionsMax } from "../schema.ts";
 import type { ItemsTable, ItemsTables } from "../tables.ts";
@@ -29,10 +30,11 @@ export async function saveItem(
   const current = await itemAt(tx, row);
   const item = change({ ...current, title: row.title });
   const { content } = item;
+  const warnings = itemWarnings(content);
   const columns = columnsOf(item);
   if (isDeepStrictEqual(content, current.content)) {
     await tx.updateTable("items").set(columns).where("id", "=", row.id).execute();
-    return { ...listedItemOf({ ...row, ...columns }), content };
+    return { ...listedItemOf({ ...row, ...columns }), content, warnings };
   }
   if (row.version >= versionsMax)
     throw new Refusal(
@@ -42,5 +44,5 @@ export async function saveItem(
   await keepImages(tx, row.course_id, content);
   const saved = await itemRows.update(context, row, columns);
   await insertVersion(tx, saved, content);
-  return { ...listedItemOf(saved), content };
+  return { ...listedItemOf(saved), content, warnings };
 }

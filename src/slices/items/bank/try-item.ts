@@ -8,7 +8,9 @@ import { score } from "../item/score.ts";
 import { show } from "../item/show.ts";
 import { solutionOf } from "../item/solution.ts";
 import { variantOf } from "../item/variant.ts";
+import { itemWarnings } from "../item/warnings.ts";
 import { editsBank } from "../policy.ts";
+import { warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 /**
@@ -35,6 +37,7 @@ export const tryItem = operation({
         solution: ItemSolution,
         hints: z.array(z.string()),
         samples: z.array(SampleVariant),
+        warnings: warningsField,
       })
       .describe("Only if there are no problems."),
   },
@@ -52,6 +55,7 @@ export const tryItem = operation({
         solution: solutionOf(variant),
         hints: variant.hints,
         samples: await samplesOf(content),
+        warnings: itemWarnings(content),
       },
     };
   },

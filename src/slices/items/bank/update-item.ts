@@ -16,7 +16,7 @@ import { operation } from "../tables.ts";
 import { contentToStore } from "./add-items.ts";
 import { saveItem, savingRefusals } from "./save-item.ts";
 
-/** Changes what is sent. Keep the ids of the parts, so that earlier answers can be regraded. */
+/** Changes what is sent. A regrade recognizes the options of earlier answers by their text. */
 export const updateItem = operation({
   name: "items.updateItem",
   summary: "Changes a question. Earlier versions are kept.",

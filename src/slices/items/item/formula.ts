@@ -1,11 +1,12 @@
 /** Arithmetic with parameters. jsep only parses, and nothing but the operators and functions below can run. */
 import jsep from "jsep";
-import { readingsOf } from "#base/typed-number.ts";
+import { exactReadings, plainDigits } from "#base/typed-number.ts";
+import { wholeResult } from "./whole-numbers.ts";
 
 jsep.addBinaryOp("^", 11, true);
 
-/** The parameters of one variant, by name. */
-export type Values = ReadonlyMap<string, number>;
+/** The parameters of one variant, by name. Whole numbers that floating point would round are bigints. */
+export type Values = ReadonlyMap<string, number | bigint>;
 
 /** Without the noise of binary fractions: 0.1 + 0.2 is 0.3. */
 export const tidyNumber = (value: number): number =>
@@ -73,9 +74,9 @@ const unreadable = "Write a number, or a formula such as 2 * (a + 1.5).";
 
 function parse(formula: string): jsep.Expression {
   // jsep forgets parentheses, but -a^2 isn't (-a)^2. So they become calls.
-  const source = formula
+  const source = plainDigits(formula)
+    .replaceAll(/[×·⋅]/g, "*")
     .replaceAll("**", "^")
-    .replaceAll(/\s+/g, " ")
     .replaceAll(/(?<!\w ?)\(/g, "group(");
   try {
     return jsep(source);
@@ -90,7 +91,7 @@ function resultOf(expression: jsep.Expression, values: Values): number {
   if (node.type === "Identifier") {
     const value = values.get(node.name) ?? constants.get(node.name);
     if (value === undefined) throw new BadFormula(`There is no variable named ${node.name}.`);
-    return value;
+    return Number(value);
   }
   if (node.type === "UnaryExpression" && "+-".includes(node.operator))
     return (node.operator === "-" ? -1 : 1) * resultOf(node.argument, values);
@@ -109,17 +110,29 @@ function resultOf(expression: jsep.Expression, values: Values): number {
   throw new BadFormula(unreadable);
 }
 
+export interface Calculated {
+  readonly value: number;
+  /** The same, but a bigint for a whole number that floating point would round. */
+  readonly exact: number | bigint;
+  readonly problem: string | null;
+}
+
 /** The value of a number or formula, or NaN and what is wrong. */
-export function calculate(formula: string, values: Values): { value: number; problem: string | null } {
+export function calculate(formula: string, values: Values): Calculated {
   try {
-    const [typed, other] = readingsOf(formula);
+    const [typed, other] = exactReadings(formula);
     if (other !== undefined) throw new BadFormula(`Write either ${typed} or ${other}.`);
-    const value = typed ?? resultOf(parse(formula), values);
-    if (Number.isFinite(value)) return { value: tidyNumber(value), problem: null };
+    const result = typed ?? evaluate(parse(formula), values);
+    const value = tidyNumber(Number(result));
+    const isLong = typeof result === "bigint" && !Number.isSafeInteger(Number(result));
+    if (isLong || Number.isFinite(value)) return { value, exact: isLong ? result : value, problem: null };
     const when = [...values].map(([name, each]) => `${name} = ${each}`).join(", ");
     throw new BadFormula(`${formula} has no result${when === "" ? "" : ` for ${when}`}.`);
   } catch (error) {
     if (!(error instanceof BadFormula)) throw error;
-    return { value: Number.NaN, problem: error.message };
+    return { value: Number.NaN, exact: Number.NaN, problem: error.message };
   }
 }
+
+const evaluate = (expression: jsep.Expression, values: Values) =>
+  wholeResult(expression, values) ?? resultOf(expression, values);

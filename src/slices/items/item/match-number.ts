@@ -1,6 +1,7 @@
 /** Finds the accepted number that a student's number matches. */
 import { calculate, tidyNumber, type Values } from "./formula.ts";
 import type { AcceptedNumber } from "./parts.ts";
+import { absolute } from "./whole-numbers.ts";
 
 /** The formulas that an accepted number needs, by field. */
 export function formulasOf({ match, value, upTo }: AcceptedNumber): [field: string, formula: string][] {
@@ -8,12 +9,24 @@ export function formulasOf({ match, value, upTo }: AcceptedNumber): [field: stri
   return Object.entries(match === "range" ? { value, upTo } : { value });
 }
 
-function accepts({ match, value, upTo, tolerance }: AcceptedNumber, given: number, values: Values): boolean {
+type Reading = number | bigint;
+
+function accepts(accepted: AcceptedNumber, reading: Reading, values: Values): boolean {
+  const { match, value, upTo, tolerance } = accepted;
   if (match === "any") return true;
-  const key = calculate(value, values).value;
+  const { value: key, exact } = calculate(value, values);
+  const given = tidyNumber(Number(reading));
   if (match === "range") {
-    const end = calculate(upTo, values).value;
-    return given >= Math.min(key, end) && given <= Math.max(key, end);
+    const end = calculate(upTo, values).exact;
+    const number = typeof reading === "bigint" ? reading : given;
+    return (number >= exact && number <= end) || (number <= exact && number >= end);
+  }
+  const isWhole = (number: Reading) => typeof number === "bigint" || Number.isSafeInteger(number);
+  if (isWhole(exact) && isWhole(reading) && (match !== "digits" || !Number.isFinite(key))) {
+    const difference = absolute(BigInt(reading) - BigInt(exact));
+    if (match === "absolute") return difference <= tolerance;
+    // Both would be Infinity as floating point.
+    if (!Number.isFinite(key) || tolerance === 0) return difference === 0n;
   }
   if (match === "digits") {
     const digits = Math.min(Math.max(tolerance, 1), 15);
@@ -21,6 +34,7 @@ function accepts({ match, value, upTo, tolerance }: AcceptedNumber, given: numbe
     const rounded = (number: number) => (number * (1 + Number.EPSILON)).toPrecision(digits);
     return rounded(given) === rounded(key);
   }
+  if (!Number.isFinite(key)) return false;
   const margin = match === "relative" ? (Math.abs(key) * tolerance) / 100 : tolerance;
   const noise = margin === 0 ? 0 : (Math.abs(key) + margin) * 4 * Number.EPSILON;
   return Math.abs(given - key) <= margin + noise;
@@ -29,10 +43,10 @@ function accepts({ match, value, upTo, tolerance }: AcceptedNumber, given: numbe
 /** The first that matches. If what was typed has two readings, the student gets the better one. */
 export function matchNumber(
   numbers: readonly AcceptedNumber[],
-  readings: readonly number[],
+  readings: readonly Reading[],
   values: Values,
 ): AcceptedNumber | undefined {
   return readings
-    .flatMap((given) => numbers.find((each) => accepts(each, tidyNumber(given), values)) ?? [])
+    .flatMap((given) => numbers.find((each) => accepts(each, given, values)) ?? [])
     .sort((one, other) => other.credit - one.credit)[0];
 }

@@ -1,26 +1,24 @@
 /** Finds the accepted answer that a student's text matches. */
 import { distance } from "fastest-levenshtein";
 import { cleanLine } from "#base/folding.ts";
+import { latinSpelling, plainSpelling, straight, withoutDigitGroups } from "./look-alikes.ts";
 import type { AcceptedText, ItemGap } from "./parts.ts";
 import { compilePattern, fitsWildcard } from "./patterns.ts";
 
 type TextKey = Pick<ItemGap, "answers" | "isCaseSensitive" | "typos">;
 
-/** Phones curl quotation marks as people type. */
-export const straight = (text: string) => cleanLine(text).replaceAll(/[‘’]/g, "'").replaceAll(/[“”„]/g, '"');
+/** A pattern as it runs. Its dashes are hyphens, like those of the answer, and never mark a range. */
+export const patternSource = (text: string) => straight(text).replaceAll(/(?!-)[\p{Pd}−]/gu, "\\-");
 
-/** Characters that keyboards disagree on: full and half widths, µ and the minus sign. All of NFKC would make x² x2. */
-const narrowed = (text: string) =>
-  straight(text)
-    .replaceAll(/[\uff01-\uffee\ufb00-\ufb06µ]+/g, (run) => run.normalize("NFKC"))
-    .replaceAll("−", "-");
-
-/** The forms in which a text is compared. In Turkish, I is the capital of ı, and İ that of i. */
+/**
+ * The forms in which a text is compared. In Turkish, I is the capital of ı, and İ that of i. Where case matters, as in
+ * code, so do the commas in a number.
+ */
 function formsOf(text: string, isCaseSensitive: boolean): [string, ...string[]] {
-  const plain = narrowed(text);
-  return isCaseSensitive
-    ? [plain]
-    : [plain.replaceAll("İ", "i").toLowerCase(), plain.toLocaleLowerCase("tr")];
+  const plain = plainSpelling(text);
+  if (isCaseSensitive) return [plain, latinSpelling(text)];
+  const lower = plain.replaceAll("İ", "i").toLowerCase().replaceAll("ς", "σ");
+  return [lower, plain.toLocaleLowerCase("tr"), latinSpelling(text).toLowerCase(), withoutDigitGroups(lower)];
 }
 
 /** The first that matches as typed. Only then are typos forgiven, so a listed wrong answer stays wrong. */
@@ -32,17 +30,25 @@ export function matchText(
   const [given] = forms;
   const fits = (key: string, compare: (key: string, form: string) => boolean) =>
     formsOf(key, isCaseSensitive).some((each, at) => compare(each, forms[at] ?? ""));
-  const spellings = [...new Set([straight(typed), narrowed(typed)])];
+  const spellings = [...new Set([straight(typed), plainSpelling(typed)])];
   if (given === "") return undefined;
   // Tries them all, or the time that saving takes would tell a student that one has matched.
-  const [found] = answers.filter(({ text, match }) => {
+  const matches = answers.filter(({ text, match }) => {
     if (match === "wildcard") return fits(text.replaceAll("＊", "\\*"), fitsWildcard);
     // STRASSE is Straße in capitals, although Masse isn't Maße.
     if (match === "exact")
-      return fits(text, Object.is) || (!isCaseSensitive && spellings.includes(narrowed(text).toUpperCase()));
-    const pattern = compilePattern(straight(text), isCaseSensitive);
+      return (
+        fits(text, Object.is) || (!isCaseSensitive && spellings.includes(plainSpelling(text).toUpperCase()))
+      );
+    const pattern = compilePattern(patternSource(text), isCaseSensitive);
     return typeof pattern !== "string" && spellings.filter((each) => pattern.testExact(each)).length > 0;
   });
+  const [first] = matches;
+  // A question can be about the difference between two dashes. Then it lists both.
+  const literal = matches.find(
+    ({ text, match }) => match === "exact" && cleanLine(text) === cleanLine(typed),
+  );
+  const found = first?.match === "exact" ? (literal ?? first) : first;
   const isCatchAll = found?.match !== "exact" && /^(\*|\.[*+])$/.test(found?.text ?? "*");
   // People end an answer like a sentence. After a digit, a period can mean something: "3." is a float or "third".
   if (isCatchAll && /[^\d.\s]\.$/.test(given)) {

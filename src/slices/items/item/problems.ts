@@ -3,7 +3,7 @@ import type { Problem } from "#kernel/declare/errors.ts";
 import { type ItemContent, tidied } from "./content.ts";
 import { formulaProblems } from "./formula-problems.ts";
 import { imageIdsIn, imageIn } from "./image-ids.ts";
-import { straight } from "./match-text.ts";
+import { patternSource } from "./match-text.ts";
 import type { AcceptedText, ItemGap, ItemOption } from "./parts.ts";
 import { compilePattern, costOf, patternCostMax, patternSizeMax } from "./patterns.ts";
 import { pointIn } from "./regions.ts";
@@ -209,7 +209,7 @@ function patternProblems(content: ItemContent): Problem[] {
       if (content.parameters.length > 0 && text.includes("{{"))
         return [{ field, message: "A pattern can't use variables." }];
       // As it will run. An invisible character could hide a count.
-      const source = straight(text);
+      const source = patternSource(text);
       const pattern = compilePattern(source, isCaseSensitive);
       if (typeof pattern === "string") return [{ field, message: pattern }];
       size += pattern.programSize();

@@ -8,6 +8,7 @@ import { matchNumber } from "./match-number.ts";
 import { score } from "./score.ts";
 import { solutionOf } from "./solution.ts";
 import { sampleSeeds, type Variant, variantOf } from "./variant.ts";
+import { numberText } from "./whole-numbers.ts";
 
 export const SampleVariant = z
   .object({
@@ -27,9 +28,9 @@ function hasClash(variant: Variant): boolean {
     const accepted = new Set(key.answers.filter(({ credit }) => credit === 1).map(({ text }) => fold(text)));
     const correct = numbers.filter(({ credit }) => credit === 1);
     const isHidden = (value: string) =>
-      matchNumber(numbers, [calculate(value, values).value], values)?.credit !== 1;
+      matchNumber(numbers, [calculate(value, values).exact], values)?.credit !== 1;
     const passes = (value: string) =>
-      matchNumber(correct, [calculate(value, values).value], values) !== undefined;
+      matchNumber(correct, [calculate(value, values).exact], values) !== undefined;
     return (
       (variant.type !== "ordering" &&
         new Set(options.map(({ text }) => text.trim())).size < options.length) ||
@@ -60,7 +61,7 @@ export async function samplesOf(content: ItemContent): Promise<z.output<typeof S
     // Twenty variants of a large item would hold up other requests.
     await setImmediate();
     const variant = variantOf(content, seed);
-    const values = [...variant.values].map(([name, value]) => ({ name, value: String(value) }));
+    const values = [...variant.values].map(([name, value]) => ({ name, value: numberText(value) }));
     samples.push({ seed, values, answer: answerOf(variant), hasClash: hasClash(variant) });
   }
   return samples;

@@ -1,6 +1,6 @@
-/** Scores an answer. In a regrade it may name options that no longer exist: they count for nothing. */
+/** Scores an answer. Options that the item doesn't have count for nothing. */
 
-import { readingsOf } from "#base/typed-number.ts";
+import { exactReadings } from "#base/typed-number.ts";
 import type { ItemResponse, ItemScore } from "./answering.ts";
 import { isGradedByHand } from "./content.ts";
 import { calculate } from "./formula.ts";
@@ -103,7 +103,7 @@ function mean(parts: Scored["parts"], weights = parts.map(() => 1)): Scored {
 
 function matchGap({ values }: Variant, gap: ItemGap, given: string): Match {
   if (gap.kind === "dropdown") return bestOf(alike(gap.options, given));
-  return gap.kind === "text" ? matchText(gap, given) : matchNumber(gap.numbers, readingsOf(given), values);
+  return gap.kind === "text" ? matchText(gap, given) : matchNumber(gap.numbers, exactReadings(given), values);
 }
 
 function scoreChoices({ options, scoring }: Variant, ids: readonly string[]): Scored {

@@ -7,6 +7,7 @@ import { piecesOf } from "./patterns.ts";
 import { pointIn } from "./regions.ts";
 import { bestOf } from "./score.ts";
 import type { Variant } from "./variant.ts";
+import { numberText } from "./whole-numbers.ts";
 
 /** An answer that gets full points, and the general feedback. If only a pattern is accepted, it's the pattern. */
 export function solutionOf(variant: Variant): ItemSolution {
@@ -59,6 +60,9 @@ function correctText(answers: readonly AcceptedText[]): string {
 function correctNumber(numbers: readonly AcceptedNumber[], values: Values, unit?: ItemUnit): string {
   const best = bestOf(numbers);
   if (best === undefined) return "";
+  const { exact: key } = calculate(best.value, values);
+  if (typeof key === "bigint" && (unit?.multiplier ?? 1) === 1)
+    return `${numberText(key)} ${unit?.name ?? ""}`.trim();
   const from = best.match === "any" ? 0 : calculate(best.value, values).value;
   const exact = best.match === "range" ? (from + calculate(best.upTo, values).value) / 2 : from;
   const short = Number.isInteger(exact) ? exact : Number(exact.toPrecision(6));

@@ -3,6 +3,7 @@ import { hash } from "node:crypto";
 import type { ItemContent } from "./content.ts";
 import { calculate, tidyNumber, type Values } from "./formula.ts";
 import type { ItemParameter } from "./parts.ts";
+import { numberText } from "./whole-numbers.ts";
 
 /** Has the key. Students only get what `show` makes of it. */
 export type Variant = ItemContent & { readonly seed: number; readonly values: Values };
@@ -17,10 +18,10 @@ export function chanceOf(seed: number, name: string): number {
 
 /** The value of each parameter for a seed. */
 export function valuesOf(parameters: readonly ItemParameter[], seed: number): Values {
-  const drawn = new Map<string, number>();
+  const drawn = new Map<string, number | bigint>();
   for (const { name, kind, min, max, step, values, formula } of parameters) {
     const among = (count: number) => Math.floor(chanceOf(seed, kind === "column" ? "" : name) * count);
-    if (kind === "formula") drawn.set(name, calculate(formula, drawn).value);
+    if (kind === "formula") drawn.set(name, calculate(formula, drawn).exact);
     else if (kind === "range") {
       const steps = among(Math.floor((max - min) / step + 1e-9) + 1);
       // Counted in steps, because -0.3 + 3 * 0.1 isn't quite 0.
@@ -51,6 +52,6 @@ function mapTexts(value: unknown, change: (text: string) => string): unknown {
 /** The same seed always gives the same variant. */
 export function variantOf(content: ItemContent, seed: number): Variant {
   const values = valuesOf(content.parameters, seed);
-  const filled = withMarkers(content, (formula) => String(calculate(formula, values).value));
+  const filled = withMarkers(content, (formula) => numberText(calculate(formula, values).exact));
   return { ...filled, seed, values };
 }

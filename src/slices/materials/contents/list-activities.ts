@@ -8,6 +8,7 @@ import {
   subjectKindField,
 } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
+import { hiddenActivities } from "./hidden-activities.ts";
 
 const Activity = z
   .object({
@@ -15,6 +16,9 @@ const Activity = z
     id: z.string().meta({ description: "Use it as `assignmentId` to place the activity." }),
     title: z.string(),
     isDraft: z.boolean(),
+    isInHiddenModule: z
+      .boolean()
+      .meta({ description: "Then students can't see it, even if it's published." }),
     path: pathField,
   })
   .meta({ id: "Activity" });
@@ -28,6 +32,7 @@ export const listActivities = operation({
   output: z.object({ items: z.array(Activity) }),
   policy: belongsToCourse,
   async handle({ input: { courseId }, actor, db, now, slices }) {
+    const hidden = await hiddenActivities(db, [courseId]);
     const items = await gather(await courseContents.ready(db, slices), async ({ about, inCourse }) => {
       const all = await inCourse(db, courseId);
       if (all.length === 0) return [];
@@ -37,7 +42,16 @@ export const listActivities = operation({
         const title = seen.get(id)?.title;
         return title === undefined
           ? []
-          : [{ kind: about.kind, id, title, isDraft, path: about.path({ courseId, id }) }];
+          : [
+              {
+                kind: about.kind,
+                id,
+                title,
+                isDraft,
+                isInHiddenModule: hidden.has(id),
+                path: about.path({ courseId, id }),
+              },
+            ];
       });
     });
     return { items };

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { belongsToCourse, courseIdField, teaches } from "#slices/courses/api.ts";
+import { belongsToCourse, courseIdField, shownModuleIds, teaches } from "#slices/courses/api.ts";
 import { PlacedAssignment } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 /**
  * Lists the places of assignments among a course's materials. Their details come from the assignments slice. Students
- * only see published ones.
+ * only see published ones, in the modules that they see.
  */
 export const listPlacedAssignments = operation({
   name: "materials.listPlacedAssignments",
@@ -23,7 +23,10 @@ export const listPlacedAssignments = operation({
       .where("course_id", "=", courseId)
       .where("placed", "=", 1)
       .orderBy("assignment_id");
-    if (!teaches(access)) select = select.where("published", "=", 1);
+    if (!teaches(access))
+      select = select
+        .where("published", "=", 1)
+        .where("module_id", "in", ["", ...(await shownModuleIds(db, courseId))]);
     if (cursor !== undefined) {
       const [after] = decodeCursor(cursor, ["text"]);
       select = select.where("assignment_id", ">", after);

@@ -11,7 +11,8 @@ import { quizzesByIds } from "../quiz/quizzes.ts";
 import { minutesMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
 import { job, operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
-import { loadClassRules } from "./rules.ts";
+import { noDeadline } from "./no-effect.ts";
+import { hasDeadline, loadClassRules } from "./rules.ts";
 
 const reopenedTogether = 200;
 
@@ -32,6 +33,7 @@ export const addTime = operation({
   policy: teachesQuiz,
   async handle({ input: { quizId, minutes }, found, actor, tx, now, emit, enqueue }) {
     const { row, courseId } = found;
+    if (minutes > 0 && !hasDeadline(row)) throw invalidField("minutes", noDeadline);
     const limit = row.time_limit_minutes === null ? null : row.time_limit_minutes + minutes;
     if (limit !== null && limit > minutesMax)
       throw invalidField("minutes", `A time limit can be at most ${minutesMax} minutes. Add fewer.`);
@@ -102,8 +104,11 @@ async function attemptsToReopen(db: Kysely<QuizzesTables>, quiz: QuizzesTable, n
   const gradedIds = new Set(graded.map((row) => row.attempt_id));
   const rules = await loadClassRules(db, [quiz.course_id]);
   const latest = new Map(attempts.map((row) => [row.student_id, row]));
+  // After a merge of accounts, an earlier attempt can be the open one.
+  const working = new Set(attempts.filter((row) => row.submitted_by === null).map((row) => row.student_id));
   return [...latest.values()].filter(
     (row) =>
+      !working.has(row.student_id) &&
       row.submitted_by === "deadline" &&
       !gradedIds.has(row.id) &&
       isRunning({ ...row, submitted_at: null }, rules.of(quiz, row.student_id), now),

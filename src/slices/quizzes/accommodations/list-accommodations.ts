@@ -3,11 +3,18 @@ import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
 import { operation } from "../tables.ts";
 import { accommodationFields } from "./accommodation-schema.ts";
+import { ineffectiveExtras } from "./no-effect.ts";
 
 const Accommodation = z
-  .object({ accommodationId: z.string(), name: z.string(), ...accommodationFields })
+  .object({
+    accommodationId: z.string(),
+    name: z.string(),
+    warnings: z.array(z.string()).describe("What has no effect on the quiz that you named."),
+    ...accommodationFields,
+  })
   .meta({ id: "QuizAccommodation" });
 
 /** Newest first. Students only see the effect of their own, in the rules of a quiz. */
@@ -35,17 +42,24 @@ export const listAccommodations = operation({
       db,
       items.map((row) => row.student_id),
     );
+    const quiz = (await quizzesByIds(db, quizId === undefined ? [] : [quizId])).find(
+      (row) => row.course_id === courseId,
+    );
+    const shown = items.map((row) => ({
+      accommodationId: row.id,
+      studentId: row.student_id,
+      name: nameOf(row.student_id),
+      quizId: row.scope_id === courseId ? null : row.scope_id,
+      timeFactor: row.time_percent === null ? null : fromHundredths(row.time_percent),
+      extraMinutes: row.extra_minutes,
+      extraAttempts: row.extra_attempts,
+      opensAt: row.opens_at,
+      closesAt: row.closes_at,
+    }));
     return {
-      items: items.map((row) => ({
-        accommodationId: row.id,
-        studentId: row.student_id,
-        name: nameOf(row.student_id),
-        quizId: row.scope_id === courseId ? null : row.scope_id,
-        timeFactor: row.time_percent === null ? null : fromHundredths(row.time_percent),
-        extraMinutes: row.extra_minutes,
-        extraAttempts: row.extra_attempts,
-        opensAt: row.opens_at,
-        closesAt: row.closes_at,
+      items: shown.map((each) => ({
+        ...each,
+        warnings: quiz === undefined ? [] : ineffectiveExtras(quiz, each).map(({ message }) => message),
       })),
       nextCursor,
     };

@@ -7,7 +7,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
-import { attemptsMax } from "../quiz/settings-schema.ts";
+import { attemptsMax, minutesMax } from "../quiz/settings-schema.ts";
 import type { QuizAccommodationsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export const QuizRules = z
@@ -44,7 +44,8 @@ export function rulesFor(quiz: RuledQuiz, accommodations: readonly QuizAccommoda
   const extraMinutes = (own?.extra_minutes ?? 0) + (general?.extra_minutes ?? 0);
   const extraAttempts = (own?.extra_attempts ?? 0) + (general?.extra_attempts ?? 0);
   const base = quiz.time_limit_minutes;
-  const addedMinutes = (base === null ? 0 : Math.ceil((base * timePercent) / 100) - base) + extraMinutes;
+  const scaled = scaledMinutes(quiz) ?? 0;
+  const addedMinutes = Math.ceil((scaled * timePercent) / 100) - scaled + extraMinutes;
   const opensAt = quiz.opens_at === null ? null : Math.min(quiz.opens_at, own?.opens_at ?? Infinity);
   // Extra time moves the closing date too. Otherwise an exam from 9 to 10 would cut it off.
   const closesAt =
@@ -61,6 +62,20 @@ export function rulesFor(quiz: RuledQuiz, accommodations: readonly QuizAccommoda
     extraAttempts,
   };
 }
+
+/**
+ * The minutes that a time factor multiplies: the time limit, or else the time from opening to closing. Null if there
+ * is neither, or the quiz is open for more than a day, because then time isn't what limits students.
+ */
+export function scaledMinutes({ time_limit_minutes, opens_at, closes_at }: RuledQuiz): number | null {
+  if (time_limit_minutes !== null || opens_at === null || closes_at === null) return time_limit_minutes;
+  const minutes = Math.max(1, Math.round((closes_at - opens_at) / minuteMs));
+  return minutes <= minutesMax ? minutes : null;
+}
+
+/** Whether a quiz has a time limit or a closing date, to which minutes can be added. */
+export const hasDeadline = (quiz: RuledQuiz): boolean =>
+  quiz.time_limit_minutes !== null || quiz.closes_at !== null;
 
 /** A student's accommodations in all courses. */
 export const accommodationsOf = prepared<QuizzesTables>()((db, p: Parameter<{ studentId: string }>) =>

@@ -1,12 +1,17 @@
+import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
+import { attemptsOf } from "../attempts/attempts.ts";
+import { obstacleOf } from "../attempts/start-attempt.ts";
 import { accommodationGranted } from "../events.ts";
 import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
-import { quizzesByIds } from "../quiz/quizzes.ts";
-import { operation, type QuizzesTable } from "../tables.ts";
+import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
+import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { accommodationFields, accommodationsMax } from "./accommodation-schema.ts";
+import { ineffectiveExtras } from "./no-effect.ts";
+import { loadRules } from "./rules.ts";
 
 const Input = z.strictObject({ courseId: courseIdField, ...accommodationFields });
 
@@ -16,7 +21,10 @@ export const setAccommodation = operation({
   summary: "Gives a student more time or attempts, for one quiz or all quizzes of a course.",
   kind: "command",
   input: Input,
-  output: z.object({ accommodationId: z.string() }),
+  output: z.object({
+    accommodationId: z.string(),
+    warnings: z.array(z.string()).describe("Where it has no effect."),
+  }),
   policy: teachesCourse,
   async handle({ input, found, actor, tx, now, newId, emit }) {
     const { courseId, quizId, studentId, timeFactor } = input;
@@ -45,7 +53,7 @@ export const setAccommodation = operation({
       updated_at: now,
     };
     if (quizId !== null) emit(accommodationGranted, { quizId, courseId, studentId });
-    return withinAssistantLimits({ tx, now, found }, () =>
+    const { accommodationId } = await withinAssistantLimits({ tx, now, found }, () =>
       tx
         .insertInto("quiz_accommodations")
         .values({ id: newId(), student_id: studentId, ...scope, ...columns })
@@ -53,8 +61,49 @@ export const setAccommodation = operation({
         .returning("id as accommodationId")
         .executeTakeFirstOrThrow(),
     );
+    const warnings =
+      quiz === undefined
+        ? await unaffectedQuizzes(tx, input, now)
+        : await tooLate(tx, quiz, { studentId, now });
+    return { accommodationId, warnings };
   },
 });
+
+/** Names the quizzes still to come that get no extra time from an accommodation for the whole course. */
+async function unaffectedQuizzes(
+  db: Kysely<QuizzesTables>,
+  given: z.output<typeof Input>,
+  now: number,
+): Promise<string[]> {
+  const [first, ...others] = (await quizzesIn(db, [given.courseId])).filter(
+    (quiz) =>
+      quiz.graded === 1 &&
+      (quiz.closes_at ?? Infinity) > now &&
+      ineffectiveExtras(quiz, { ...given, extraAttempts: 0 }).length > 0,
+  );
+  if (first === undefined) return [];
+  const more = others.length === 0 ? "" : ` and ${others.length} more`;
+  return [`Extra time has no effect on quizzes without a time limit: “${first.title}”${more}.`];
+}
+
+/** Says so if the student has no attempt in which to use the accommodation. */
+async function tooLate(
+  db: Kysely<QuizzesTables>,
+  quiz: QuizzesTable,
+  { studentId, now }: { readonly studentId: string; readonly now: number },
+): Promise<string[]> {
+  const attempts = await attemptsOf(db, quiz.id, studentId);
+  const obstacle = obstacleOf(await loadRules(db, quiz, studentId), attempts.length, now);
+  if (obstacle === null || obstacle === "quiz_not_open" || attempts.some((row) => row.submitted_at === null))
+    return [];
+  if (obstacle === "quiz_closed")
+    return [
+      "This has no effect yet, because the quiz is still closed for this student. Choose a later closing date.",
+    ];
+  return [
+    "This has no effect yet, because the student has no attempts left. Allow another, or reopen one that ran out of time with Add time.",
+  ];
+}
 
 /** Refuses what would silently have no effect. */
 function requireUseful(given: z.output<typeof Input>, quiz: QuizzesTable | undefined): void {
@@ -62,6 +111,8 @@ function requireUseful(given: z.output<typeof Input>, quiz: QuizzesTable | undef
   const hasDates = opensAt !== null || closesAt !== null;
   if (!hasDates && timeFactor === null && extraMinutes + extraAttempts === 0)
     throw invalidField("timeFactor", "Enter more time or more attempts.");
+  const [ineffective] = quiz === undefined ? [] : ineffectiveExtras(quiz, given);
+  if (ineffective !== undefined) throw invalidField(ineffective.field, ineffective.message);
   if (hasDates && quiz === undefined) throw invalidField("quizId", "Choose the quiz that the dates are for.");
   if (opensAt !== null && opensAt >= (quiz?.opens_at ?? 0))
     throw invalidField(

@@ -12,6 +12,7 @@ import { attemptedWork } from "#slices/courses/api.ts";
 import type { BuiltCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { itemsSlice } from "../../items/slice.ts";
+import { materialsSlice } from "../../materials/slice.ts";
 import { buildAttempt, buildItem, buildQuiz } from "../fixtures.ts";
 import { quizzesSlice } from "../slice.ts";
 import { distinctChoices } from "./draw.ts";
@@ -70,7 +71,7 @@ test("a wide draw leaves a narrow one the only item that it can have", () => {
   assert.equal(choose("ab", "ab", "ab"), "ab");
 });
 
-eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
+eachCourse("attempts", [materialsSlice, itemsSlice, quizzesSlice], (built) => {
   const teach = (name: string, input: JsonObject) =>
     built().test.must(built().people.instructor.token, name, input);
   const start = (quizId: string, more: JsonObject = {}) =>
@@ -308,15 +309,19 @@ eachCourse("attempts", [itemsSlice, quizzesSlice], (built) => {
     const { test: kernel, people, course } = built();
     const { quizId } = await sit(built(), { closesAt: kernel.clock.now() + 60_000, timeLimitMinutes: 10 });
     const extra = { courseId: course.courseId, quizId, studentId: people.classmate.id, timeFactor: 3 };
-    const given = await kernel.must<JsonObject>(people.assistant.token, "quizzes.setAccommodation", extra);
+    const { accommodationId } = await kernel.must<{ accommodationId: string }>(
+      people.assistant.token,
+      "quizzes.setAccommodation",
+      extra,
+    );
     const change = (name: string, input: JsonObject) =>
       outcomeOf(built(), people.assistant.token, name, input);
     kernel.clock.advance(15 * 60_000);
-    assert.equal(await change("removeAccommodation", given), "forbidden");
+    assert.equal(await change("removeAccommodation", { accommodationId }), "forbidden");
     assert.equal(await change("setAccommodation", { ...extra, timeFactor: 2 }), "forbidden");
     assert.equal(await change("updateQuiz", { quizId, version: 1, timeLimitMinutes: null }), "forbidden");
     kernel.clock.advance(15 * 60_000);
-    assert.equal(await change("removeAccommodation", given), "done");
+    assert.equal(await change("removeAccommodation", { accommodationId }), "done");
   });
 
   onSqlite().test("once correct answers are out, only an instructor gives another chance", async () => {

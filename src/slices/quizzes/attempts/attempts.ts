@@ -3,12 +3,14 @@ import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
-import { type ItemContent, type ItemResponse, itemVersions } from "#slices/items/api.ts";
+import { type ItemContent, type ItemResponse, itemVersions, withCorrectedKey } from "#slices/items/api.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTables } from "../tables.ts";
 import type { Marking } from "./schema.ts";
 
 type Db = Kysely<QuizzesTables>;
-type Pinned = Pick<QuizAnswersTable, "item_id" | "item_version">;
+/** An answer, or an item that was drawn for a preview. */
+export type Pinned = Pick<QuizAnswersTable, "item_id" | "item_version" | "seed"> &
+  Partial<Pick<QuizAnswersTable, "key_version">>;
 
 /** One student's attempts at a quiz, oldest first. */
 export function attemptsOf(db: Db, quizId: string, studentId: string): Promise<QuizAttemptsTable[]> {
@@ -48,14 +50,25 @@ export async function answerAt(db: Db, place: AnswerPosition): Promise<QuizAnswe
   return answer;
 }
 
-/** The versions of the items that these answers belong to, in the same order. */
+/** The items of these answers in the same order: as the student saw them, with the key of the latest regrade. */
 export async function contentsOf(db: Db, answers: readonly Pinned[]): Promise<ItemContent[]> {
-  const items = await itemVersions(
-    db,
-    answers.map((answer) => ({ itemId: answer.item_id, version: answer.item_version })),
-  );
-  return items.map(({ content }) => content);
+  const load = async (rows: readonly Pinned[], versionOf: (row: Pinned) => number) => {
+    const refs = rows.map((row) => ({ itemId: row.item_id, version: versionOf(row) }));
+    const items = await itemVersions(db, refs);
+    return new Map(rows.map((row, at) => [row, items[at]?.content]));
+  };
+  const seenBy = await load(answers, (row) => row.item_version);
+  const regraded = answers.filter((row) => keyVersionOf(row) > row.item_version);
+  const keys = await load(regraded, keyVersionOf);
+  return answers.map((row) => {
+    const seen = present(seenBy.get(row), "versions of items are kept");
+    const newer = keys.get(row);
+    return (newer && withCorrectedKey({ seen, newer, seed: row.seed })) ?? seen;
+  });
 }
+
+/** The version whose key scores an answer. */
+export const keyVersionOf = (answer: Pinned): number => answer.key_version ?? answer.item_version;
 
 /** `contentsOf` for one answer. */
 export async function contentOf(db: Db, answer: Pinned): Promise<ItemContent> {

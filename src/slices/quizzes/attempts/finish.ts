@@ -1,7 +1,8 @@
-/** Ends attempts: when students submit them, and at their deadline whether anyone is online or not. */
+/** Ends attempts: when students submit them, at their deadline whether anyone is online or not, and when their course is archived. */
 import { type Kysely, sql } from "kysely";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { archivedSince } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { attemptSubmitted } from "../events.ts";
 import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
@@ -42,7 +43,9 @@ export const submitOverdue = scheduleFor<QuizzesTables>()({
   name: "quizzes.submitOverdue",
   everyMs: 2_000,
   async run({ read, write, now }) {
-    const overdue = await read((db) => overdueIds(db, now));
+    const overdue = await read(async (db) => [
+      ...new Set([...(await overdueIds(db, now)), ...(await idsInArchivedCourses(db))]),
+    ]);
     await Promise.all(
       overdue.slice(0, submittedTogether).map((id) => write((step) => finishIfOverdue(step, id))),
     );
@@ -68,6 +71,22 @@ async function overdueIds(db: Kysely<QuizzesTables>, now: number): Promise<strin
     .map((row) => row.attemptId);
 }
 
+/** No one can submit there, so without a deadline these would stay open and ungraded forever. */
+async function idsInArchivedCourses(db: Kysely<QuizzesTables>): Promise<string[]> {
+  const open = db.selectFrom("quiz_attempts").where("submitted_at", "is", null);
+  const courses = await open.select("course_id").distinct().execute();
+  const archived = await archivedSince(
+    db,
+    courses.map((row) => row.course_id),
+  );
+  if (archived.size === 0) return [];
+  const rows = await open
+    .select("id")
+    .where("course_id", "in", [...archived.keys()])
+    .execute();
+  return rows.map(({ id }) => id);
+}
+
 /** Looks again, because the student may just have been given more time. */
 async function finishIfOverdue(step: Step<QuizzesTables>, id: string): Promise<void> {
   const { tx, now } = step;
@@ -76,6 +95,9 @@ async function finishIfOverdue(step: Step<QuizzesTables>, id: string): Promise<v
     attempt &&
     (await tx.selectFrom("quizzes").selectAll().where("id", "=", attempt.quiz_id).executeTakeFirst());
   if (attempt === undefined || quiz === undefined) return;
-  const rules = await loadRules(tx, quiz, attempt.student_id);
+  const own = await loadRules(tx, quiz, attempt.student_id);
+  const archivedAt = (await archivedSince(tx, [quiz.course_id])).get(quiz.course_id);
+  const rules =
+    archivedAt === undefined ? own : { ...own, closesAt: Math.min(archivedAt, own.closesAt ?? Infinity) };
   if (!isRunning(attempt, rules, now)) await finishAttempt(step, attempt, rules);
 }

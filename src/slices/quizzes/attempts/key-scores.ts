@@ -2,7 +2,7 @@
  * What the key says about an answer's responses. Each is scored when it's saved, because matching the patterns of a
  * whole quiz in one request could block the node for minutes.
  */
-import { type ItemContent, type ItemScore, type StoredItem, score, variantOf } from "#slices/items/api.ts";
+import { type ItemContent, type ItemScore, score, variantOf } from "#slices/items/api.ts";
 import type { QuizAnswersTable } from "../tables.ts";
 import { responseOf, triesOf } from "./attempts.ts";
 
@@ -39,13 +39,13 @@ export function columnsAfterTry(answer: QuizAnswersTable) {
   };
 }
 
-/** The columns that change when a regrade moves an answer to another version of its item. */
-export function columnsForVersion(answer: QuizAnswersTable, { content, version }: StoredItem) {
+/** The columns that change when a regrade scores an answer by a newer key. `content` has that key. */
+export function columnsForKey(answer: QuizAnswersTable, content: ItemContent, version: number) {
   const variant = variantOf(content, answer.seed);
   const response = responseOf(answer);
   const tries = triesOf(answer).map((each) => score(variant, each));
   return {
-    item_version: version,
+    key_version: version,
     key_scores: columnOf({
       saved: response && score(variant, response),
       checked: tries.at(-1) ?? null,

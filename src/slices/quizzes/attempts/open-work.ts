@@ -1,13 +1,18 @@
-/** The quizzes that a student is taking right now. The tutor and search follow their rules, on every device. */
+/** The quizzes that a student is taking, or can take again. The tutor and search follow their rules, on every device. */
+import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { type AttemptedWork, attemptedWork } from "#slices/courses/api.ts";
-import { deadlineOf, loadRules } from "../accommodations/rules.ts";
+import { variantOf } from "#slices/items/api.ts";
+import { visibleToStudents } from "#slices/materials/api.ts";
+import { accommodationsOf, deadlineOf, type QuizRules, rulesFor } from "../accommodations/rules.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
+import { itemsMax } from "../quiz/section-schema.ts";
+import { loadContents } from "../results/answers.ts";
 import { quizSubject } from "../subjects.ts";
-import type { QuizzesTable, QuizzesTables } from "../tables.ts";
-import { answersOf, markingOf } from "./attempts.ts";
+import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { isRunning } from "./holder.ts";
-import { questionsOf } from "./questions.ts";
+import { obstacleOf } from "./start-attempt.ts";
 
 export const attemptedQuizzes = attemptedWork({
   about: quizSubject,
@@ -20,37 +25,91 @@ export const attemptedQuizzes = attemptedWork({
       .execute();
     return rows.map((quiz) => workOf(quiz, quiz.closes_at));
   },
+  /** From the first attempt until none is left. Otherwise a student could submit, look it all up and start again. */
   async open({ database, actor, now }, courseId) {
     const db = tablesOf<QuizzesTables>(database);
-    const { personId } = personOf(actor);
+    const { personId: studentId } = personOf(actor);
     const attempts = await db
       .selectFrom("quiz_attempts")
       .selectAll()
-      .where("student_id", "=", personId)
+      .where("student_id", "=", studentId)
       .where("course_id", "=", courseId)
-      .where("submitted_at", "is", null)
+      .orderBy("id")
       .execute();
-    const open = [];
-    for (const attempt of attempts) {
-      const quiz = await db
-        .selectFrom("quizzes")
-        .selectAll()
-        .where("id", "=", attempt.quiz_id)
-        .executeTakeFirst();
-      if (quiz?.published !== 1) continue;
-      const rules = await loadRules(db, quiz, personId);
-      if (!isRunning(attempt, rules, now)) continue;
-      const questions = await questionsOf(db, await answersOf(db, attempt.id), {
-        quiz,
-        marking: markingOf(attempt),
-      });
-      const text = questions.map(({ question }) => question.item.text).join("\n\n");
-      open.push({ ...workOf(quiz, deadlineOf(rules, attempt.started_at)), text });
-    }
-    return open;
+    if (attempts.length === 0) return [];
+    const byQuiz = Map.groupBy(attempts, (attempt) => attempt.quiz_id);
+    const accommodations = await accommodationsOf(db, { studentId });
+    const quizzes = await visibleToStudents(db, await quizzesByIds(db, [...byQuiz.keys()]));
+    return quizzes.flatMap((quiz) => {
+      const own = byQuiz.get(quiz.id) ?? [];
+      const period = openPeriod(quiz, { rules: rulesFor(quiz, accommodations), attempts: own, now });
+      return period === null ? [] : { ...workOf(quiz, period.endsAt), loadText: () => askedTexts(db, own) };
+    });
+  },
+  async coursesWithExams({ database, actor }, courseIds) {
+    const rows = await tablesOf<QuizzesTables>(database)
+      .selectFrom("quiz_attempts")
+      .innerJoin("quizzes", "quizzes.id", "quiz_id")
+      .select(["quizzes.course_id", "graded", "time_limit_minutes", "password", "review_grade"])
+      .distinct()
+      .where("student_id", "=", personOf(actor).personId)
+      .where("quiz_attempts.course_id", "in", courseIds)
+      .execute();
+    return rows.filter(isExam).map((row) => row.course_id);
   },
 });
 
-function workOf({ id, title, graded }: QuizzesTable, endsAt: number | null): AttemptedWork {
-  return { id, title, isGraded: graded === 1, endsAt };
+function workOf(quiz: QuizzesTable, endsAt: number | null): AttemptedWork {
+  return { id: quiz.id, title: quiz.title, isGraded: quiz.graded === 1, isExam: isExam(quiz), endsAt };
+}
+
+/** A quiz doesn't store the preset that it was created with, so its settings decide. */
+function isExam(
+  quiz: Pick<QuizzesTable, "graded" | "time_limit_minutes" | "password" | "review_grade">,
+): boolean {
+  const isGuarded =
+    quiz.time_limit_minutes !== null || quiz.password !== null || quiz.review_grade === "on_release";
+  return quiz.graded === 1 && isGuarded;
+}
+
+interface Taking {
+  readonly rules: QuizRules;
+  /** The student's, oldest first. At least one. */
+  readonly attempts: readonly QuizAttemptsTable[];
+  readonly now: number;
+}
+
+/** Until when a quiz is open for a student, or null if it's over. */
+function openPeriod(
+  quiz: QuizzesTable,
+  { rules, attempts, now }: Taking,
+): Pick<AttemptedWork, "endsAt"> | null {
+  const running = attempts.find((attempt) => isRunning(attempt, rules, now));
+  const hasAnother = ["quiz_not_open", null].includes(obstacleOf(rules, attempts.length, now));
+  const isEndless = rules.closesAt === null && (rules.attemptsMax === null || quiz.graded === 0);
+  if (hasAnother && !isEndless) return { endsAt: rules.closesAt };
+  if (running !== undefined) return { endsAt: deadlineOf(rules, running.started_at) };
+  // Like late work, it still gets no more help than before, but must not pause the tutor forever.
+  return hasAnother && quiz.graded === 1 ? { endsAt: 0 } : null;
+}
+
+/** The questions that a student has seen, the latest attempts first. */
+async function askedTexts(
+  db: Kysely<QuizzesTables>,
+  attempts: readonly QuizAttemptsTable[],
+): Promise<string> {
+  const rows = await db
+    .selectFrom("quiz_answers")
+    .select(["item_id", "item_version", "seed"])
+    .where(
+      "attempt_id",
+      "in",
+      attempts.map(({ id }) => id),
+    )
+    .orderBy("attempt_id", "desc")
+    .orderBy("position")
+    .limit(itemsMax)
+    .execute();
+  const contentOf = await loadContents(db, rows);
+  return [...new Set(rows.map((row) => variantOf(contentOf(row), row.seed).text))].join("\n\n");
 }

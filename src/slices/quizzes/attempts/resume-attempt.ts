@@ -14,7 +14,12 @@ export const resumeAttempt = operation({
   output: z.object({ attemptId: attemptIdField }),
   policy: ownsAttempt,
   refusals: { ...heldRefusals, ...passwordRefusals },
-  prepare: async (context) => limitGuesses(context, context.found.parent),
+  // An attempt that is over must not be a way to test the password of the next sitting.
+  async prepare(context) {
+    const { state } = await context.read((db) => loadAttemptState(db, context));
+    if (state === "time_up" || state === "submitted") throw refusalIn(state);
+    limitGuesses(context, context.found.parent);
+  },
   async handle(context) {
     const { input, found, actor, tx } = context;
     const { state } = await loadAttemptState(tx, context);

@@ -7,7 +7,7 @@ import { takesQuiz } from "../policy.ts";
 import { settingsOf } from "../quiz/quizzes.ts";
 import { attemptsMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
-import { operation, type QuizzesTables, ungradedColumns } from "../tables.ts";
+import { operation, type QuizzesTable, type QuizzesTables, ungradedColumns } from "../tables.ts";
 import { attemptsOf } from "./attempts.ts";
 import { drawItems, drawRefusals } from "./draw.ts";
 import { finishAttempt } from "./finish.ts";
@@ -40,7 +40,13 @@ export const startAttempt = operation({
     quiz_closed: "failed_precondition",
     no_attempts_left: "failed_precondition",
   },
-  prepare: async (context) => limitGuesses(context, context.found.row),
+  // Dates and attempts come first. Otherwise the limit on guesses would tell whether one of them was right.
+  async prepare(context) {
+    const { found, actor, now, read } = context;
+    if (found.row.password === null) return;
+    await read((db) => requireStartable(db, found.row, { studentId: personOf(actor).personId, now }));
+    limitGuesses(context, found.row);
+  },
   async handle(context) {
     const {
       input,
@@ -52,12 +58,8 @@ export const startAttempt = operation({
       random,
     } = context;
     const { personId } = personOf(actor);
-    const rules = await loadRules(tx, quiz, personId);
-    const earlier = await attemptsOf(tx, quiz.id, personId);
-    const running = earlier.find((attempt) => isRunning(attempt, rules, now));
+    const { rules, earlier, running } = await requireStartable(tx, quiz, { studentId: personId, now });
     if (running !== undefined) return { attemptId: running.id };
-    const obstacle = obstacleOf(rules, earlier.length, now);
-    if (obstacle !== null) throw new Refusal(obstacle, messages[obstacle]);
     requirePassword(quiz, input.password);
     for (const attempt of earlier) await finishAttempt(context, attempt, rules);
 
@@ -97,6 +99,20 @@ export const startAttempt = operation({
     return { attemptId };
   },
 });
+
+/** The student's rules and attempts. Refuses unless one is running, or they can start another. */
+async function requireStartable(
+  db: Kysely<QuizzesTables>,
+  quiz: QuizzesTable,
+  { studentId, now }: { readonly studentId: string; readonly now: number },
+) {
+  const rules = await loadRules(db, quiz, studentId);
+  const earlier = await attemptsOf(db, quiz.id, studentId);
+  const running = earlier.find((attempt) => isRunning(attempt, rules, now));
+  const obstacle = running === undefined ? obstacleOf(rules, earlier.length, now) : null;
+  if (obstacle !== null) throw new Refusal(obstacle, messages[obstacle], { kind: "failed_precondition" });
+  return { rules, earlier, running };
+}
 
 /** Why a student who has `used` this many attempts can't start another, or null. */
 export function obstacleOf(rules: QuizRules, used: number, now: number): z.output<typeof Obstacle> | null {

@@ -1,26 +1,44 @@
 /** Quizzes in the gradebook and on the home page. Practice quizzes are left out. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gradeColumns, markKey, type StudentMark } from "#slices/courses/api.ts";
+import { loadVisibility, visibleToStudents } from "#slices/materials/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
+import { anyAttempt } from "../quiz/changes.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
 import { gradeAwaitsRelease, gradeShownFrom } from "../quiz/review.ts";
 import { loadStudentResults } from "../results/student-results.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
-/** The published quizzes that count toward the grade. */
+/** The quizzes that students can see and that count toward the grade. */
 export async function gradedQuizzes(
   database: Database,
   courseIds: readonly string[],
 ): Promise<QuizzesTable[]> {
-  return (await quizzesIn(database, courseIds)).filter((quiz) => quiz.published === 1 && quiz.graded === 1);
+  return visibleToStudents(
+    database,
+    (await quizzesIn(database, courseIds)).filter((quiz) => quiz.graded === 1),
+  );
+}
+
+/** The same, and those in a hidden module that have attempts: hiding a module must not change anyone's total. */
+async function quizzesInGradebook(database: Database, courseId: string): Promise<QuizzesTable[]> {
+  const published = (await quizzesIn(database, [courseId])).filter(
+    (quiz) => quiz.published === 1 && quiz.graded === 1,
+  );
+  const isVisible = await loadVisibility(database, published);
+  const counted: QuizzesTable[] = [];
+  for (const quiz of published)
+    if (isVisible(quiz) || (await anyAttempt(tablesOf(database), quiz.id).executeTakeFirst()) !== undefined)
+      counted.push(quiz);
+  return counted;
 }
 
 export const quizColumns = gradeColumns({
   about: quizSubject,
   gradingPath: (address) => `${quizSubject.path(address)}/results`,
   columns: async (database, courseId) =>
-    (await gradedQuizzes(database, [courseId])).map((quiz) => ({
+    (await quizzesInGradebook(database, courseId)).map((quiz) => ({
       id: quiz.id,
       title: quiz.title,
       hundredthsMax: quiz.points_max_hundredths,
@@ -30,7 +48,7 @@ export const quizColumns = gradeColumns({
     })),
 
   async marks(database, { courseId, studentIds, now }) {
-    const quizzes = await gradedQuizzes(database, [courseId]);
+    const quizzes = await quizzesInGradebook(database, courseId);
     const resultOf = await loadStudentResults(tablesOf(database), quizzes, studentIds, now);
     const marks = new Map<string, StudentMark>();
     for (const quiz of quizzes)

@@ -2,6 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { courseTimeZone, type DueDate, notification } from "#slices/courses/api.ts";
+import { isVisibleToStudents } from "#slices/materials/api.ts";
 import { addedMsMax } from "../accommodations/accommodation-schema.ts";
 import { loadClassRules, loadRules } from "../accommodations/rules.ts";
 import { accommodationGranted, quizGraded, quizPublished, resultsReleased } from "../events.ts";
@@ -102,7 +103,7 @@ async function closingBetween(
 
 async function owing(database: Database, { id, dueAt }: DueDate, studentIds: readonly string[]) {
   const [quiz] = await quizzesByIds(database, [id]);
-  if (quiz?.published !== 1) return [];
+  if (quiz === undefined || !(await isVisibleToStudents(database, quiz))) return [];
   const resultOf = await loadStudentResults(tablesOf(database), [quiz], studentIds, dueAt);
   return studentIds.filter((studentId) => {
     const { rules, isExpected, submittedAt } = resultOf(quiz, studentId);

@@ -12,7 +12,7 @@ import {
   quizUnpublished,
   quizUpdated,
 } from "../events.ts";
-import { knowsOf } from "../policy.ts";
+import { knownQuizzes } from "../policy.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
@@ -55,8 +55,7 @@ export const datedQuizzes = calendarDates({
     const quizzes = await quizzesIn(database, [...accessByCourse.keys()]);
     if (quizzes.length === 0) return [];
     const own = await accommodationsOf(database, { studentId: changedBy(actor) });
-    return quizzes
-      .filter((quiz) => knowsOf(accessByCourse.get(quiz.course_id) ?? { kind: "outsider" }, quiz))
+    return (await knownQuizzes(database, quizzes, (courseId) => accessByCourse.get(courseId)))
       .map((quiz) => {
         const { opensAt, closesAt, hasOwnDates } = rulesFor(quiz, own);
         return {

@@ -9,6 +9,7 @@ import { columnsOfSettings } from "./quizzes.ts";
 import { sectionsField } from "./section-schema.ts";
 import { columnsOfSections, requireReady } from "./sections.ts";
 import { defaultSettings, QuizSettings } from "./settings-schema.ts";
+import { quizWarnings } from "./warnings.ts";
 
 /** Only the title is required. It's a draft unless you publish it. */
 export const createQuiz = operation({
@@ -45,6 +46,6 @@ export const createQuiz = operation({
     await tx.insertInto("quizzes").values(row).execute();
     emit(quizCreated, { quizId: row.id, courseId });
     if (published) emit(quizPublished, { quizId: row.id, courseId });
-    return { quizId: row.id, version: row.version };
+    return { quizId: row.id, version: row.version, warnings: await quizWarnings(tx, row) };
   },
 });

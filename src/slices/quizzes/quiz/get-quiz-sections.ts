@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { currentItems, ItemType } from "#slices/items/api.ts";
 import { teachesQuiz } from "../policy.ts";
-import { quizIdField } from "../schema.ts";
+import { quizIdField, warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { sectionsOf } from "./quizzes.ts";
 import { QuizSection, QuizSlot } from "./section-schema.ts";
 import { fixedIdsOf, readinessOf } from "./sections.ts";
+import { quizWarnings } from "./warnings.ts";
 
 const ShownSlot = QuizSlot.extend({
   item: z.object({ title: z.string(), type: ItemType }).nullable(),
@@ -22,6 +23,7 @@ export const getQuizSections = operation({
     sections: z.array(QuizSection.extend({ slots: z.array(ShownSlot) }).meta({ id: "QuizSection" })),
     problems: z.array(z.string()).meta({ description: "Empty if the quiz can be published." }),
     version: z.int(),
+    warnings: warningsField,
   }),
   policy: teachesQuiz,
   async handle({ db, found: { row, courseId } }) {
@@ -40,6 +42,7 @@ export const getQuizSections = operation({
       sections: sections.map((section) => ({ ...section, slots: section.slots.map(shown) })),
       problems,
       version: row.version,
+      warnings: await quizWarnings(db, row),
     };
   },
 });

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { knowsOf, takesPartInCourse } from "../policy.ts";
+import { knownQuizzes, takesPartInCourse } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { QuizSummary, summariesOf } from "./quiz-view.ts";
 import { quizzesIn } from "./quizzes.ts";
@@ -22,7 +22,7 @@ export const listQuizzes = operation({
   policy: takesPartInCourse,
   async handle(context) {
     const { db, input, found } = context;
-    const known = (await quizzesIn(db, [input.courseId])).filter((quiz) => knowsOf(found.access, quiz));
+    const known = await knownQuizzes(db, await quizzesIn(db, [input.courseId]), () => found.access);
     const { items, nextCursor } = pageOfList(known, input);
     return { items: await summariesOf(context, items), nextCursor };
   },

@@ -8,6 +8,7 @@ import { requireUnattempted } from "./changes.ts";
 import { sectionsOf } from "./quizzes.ts";
 import { sectionsField } from "./section-schema.ts";
 import { columnsOfSections, requireReady } from "./sections.ts";
+import { quizWarnings } from "./warnings.ts";
 
 /** Replaces all sections. Once students have started, only their titles, instructions and shuffling can change. */
 export const setQuizSections = operation({
@@ -37,7 +38,7 @@ export const setQuizSections = operation({
       );
       await requireReady(tx, saved);
     }
-    return { quizId, version: saved.version };
+    return { quizId, version: saved.version, warnings: await quizWarnings(tx, saved) };
   },
 });
 

@@ -9,6 +9,7 @@ import { changedSettings, requireFair, requireUnattempted } from "./changes.ts";
 import { columnsOfSettings, settingsOf } from "./quizzes.ts";
 import { requireReady } from "./sections.ts";
 import { QuizSettings } from "./settings-schema.ts";
+import { quizWarnings } from "./warnings.ts";
 
 /** Missing fields stay as they are. New dates and longer time limits also apply to open attempts. */
 export const updateQuiz = operation({
@@ -49,6 +50,6 @@ export const updateQuiz = operation({
       await requireUnattempted(tx, quizId, "you can't unpublish it. Set a closing date instead.");
       emit(quizUnpublished, { quizId, courseId });
     }
-    return { quizId, version: saved.version };
+    return { quizId, version: saved.version, warnings: await quizWarnings(tx, saved) };
   },
 });

@@ -2,10 +2,10 @@
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { currentItems, type ItemContent, type StoredItem } from "#slices/items/api.ts";
-import { contentsOf } from "../attempts/attempts.ts";
+import { currentItems, type ItemContent, itemVersions, type StoredItem } from "#slices/items/api.ts";
+import { contentsOf, type Pinned } from "../attempts/attempts.ts";
 import { sectionsOf } from "../quiz/quizzes.ts";
-import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 type Db = Kysely<QuizzesTables>;
 
@@ -51,14 +51,24 @@ export async function requireAsked(db: Db, quiz: QuizzesTable, itemId: string): 
   return item;
 }
 
-type Asked = Pick<QuizAnswersTable, "item_id" | "item_version">;
-
-/** Loads the versions that these answers were given to. */
+/** Loads the items that these answers were given to. */
 export async function loadContents(
   db: Db,
-  answers: readonly Asked[],
-): Promise<(answer: Asked) => ItemContent> {
+  answers: readonly Pinned[],
+): Promise<(answer: Pinned) => ItemContent> {
   const inOrder = await contentsOf(db, answers);
   const contents = new Map(answers.map((row, at) => [row, inOrder[at]]));
   return (row) => present(contents.get(row), "its version was loaded");
+}
+
+/** The same without the keys of regrades, and with their variables. Each version is loaded once. */
+export async function loadSeenVersions(
+  db: Db,
+  answers: readonly Pick<Pinned, "item_id" | "item_version">[],
+): Promise<(answer: Pick<Pinned, "item_id" | "item_version">) => ItemContent> {
+  const refs = answers.map((row) => ({ itemId: row.item_id, version: row.item_version }));
+  const items = new Map(
+    (await itemVersions(db, refs)).map((item) => [`${item.itemId}/${item.version}`, item]),
+  );
+  return (row) => present(items.get(`${row.item_id}/${row.item_version}`), "its version was loaded").content;
 }

@@ -3,6 +3,7 @@ import { present } from "#base/assert.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { variantOf } from "#slices/items/api.ts";
+import { loadVisibility } from "#slices/materials/api.ts";
 import { responseOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";
@@ -29,8 +30,9 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
       db,
       attempts.map((row) => row.quiz_id),
     );
+    const isVisible = await loadVisibility(db, quizzes);
     const reviews = new Map<string, Review>();
-    for (const quiz of quizzes)
+    for (const quiz of quizzes.filter(isVisible))
       reviews.set(quiz.id, await loadOwnReview(db, quiz, { studentId: personId, now }));
     const answers = await db
       .selectFrom("quiz_answers")

@@ -35,7 +35,7 @@ export const listAskedItems = operation({
         "item_id",
         fn.countAll().as("answers"),
         fn.count("points_hundredths").as("graded"),
-        fn.min("item_version").as("oldest"),
+        fn.min<number>(fn.coalesce("key_version", "item_version")).as("oldest"),
       ])
       .groupBy("item_id")
       .execute();

@@ -2,13 +2,13 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { studentIdsOf, studentsByName } from "#slices/courses/api.ts";
-import { columnsForVersion } from "../attempts/key-scores.ts";
+import { keyVersionOf } from "../attempts/attempts.ts";
 import { scoredAttempt } from "../attempts/scoring.ts";
 import { managesQuiz } from "../policy.ts";
 import { operation } from "../tables.ts";
-import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
+import { loadSeenVersions, requireAsked } from "./answers.ts";
 import { gradeOf, pointsOf } from "./grade.ts";
-import { correctionsAfter, fitsVersion, RegradeInput } from "./regrade.ts";
+import { correctionsAfter, RegradeInput, regradedColumns } from "./regrade.ts";
 
 const gradeField = z.number().nullable().meta({ description: "Null while answers wait for a grader." });
 const Change = z
@@ -23,7 +23,11 @@ export const RegradePreview = pageOf(Change).extend({
   gradedByHand: z.int().meta({ description: "Answers with a person's grade, which no key replaces." }),
   unfit: z
     .int()
-    .meta({ description: "Answers that keep their version, because the new one asks something else." }),
+    .meta({ description: "Answers that keep their score, because the new version asks something else." }),
+  open: z.int().meta({ description: "Open attempts with this question. The regrade applies to them too." }),
+  reworded: z
+    .int()
+    .meta({ description: "Answers that are regraded although the question's text has changed." }),
 });
 export type RegradePreview = z.output<typeof RegradePreview>;
 
@@ -46,25 +50,22 @@ export const previewRegrade = operation({
       .where("quiz_id", "=", quiz.id)
       .orderBy("id")
       .execute();
-    const all = (await submittedAnswers(db, quiz.id).selectAll().execute()).filter((row) =>
-      students.has(row.student_id),
-    );
+    const rows = await db.selectFrom("quiz_answers").selectAll().where("quiz_id", "=", quiz.id).execute();
+    const all = rows.filter((row) => students.has(row.student_id));
+    const openIds = new Set(attempts.filter((row) => row.submitted_at === null).map(({ id }) => id));
     const toItem = all.filter((row) => row.item_id === newer.itemId);
-    const older = toItem.filter((row) => input.action === "current_key" && row.item_version < newer.version);
-    const contentOf = await loadContents(db, older);
-    const moved = new Set(
-      older.filter((row) => fitsVersion(row, { seen: contentOf(row), newer, isOpen: false })),
-    );
+    const older = toItem.filter((row) => input.action === "current_key" && keyVersionOf(row) < newer.version);
+    const seenBy = await loadSeenVersions(db, older);
+    const changedColumns = new Map(older.map((row) => [row, regradedColumns(row, seenBy(row), newer)]));
+    const fitting = older.filter((row) => changedColumns.get(row) !== null);
     const byAttempt = Map.groupBy(all, (row) => row.attempt_id);
     const changes = new Map<string, { before: number | null; after: number | null }>();
     let pending = 0;
     for (const [studentId, own] of Map.groupBy(attempts, (row) => row.student_id)) {
       const regraded = own.map((attempt) => {
         const answers = byAttempt.get(attempt.id);
-        if (!answers?.some((row) => row.item_id === newer.itemId)) return attempt;
-        const after = answers.map((row) =>
-          moved.has(row) ? { ...row, ...columnsForVersion(row, newer) } : row,
-        );
+        if (openIds.has(attempt.id) || !answers?.some((row) => row.item_id === newer.itemId)) return attempt;
+        const after = answers.map((row) => ({ ...row, ...changedColumns.get(row) }));
         const { total } = scoredAttempt({ corrections }, attempt, after);
         const isSame =
           total.points_hundredths === attempt.points_hundredths &&
@@ -89,7 +90,9 @@ export const previewRegrade = operation({
       lowered: changes.size - raised,
       pending,
       gradedByHand: toItem.filter((row) => row.manual_hundredths !== null).length,
-      unfit: older.length - moved.size,
+      unfit: older.length - fitting.length,
+      open: toItem.filter((row) => openIds.has(row.attempt_id)).length,
+      reworded: fitting.filter((row) => seenBy(row).text !== newer.content.text).length,
     };
   },
 });

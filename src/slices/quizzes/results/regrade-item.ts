@@ -3,13 +3,12 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { itemVersions, type StoredItem } from "#slices/items/api.ts";
-import { contentOf } from "../attempts/attempts.ts";
-import { columnsForVersion } from "../attempts/key-scores.ts";
+import { keyVersionOf } from "../attempts/attempts.ts";
 import { managesQuiz, quizRows } from "../policy.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { job, operation, type QuizzesTables } from "../tables.ts";
-import { requireAsked } from "./answers.ts";
-import { correctionsAfter, fitsVersion, RegradeInput } from "./regrade.ts";
+import { loadSeenVersions, requireAsked } from "./answers.ts";
+import { correctionsAfter, RegradeInput, regradedColumns } from "./regrade.ts";
 import { rescore } from "./rescore.ts";
 
 /** Full credit and dropping also apply to later attempts. Grades that people gave are never deleted. */
@@ -67,24 +66,14 @@ async function regradeAnswer(
   newer: StoredItem | undefined,
 ): Promise<void> {
   const { tx } = step;
-  const answer = await tx
-    .selectFrom("quiz_answers")
-    .innerJoin("quiz_attempts", "quiz_attempts.id", "attempt_id")
-    .selectAll("quiz_answers")
-    .select("submitted_at")
-    .where("quiz_answers.id", "=", id)
-    .executeTakeFirst();
+  const answer = await tx.selectFrom("quiz_answers").selectAll().where("id", "=", id).executeTakeFirst();
   // The student or the course may have been erased since.
   const [quiz] = answer === undefined ? [] : await quizzesByIds(tx, [answer.quiz_id]);
   if (answer === undefined || quiz === undefined) return;
-  if (newer !== undefined && answer.item_version < newer.version) {
-    const seen = await contentOf(tx, answer);
-    if (fitsVersion(answer, { seen, newer, isOpen: answer.submitted_at === null }))
-      await tx
-        .updateTable("quiz_answers")
-        .set(columnsForVersion(answer, newer))
-        .where("id", "=", id)
-        .execute();
+  if (newer !== undefined && keyVersionOf(answer) < newer.version) {
+    const seenBy = await loadSeenVersions(tx, [answer]);
+    const columns = regradedColumns(answer, seenBy(answer), newer);
+    if (columns !== null) await tx.updateTable("quiz_answers").set(columns).where("id", "=", id).execute();
   }
   await rescore(step, quiz, answer);
 }

@@ -1,15 +1,14 @@
 /** What regrading one item does. The preview and the job both ask here, so that they agree. */
-import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import {
+  fitsCorrectedKey,
   type ItemContent,
   itemIdField,
-  responseProblem,
   type StoredItem,
-  show,
-  variantOf,
+  withCorrectedKey,
 } from "#slices/items/api.ts";
 import { responseOf, triesOf } from "../attempts/attempts.ts";
+import { columnsForKey } from "../attempts/key-scores.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import type { QuizAnswersTable, QuizzesTable } from "../tables.ts";
@@ -35,32 +34,12 @@ export function correctionsAfter(
 }
 
 /**
- * Whether a newer version can score an answer: the student had the same values, the same parts to fill in and all
- * options that are correct now, and what they chose still exists. In an open attempt, it must also look the same.
+ * The columns of an answer after a newer key has scored it, or null if that key doesn't fit what the student saw and
+ * chose. Their question and response stay as they are, so this also works while the attempt is open.
  */
-export function fitsVersion(
-  answer: QuizAnswersTable,
-  {
-    seen,
-    newer,
-    isOpen,
-  }: { readonly seen: ItemContent; readonly newer: StoredItem; readonly isOpen: boolean },
-): boolean {
-  if (seen.type !== newer.content.type) return false;
-  const before = variantOf(seen, answer.seed);
-  const after = variantOf(newer.content, answer.seed);
-  if (isOpen) return isDeepStrictEqual(show(before, { shuffle: true }), show(after, { shuffle: true }));
-  const optionsOf = (item: ItemContent) => [item, ...item.gaps].flatMap(({ options }) => options);
-  const offered = new Set([...optionsOf(before), ...before.prompts, ...before.gaps].map(({ id }) => id));
-  const needed = [...optionsOf(after).filter(({ credit }) => credit > 0), ...after.prompts, ...after.gaps];
-  // A formula is part of the key, so correcting one may change its value.
-  const drawn = seen.parameters.filter(({ kind }) => kind !== "formula");
-  return (
-    drawn.every(({ name }) => before.values.get(name) === after.values.get(name)) &&
-    needed.every(({ id }) => offered.has(id)) &&
-    after.prompts.every(({ optionId }) => offered.has(optionId)) &&
-    [...triesOf(answer), responseOf(answer)].every(
-      (response) => response === null || responseProblem(after, response) === null,
-    )
-  );
+export function regradedColumns(answer: QuizAnswersTable, seen: ItemContent, newer: StoredItem) {
+  const versions = { seen, newer: newer.content, seed: answer.seed };
+  const responses = [...triesOf(answer), responseOf(answer)].filter((response) => response !== null);
+  const content = fitsCorrectedKey(versions, responses) ? withCorrectedKey(versions) : null;
+  return content && columnsForKey(answer, content, newer.version);
 }

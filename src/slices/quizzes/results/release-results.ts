@@ -24,6 +24,6 @@ export const releaseResults = operation({
     const after = await loadReview(tx, saved, now);
     if ((["grade", "answers", "solutions"] as const).some((part) => after[part] && !before[part]))
       emit(resultsReleased, { quizId, courseId });
-    return { quizId, version: saved.version };
+    return { quizId, version: saved.version, warnings: [] };
   },
 });

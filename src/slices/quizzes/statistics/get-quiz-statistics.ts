@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { teachesQuiz } from "../policy.ts";
-import { askedItems } from "../results/answers.ts";
+import { askedItems, loadSeenVersions } from "../results/answers.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { analyzeQuiz } from "./quiz-analysis.ts";
@@ -21,13 +21,16 @@ export const getQuizStatistics = operation({
       .where("quiz_id", "=", quiz.id)
       .where("number", "=", 1)
       .where("submitted_at", "is not", null);
-    const attempts = await firsts.selectAll().orderBy("id").execute();
+    // Merged accounts can have two first attempts.
+    const newestFirst = await firsts.selectAll().orderBy("id", "desc").execute();
+    const attempts = [...new Map(newestFirst.map((row) => [row.student_id, row])).values()].reverse();
     const answers = await db
       .selectFrom("quiz_answers")
       .select([
         "attempt_id",
         "slot_id",
         "item_id",
+        "item_version",
         "points_max_hundredths",
         "fraction",
         "manual_hundredths",
@@ -36,7 +39,11 @@ export const getQuizStatistics = operation({
       .where("attempt_id", "in", firsts.select("id"))
       .orderBy("position")
       .execute();
-    const byAttempt = Map.groupBy(answers, (row) => row.attempt_id);
+    const seenBy = await loadSeenVersions(db, answers);
+    const byAttempt = Map.groupBy(
+      answers.map((row) => ({ ...row, seen: seenBy(row) })),
+      (row) => row.attempt_id,
+    );
     return analyzeQuiz(
       quiz,
       await askedItems(db, quiz),

@@ -11,6 +11,8 @@ export interface Observation {
   /** Of the points for all their other items. Null if there are none. */
   readonly rest: number | null;
   readonly response: ItemResponse | null;
+  /** The version that they saw, if it may differ from the newest. */
+  readonly seen?: ItemContent | undefined;
 }
 
 type Analysis = Pick<ItemStatistics, "answers" | "facility" | "discrimination" | "choices" | "findings">;
@@ -46,9 +48,9 @@ const typeOfGap = { dropdown: "single_choice", text: "short_text", number: "nume
 function withoutLoneGap(item: ItemContent, observed: readonly Observation[]) {
   const [gap, second] = item.gaps;
   if (gap === undefined || second !== undefined) return { item, observed };
-  const { id, kind, options, isCaseSensitive } = gap;
+  const { kind, options, isCaseSensitive } = gap;
   const unwrapped = (response: ItemResponse): ItemResponse => {
-    const value = response.parts.find((part) => part.id === id)?.value ?? "";
+    const value = response.parts[0]?.value ?? "";
     return { ...response, optionIds: [value], text: value };
   };
   return {
@@ -89,13 +91,7 @@ function remarksOn({ answers, facility, choices, atMost }: Facts): Remark[] {
 
 function choicesOf(item: ItemContent, observed: readonly Observation[]): Choice[] {
   if (["single_choice", "multiple_choice", "true_false"].includes(item.type))
-    return item.options.map(({ id, text, credit }) =>
-      choiceOf(
-        text,
-        credit > 0,
-        observed.filter(({ response }) => response?.optionIds.includes(id)),
-      ),
-    );
+    return optionChoices(item, observed);
   // With parameters, each student had a different answer to find.
   if (!["short_text", "numeric"].includes(item.type) || item.parameters.length > 0) return [];
   const typed = ({ response }: Observation) => response?.text.trim() ?? "";
@@ -113,6 +109,25 @@ function choicesOf(item: ItemContent, observed: readonly Observation[]): Choice[
     )
     .sort((one, other) => other.count - one.count)
     .slice(0, typedAnswersMax);
+}
+
+/** Options count by their text, because an id can mean something else after an edit. Earlier options come last. */
+function optionChoices(item: ItemContent, observed: readonly Observation[]): Choice[] {
+  const chosen = observed.flatMap((observation) => {
+    const { seen = item, response } = observation;
+    return [seen, ...seen.gaps]
+      .flatMap(({ options }) => options.filter(({ id }) => response?.optionIds.includes(id)))
+      .map((option) => ({ ...option, observation }));
+  });
+  const chosenBy = Map.groupBy(chosen, ({ text }) => text);
+  const current = Map.groupBy(item.options, ({ text }) => text);
+  return [...new Set([...current.keys(), ...chosenBy.keys()])].map((text) =>
+    choiceOf(
+      text,
+      (current.get(text) ?? chosenBy.get(text) ?? []).some(({ credit }) => credit > 0),
+      [...new Set(chosenBy.get(text)?.map(({ observation }) => observation))],
+    ),
+  );
 }
 
 function choiceOf(text: string, isCorrect: boolean, chosenBy: readonly Observation[]): Choice {

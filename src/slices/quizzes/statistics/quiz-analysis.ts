@@ -6,14 +6,15 @@ import { responseOf } from "../attempts/attempts.ts";
 import { correctionsOf, sectionsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, type ScoredAttempt } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizzesTable } from "../tables.ts";
-import { analyzeItem } from "./item-analysis.ts";
+import { analyzeItem, type Observation } from "./item-analysis.ts";
 import { reliabilityOf, spreadOf, studentsEnough, studentsMin } from "./measures.ts";
 import type { QuizStatistics } from "./statistics-schema.ts";
 
 type Answer = Pick<
   QuizAnswersTable,
   "slot_id" | "item_id" | "points_max_hundredths" | "fraction" | "manual_hundredths" | "response"
->;
+> &
+  Pick<Observation, "seen">;
 
 /** Blank answers need no grader, so the first grades are the worst. Numbers wait until 9 in 10 are in. */
 const isMostlyGraded = (ungraded: number, all: number) => ungraded <= all / 10;
@@ -87,6 +88,7 @@ function sheetOf(answers: readonly Answer[], weightless: ReadonlySet<string>) {
         share: Math.max(0, share),
         weight: weightless.has(row.item_id) ? 0 : possible,
         response: responseOf(row),
+        seen: row.seen,
       };
     }),
   );

@@ -18,7 +18,7 @@ export const setWorkMode = operation({
     const all = await gather(await attemptedWork.ready(tx, slices), ({ inCourse }) => inCourse(tx, courseId));
     const work = all.find(({ id }) => id === workId);
     if (work === undefined) throw refusalOfDecision(denyNotFound("assignment"));
-    if (mode === "closed_book" && work.endsAt === null)
+    if (mode === "closed_book" && work.endsAt === null && !work.isExam)
       throw invalidField("mode", "Set a due date first, so that students get the tutor and search back.");
     await tx
       .insertInto("tutor_work_modes")

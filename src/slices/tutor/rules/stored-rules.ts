@@ -37,7 +37,7 @@ export async function courseRulesRow(database: Database, courseId: string): Prom
   return row ?? { ...untouched, course_id: courseId };
 }
 
-/** Returns the mode of any work in the course. Without a choice, graded work gets hints. */
+/** Returns the mode of any work in the course. Without a choice, exams are closed book and other graded work gets hints. */
 export async function modesIn(
   database: Database,
   courseId: string,
@@ -48,7 +48,8 @@ export async function modesIn(
     .where("course_id", "=", courseId)
     .execute();
   const chosen = new Map(rows.map(({ id, mode }) => [id, mode]));
-  return ({ id, isGraded }) => chosen.get(id) ?? (isGraded ? "hints" : "full");
+  return ({ id, isGraded, isExam }) =>
+    chosen.get(id) ?? (isExam ? "closed_book" : isGraded ? "hints" : "full");
 }
 
 /** Lyceum's defaults, then the school's choices, then the course's if the school allows them. */

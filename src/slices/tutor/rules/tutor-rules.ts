@@ -37,16 +37,16 @@ export interface TutorRules {
   readonly openWork: readonly OpenWork[];
 }
 
-export interface OpenWork<Mode = Exclude<WorkMode, "closed_book">> extends AttemptedWork {
+export interface OpenWork extends AttemptedWork {
   readonly kind: string;
   readonly path: string;
   readonly text: string;
-  readonly mode: Mode;
+  readonly mode: Exclude<WorkMode, "closed_book">;
 }
 
 /** The rules of the school, of the course and of the work that the person has open. */
 export async function tutorRules(asking: Asking, courseId: string): Promise<TutorRules> {
-  const { database, now } = asking;
+  const { database } = asking;
   if (!(await hasTeachingTables(database))) {
     const closed = refusal("tutor_off", "The tutor will be ready once your school's upgrade is complete.");
     return { closed, switches: defaultSwitches, supportContact: "", showsNames: false, openWork: [] };
@@ -54,9 +54,9 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
   const school = await schoolRow(database);
   const course = await courseRulesRow(database, courseId);
   const work = await openWorkOf(asking, courseId);
-  const exam = work.findLast(({ mode, endsAt }) => mode === "closed_book" && now <= (endsAt ?? now));
+  const examMessage = await closedBookMessage(asking, work);
   let closed: Refusal | null = null;
-  if (exam !== undefined) closed = refusal("closed_book", await closedBookMessage(asking, exam));
+  if (examMessage !== null) closed = refusal("closed_book", examMessage);
   else if (school.enabled === 0) closed = refusal("tutor_off", "Your school has turned the tutor off.");
   else if (course.enabled === 0) closed = refusal("tutor_off", "The tutor is turned off in this course.");
   return {
@@ -65,7 +65,9 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
     supportContact: school.support_contact,
     showsNames: school.names_shown_at !== null,
     // Late work can stay open forever. It no longer closes the course, but still gets no help.
-    openWork: work.map((each) => ({ ...each, mode: each.mode === "closed_book" ? "off" : each.mode })),
+    openWork: await gather(work, async ({ loadText, mode, ...each }) => [
+      { ...each, text: await loadText(), mode: mode === "closed_book" ? "off" : mode },
+    ]),
   };
 }
 
@@ -76,10 +78,10 @@ export async function requireTutor(asking: Asking, courseId: string): Promise<Tu
   return rules;
 }
 
-/** The courses in which the person has closed-book work open. Most have none at all, which one query shows. */
+/** The courses in which the person has closed-book work open. Most have none at all, which two queries show. */
 export async function closedBooksAmong(asking: Asking, courseIds: readonly string[]): Promise<ClosedBook[]> {
   if (!(await hasTeachingTables(asking.database))) return [];
-  const candidates = await tablesOf<TutorTables>(asking.database)
+  const chosen = await tablesOf<TutorTables>(asking.database)
     .selectFrom("tutor_work_modes")
     .select("course_id as courseId")
     .distinct()
@@ -87,14 +89,18 @@ export async function closedBooksAmong(asking: Asking, courseIds: readonly strin
     .where("mode", "=", "closed_book")
     .orderBy("course_id")
     .execute();
-  return gather(candidates, async ({ courseId }) => {
-    const { closed } = await tutorRules(asking, courseId);
-    return closed?.code === "closed_book" ? [{ courseId, message: closed.message }] : [];
+  const withExams = await gather(
+    await attemptedWork.ready(asking.database, asking.slices),
+    async ({ coursesWithExams }) => (await coursesWithExams?.(asking, courseIds)) ?? [],
+  );
+  return gather([...new Set([...chosen.map(({ courseId }) => courseId), ...withExams])], async (courseId) => {
+    const message = await closedBookMessage(asking, await openWorkOf(asking, courseId));
+    return message === null ? [] : [{ courseId, message }];
   });
 }
 
 /** The work that a student has open, each with the mode that its instructors chose. */
-async function openWorkOf(asking: Asking, courseId: string): Promise<OpenWork<WorkMode>[]> {
+async function openWorkOf(asking: Asking, courseId: string) {
   if (!studies(await loadCourseAccess(asking.database, asking.actor, courseId))) return [];
   const modeOf = await modesIn(asking.database, courseId);
   return gather(await attemptedWork.ready(asking.database, asking.slices), async ({ about, open }) =>
@@ -107,7 +113,14 @@ async function openWorkOf(asking: Asking, courseId: string): Promise<OpenWork<Wo
   );
 }
 
-async function closedBookMessage({ database, actor }: Asking, { title, endsAt }: AttemptedWork) {
+/** Why the course is closed to the student and until when, or null if none of their open work closes it. */
+async function closedBookMessage(
+  { database, actor, now }: Asking,
+  work: readonly (AttemptedWork & { readonly mode: WorkMode })[],
+): Promise<string | null> {
+  const exam = work.findLast(({ mode, endsAt }) => mode === "closed_book" && now <= (endsAt ?? now));
+  if (exam === undefined) return null;
+  const { title, endsAt, isExam } = exam;
   const { personId } = personOf(actor);
   const timeZone = (await timeZonesOf(database, [personId])).get(personId);
   const format = new Intl.DateTimeFormat("en-US", {
@@ -118,7 +131,8 @@ async function closedBookMessage({ database, actor }: Asking, { title, endsAt }:
     minute: "2-digit",
     timeZoneName: "short",
   });
-  const until = endsAt === null ? "it's graded" : format.format(endsAt);
+  const withoutDate = isExam ? "you've submitted your last attempt" : "it's graded";
+  const until = endsAt === null ? withoutDate : format.format(endsAt);
   return `“${title}” is closed book. The tutor and search are paused in its course until ${until}.`;
 }
 

@@ -8,6 +8,7 @@ import { PreviewCourse } from "../../courses/course/preview-course.tsx";
 import { IfOpen, useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { HiddenByModule } from "../../materials/contents/hidden-by-module.tsx";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
@@ -101,6 +102,7 @@ export function AssignmentPage() {
             }
           />
           <div className="stack-wide">
+            {mayTeach && <HiddenByModule courseId={courseId} id={assignmentId} />}
             {mayTeach && isOpenCourse && <LateDeductions assignmentId={assignmentId} />}
             {inOrder(
               <Instructions

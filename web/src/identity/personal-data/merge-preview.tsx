@@ -123,7 +123,14 @@ function Outcome({ preview }: { readonly preview: Preview }) {
   );
 }
 
-const conflictCodes = ["roles_differ", "groups_differ", "both_handed_in", "both_graded", "marks_differ"];
+const conflictCodes = [
+  "roles_differ",
+  "groups_differ",
+  "both_handed_in",
+  "both_graded",
+  "marks_differ",
+  "two_open_attempts",
+];
 
 function conflictText({ code, into, from, result }: Conflict, text: ReturnType<typeof useText>): string {
   const key = `merge.conflict.${conflictCodes.includes(code) ? code : "other"}` as MessageKey;

@@ -93,6 +93,11 @@ export function TryIt({ content, tried: { trial, problems }, seed, onSeed }: Try
   return (
     <>
       <Answering key={JSON.stringify(trial.shown)} content={content} trial={trial} seed={seed} />
+      {trial.warnings.map((warning) => (
+        <Notice key={warning} tone="warm">
+          {warning}
+        </Notice>
+      ))}
       {clashes > 0 && (
         <Notice
           tone="warm"

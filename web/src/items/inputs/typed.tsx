@@ -1,6 +1,6 @@
 /** Answers that people type: a short text, a number or an essay. */
 import { useId, useState } from "react";
-import { readingsOf } from "../../../../src/base/typed-number.ts";
+import { exactReadings } from "../../../../src/base/typed-number.ts";
 import { useText } from "../../ui/text.ts";
 import { type ControlProps, typedLengthMax, unaided } from "./control.tsx";
 
@@ -44,7 +44,7 @@ export function ShortAnswer({ item, response, answer, questionId }: ControlProps
 
 /** Only the server knows all units, so with units any digit will do. */
 function hasNumber({ unit, needsUnit }: ControlProps["item"], typed: string): boolean {
-  return unit !== "" || needsUnit ? /\p{N}/u.test(typed) : readingsOf(typed).length > 0;
+  return unit !== "" || needsUnit ? /\p{N}/u.test(typed) : exactReadings(typed).length > 0;
 }
 
 export function Essay({ item, response, answer, questionId }: ControlProps) {

@@ -77,6 +77,9 @@ function Row({ scope, accommodation }: { readonly scope: Scope; readonly accommo
       <div className="grow">
         <p className="item-title">{name}</p>
         <p className="faint">{facts.filter(Boolean).join(" · ")}</p>
+        {accommodation.warnings.length > 0 && (
+          <p className="field-error">{accommodation.warnings.join(" ")}</p>
+        )}
       </div>
       <Badge>{text(quizId === null ? "accommodation.allQuizzes" : "accommodation.thisQuiz")}</Badge>
       <IfOpen>

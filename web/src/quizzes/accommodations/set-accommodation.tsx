@@ -105,7 +105,7 @@ function Fields({ scope, student: { studentId, name }, onClose }: Props & { read
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {
     const number = (field: string) => numberIn(fields[field]?.trim() || "0");
-    await set.run(
+    const { warnings } = await set.run(
       {
         courseId,
         quizId,
@@ -118,7 +118,9 @@ function Fields({ scope, student: { studentId, name }, onClose }: Props & { read
       },
       key,
     );
-    toast(text("accommodation.saved", { name }));
+    const saved = text("accommodation.saved", { name });
+    if (warnings.length === 0) toast(saved);
+    else toast(`${saved}. ${warnings.join(" ")}`, undefined, { stays: true });
   }
 
   return (

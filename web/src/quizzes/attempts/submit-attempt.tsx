@@ -42,11 +42,9 @@ export function Overview({ sitting: { attemptId, queue }, entries, isUploading }
     setAsking(true);
   }
   function warning(about: "Unanswered" | "Flagged" | "Unsaved", applies: (entry: Entry) => boolean) {
-    const numbers = entries
-      .filter(applies)
-      .map(({ answer }) => answer.position + 1)
-      .join(", ");
-    return numbers !== "" && <Notice tone="warm" title={text(`take.submit${about}`, { numbers })} />;
+    const numbers = entries.filter(applies).map(({ answer }) => answer.position + 1);
+    const title = text(`take.submit${about}`, { count: numbers.length, numbers: numbers.join(", ") });
+    return numbers.length > 0 && <Notice tone="warm" title={title} />;
   }
   return (
     <nav

@@ -6,6 +6,7 @@ import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
 import { isOpen } from "../../courses/course-context.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { HiddenByModule } from "../../materials/contents/hidden-by-module.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
@@ -59,6 +60,7 @@ export function QuizPage() {
             {quiz.mine !== null && <ForStudent quiz={quiz} />}
             {quiz.counts !== null && (
               <>
+                <HiddenByModule courseId={courseId} id={quizId} />
                 <nav className="tabs quiz-tabs" aria-label={text("quiz.tabs")}>
                   {tabs.map((tab) => (
                     <Link

@@ -1,9 +1,10 @@
 /** Publishing can't be undone once a student starts, so this first shows who could start, and when. */
 import { useRouter } from "@tanstack/react-router";
 import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
-import { useCommand } from "../../data.ts";
+import { useCommand, useRead } from "../../data.ts";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { hasDraft } from "../../ui/forms/draft.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
@@ -16,6 +17,7 @@ export function PublishDialog({ onClose }: { readonly onClose: () => void }) {
   const quiz = useQuiz();
   const { quizId, version, title, rules, settings, timeZone } = quiz;
   const update = useCommand("quizzes.updateQuiz");
+  const warnings = useRead("quizzes.getQuizSections", { quizId }).data?.warnings ?? [];
   const dialog = { isOpen: true, onClose, cancelLabel: text("cancel") };
 
   async function publish(key: string) {
@@ -57,6 +59,11 @@ export function PublishDialog({ onClose }: { readonly onClose: () => void }) {
           <dt>{text("quiz.field.password")}</dt>
           <dd>{text(settings.password === null ? "quiz.noPassword" : "quiz.hasPassword")}</dd>
         </dl>
+        {warnings.length > 0 && (
+          <Notice tone="warm" title={text("quiz.publish.warnings", { count: warnings.length })}>
+            {warnings[0]}
+          </Notice>
+        )}
         <p>{text("quiz.publish.hint")}</p>
       </div>
     </ConfirmDialog>

@@ -63,7 +63,7 @@ function Sections({ stored }: { readonly stored: ReadOutput<"quizzes.getQuizSect
       )}
       {hasAttempts(quiz) && <Notice>{text("builder.locked")}</Notice>}
       {quiz.itemCount > 0 &&
-        stored.problems.map((problem) => (
+        [...stored.problems, ...new Set(stored.warnings)].map((problem) => (
           <Notice key={problem} tone="warm">
             {problem}
           </Notice>

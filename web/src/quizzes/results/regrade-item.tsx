@@ -52,6 +52,8 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
     lowered = 0,
     pending = 0,
     unfit = 0,
+    open = 0,
+    reworded = 0,
     gradedByHand = 0,
   } = preview.data?.pages[0] ?? {};
   const shown = (points: number | null) => (points === null ? text("results.notGraded") : pointsText(points));
@@ -85,7 +87,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
         {(changes) => (
           <div className="stack quiz-changes">
             <Notice
-              tone={lowered + unfit > 0 ? "warm" : "accent"}
+              tone={lowered + unfit + reworded > 0 ? "warm" : "accent"}
               title={
                 changes.length === 0
                   ? text("regrade.noChanges")
@@ -94,6 +96,8 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
             >
               {pending > 0 && <p>{text("regrade.pending", { count: pending })}</p>}
               {unfit > 0 && <p>{text("regrade.unfit", { count: unfit })}</p>}
+              {reworded > 0 && <p>{text("regrade.reworded", { count: reworded })}</p>}
+              {open > 0 && <p>{text("regrade.open", { count: open })}</p>}
               {gradedByHand > 0 && (
                 <p>
                   {text(action === "current_key" ? "regrade.byHand" : "regrade.byHandAside", {

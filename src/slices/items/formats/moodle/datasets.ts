@@ -99,7 +99,7 @@ export function writeDatasets(content: ItemContent) {
     ? []
     : Array.from({ length: rowsMax }, (_, seed) => valuesOf(content.parameters, seed));
   const definitions = content.parameters.map(({ name, values: column }) => {
-    const values = isTable ? column.slice(0, rowsMax) : drawn.map((row) => row.get(name) ?? 0);
+    const values = isTable ? column.slice(0, rowsMax) : drawn.map((row) => Number(row.get(name) ?? 0));
     const settings = {
       status: "private",
       name,

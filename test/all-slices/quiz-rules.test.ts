@@ -1,0 +1,243 @@
+/** Rules about quizzes and assignments that must hold on every path: regrades, hidden modules, exams and extra time. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs, minuteMs } from "#base/time-units.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import type { Persona } from "#slices/courses/fixtures.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+
+const planet = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
+const others = slices.filter(({ name }) => !["identity", "courses"].includes(name));
+
+eachCourse("rules of quizzes", others, (built) => {
+  const call = <Name extends OperationName>(name: Name, input: InputOf<Name>, as: Persona = "instructor") =>
+    built().test.must<OutputOf<Name>>(built().people[as].token, name, input as JsonObject);
+  async function outcome(name: OperationName, input: JsonObject, as: Persona = "student") {
+    const result = await built().test.call(built().people[as].token, name, input);
+    return "failure" in result ? result.failure.code : "ok";
+  }
+  const settle = () => built().test.kernel.settle();
+  const now = () => built().test.clock.now();
+  const inCourse = () => ({ courseId: built().course.courseId });
+  const newQuiz = async (settings: JsonObject = {}) =>
+    buildQuiz(built(), [{ itemId: (await buildItem(built(), planet)).itemId }], settings);
+
+  test("a regrade keeps what students answered, and reaches an open attempt", async () => {
+    const options = [
+      { id: "a", text: "5", credit: 1 },
+      { id: "b", text: "4" },
+    ];
+    const { itemId, content } = await buildItem(built(), {
+      type: "single_choice",
+      text: "Waht is 2 + 2?",
+      options,
+    });
+    const quizId = await buildQuiz(built(), [{ itemId }]);
+    const [five = "", four = ""] = content.options.map(({ id }) => id);
+    const submitted = await buildAttempt(built(), quizId, { responses: [{ optionIds: [four] }] });
+    const attemptId = await buildAttempt(built(), quizId, {
+      as: "classmate",
+      responses: [{ optionIds: [five] }],
+      isOpen: true,
+    });
+    const retyped = [
+      { id: five, text: "4", credit: 1 },
+      { id: four, text: "5" },
+    ];
+    await call("items.updateItem", {
+      itemId,
+      version: 1,
+      content: { ...content, text: "What is 2 + 2?", options: retyped },
+    });
+    const counted = async () =>
+      (await call("quizzes.getQuizStatistics", { quizId })).items[0]?.choices.map(
+        ({ text, count }) => `${text}: ${count}`,
+      );
+    assert.deepEqual(await counted(), ["4: 1", "5: 0"]);
+
+    const regrade = { quizId, itemId, action: "current_key" } as const;
+    assert.partialDeepStrictEqual(await call("quizzes.previewRegrade", regrade), {
+      raised: 1,
+      unfit: 0,
+      open: 1,
+      reworded: 2,
+    });
+    await call("quizzes.regradeItem", { ...regrade, itemVersion: 2 });
+    await settle();
+    await call(
+      "quizzes.saveAnswer",
+      { attemptId, position: 0, sequence: 2, response: { optionIds: [four] } },
+      "classmate",
+    );
+    await call("quizzes.submitAttempt", { attemptId }, "classmate");
+    for (const id of [submitted, attemptId]) {
+      const { points, questions } = await call("quizzes.reviewAttempt", { attemptId: id });
+      const [question] = questions;
+      assert.deepEqual([points, question?.item.options.find((each) => each.id === four)?.text], [1, "4"]);
+      assert.deepEqual(question?.result?.solution?.response.optionIds, [four]);
+    }
+    assert.deepEqual(await counted(), ["4: 2", "5: 0"]);
+    assert.equal((await call("quizzes.exportResults", { quizId })).text.match(/,4,1\r?\n/g)?.length, 2);
+    assert.equal((await call("quizzes.listAskedItems", { quizId })).items[0]?.isEdited, false);
+  });
+
+  onSqlite().test("saving and publishing warn if selecting every option earns full points", async () => {
+    const pickTwo = (credit: number) => ({
+      type: "multiple_choice" as const,
+      text: "Pick two",
+      options: [0.5, 0.5, credit, 0].map((each, at) => ({ id: `o${at}`, text: `${at}`, credit: each })),
+    });
+    const { itemId, warnings } = await call("items.createItem", {
+      ...inCourse(),
+      content: pickTwo(0),
+      tags: ["boxes"],
+    });
+    assert.match(warnings.join(), /every option earns full points/);
+    for (const slot of [{ itemId }, { draw: { pool: { tags: ["boxes"] }, count: 1 } }]) {
+      const quiz = await call("quizzes.createQuiz", {
+        ...inCourse(),
+        title: "Boxes",
+        published: true,
+        sections: [{ slots: [slot] }],
+      });
+      assert.match(quiz.warnings.join(), /“Pick two”: Selecting every option/);
+    }
+    assert.deepEqual(
+      (await call("items.updateItem", { itemId, version: 1, content: pickTwo(-0.5) })).warnings,
+      [],
+    );
+  });
+
+  test("a module hides its work from students, and changes no grade that was given", async () => {
+    const { courseId } = inCourse();
+    const taken = await newQuiz();
+    const attemptId = await buildAttempt(built(), taken, { responses: [{ text: "Mars" }] });
+    const quizId = await newQuiz();
+    const { assignmentId } = await call("assignments.createAssignment", {
+      courseId,
+      title: "Essay",
+      pointsMax: 5,
+      published: true,
+      acceptsText: true,
+    });
+    const { sectionId } = await call("courses.createSection", { courseId, title: "Part 2", published: true });
+    const { moduleId } = await call("courses.createModule", {
+      courseId,
+      sectionId,
+      title: "Week 9",
+      published: false,
+    });
+    await settle();
+    for (const id of [taken, quizId, assignmentId])
+      await call("materials.placeAssignment", { courseId, assignmentId: id, moduleId });
+    async function assertHidden() {
+      assert.equal(await outcome("quizzes.startAttempt", { quizId }), "not_found");
+      assert.equal(await outcome("quizzes.reviewAttempt", { attemptId }), "not_found");
+      assert.equal(
+        await outcome("assignments.saveDraft", { assignmentId, version: 0, text: "Hello" }),
+        "not_found",
+      );
+      const { cells } = await call("grades.getStudentGrades", { courseId }, "student");
+      const points = (id: string) => cells.find(({ columnId }) => columnId === id)?.points;
+      assert.deepEqual([taken, quizId, assignmentId].map(points), [1, undefined, undefined]);
+    }
+    await assertHidden();
+    await call("courses.updateModule", { moduleId, version: 1, published: true });
+    assert.equal(await outcome("assignments.getAssignment", { assignmentId }), "ok");
+    assert.equal(await outcome("quizzes.getQuiz", { quizId }), "ok");
+    await call("courses.updateSection", { sectionId, version: 1, published: false });
+    await assertHidden();
+    await call("courses.updateSection", { sectionId, version: 2, published: true });
+    await call("courses.removeModule", { moduleId });
+    await assertHidden();
+  });
+
+  test("an exam is closed book from the first attempt until none is left", async () => {
+    const isClosed = async () => {
+      const { closed } = await call("tutor.getTutorStatus", inCourse(), "student");
+      assert.equal(await outcome("search.search", { ...inCourse(), text: "red" }), closed?.code ?? "ok");
+      return closed !== null;
+    };
+    const quizId = await newQuiz({ timeLimitMinutes: 60, attemptsMax: 2 });
+    assert.equal(await isClosed(), false);
+    await buildAttempt(built(), quizId);
+    assert.equal(await isClosed(), true);
+    const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
+    assert.equal(await isClosed(), true);
+    await call("quizzes.submitAttempt", { attemptId }, "student");
+    assert.equal(await isClosed(), false);
+    // Nothing would ever end it.
+    await buildAttempt(built(), await newQuiz({ timeLimitMinutes: 60, attemptsMax: null }));
+    assert.equal(await isClosed(), false);
+  });
+
+  onSqlite().test("a password can't be tested before a quiz opens, or with an attempt that is over", async () => {
+    const early = await newQuiz({ password: "4711", opensAt: now() + dayMs });
+    const quizId = await newQuiz({ password: "4711" });
+    const { attemptId } = await call("quizzes.startAttempt", { quizId, password: "4711" }, "student");
+    await call("quizzes.submitAttempt", { attemptId }, "student");
+    for (let guess = 1_000; guess < 1_012; guess++) {
+      const password = String(guess);
+      assert.equal(await outcome("quizzes.startAttempt", { quizId: early, password }), "quiz_not_open");
+      assert.equal(await outcome("quizzes.startAttempt", { quizId, password }), "no_attempts_left");
+      assert.equal(await outcome("quizzes.resumeAttempt", { attemptId, password }), "attempt_submitted");
+    }
+  });
+
+  test("extra time has an effect, or says that it has none", async () => {
+    const student = { ...inCourse(), studentId: built().people.student.id };
+    const opensAt = now();
+    const exam = await newQuiz({ opensAt, closesAt: opensAt + 60 * minuteMs });
+    assert.deepEqual(
+      (await call("quizzes.setAccommodation", { ...student, quizId: exam, timeFactor: 1.5 })).warnings,
+      [],
+    );
+    assert.equal(
+      (await call("quizzes.getQuiz", { quizId: exam }, "student")).rules.closesAt,
+      opensAt + 90 * minuteMs,
+    );
+    await buildAttempt(built(), exam);
+    assert.match(
+      (await call("quizzes.setAccommodation", { ...student, quizId: exam, timeFactor: 2 })).warnings.join(),
+      /no attempts left/,
+    );
+
+    const quizId = await newQuiz({ attemptsMax: null });
+    for (const extra of [{ timeFactor: 1.5 }, { extraMinutes: 10 }, { extraAttempts: 1 }])
+      await assert.rejects(call("quizzes.setAccommodation", { ...student, quizId, ...extra }), /no effect/);
+    await assert.rejects(call("quizzes.addTime", { quizId, minutes: 10 }), /no effect/);
+    const { accommodationId, warnings } = await call("quizzes.setAccommodation", {
+      ...student,
+      timeFactor: 1.5,
+    });
+    assert.match(warnings.join(), /no effect on quizzes without a time limit/);
+    assert.match(
+      (await call("quizzes.listAccommodations", { ...inCourse(), quizId })).items[0]?.warnings.join() ?? "",
+      /no effect/,
+    );
+    await call("quizzes.removeAccommodation", { accommodationId });
+  });
+
+  test("a merge leaves one attempt open, and archiving the course submits it", async () => {
+    const { people, test: kernel } = built();
+    const quizId = await newQuiz();
+    for (const as of ["student", "classmate"] as const)
+      await buildAttempt(built(), quizId, { as, responses: [{ text: "Mars" }], isOpen: true });
+    const merge = { fromId: people.classmate.id, intoId: people.student.id };
+    const { conflicts, from } = await call("identity.previewMerge", merge, "admin");
+    assert(conflicts.some(({ code }) => code === "two_open_attempts"));
+    await call("identity.mergePeople", { ...merge, confirmName: from.name }, "admin");
+    await settle();
+    const points = async () =>
+      (await call("quizzes.getMyAttempts", { quizId }, "student")).attempts.map((each) => each.points);
+    assert.deepEqual(await points(), [1, null]);
+    await call("courses.archiveCourse", inCourse());
+    kernel.clock.advance(2_000);
+    await settle();
+    assert.deepEqual(await points(), [1, 1]);
+  });
+});
