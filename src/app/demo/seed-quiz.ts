@@ -91,6 +91,8 @@ export async function seedQuiz(
     sections: [{ slots: [...items.map(({ itemId, points }) => ({ itemId, points })), draw] }],
     published: true,
   });
+  // With its time limit, it would be closed book.
+  await call("ines", "tutor.setWorkMode", { courseId, workId: quizId, mode: "hints" });
   await call("ines", "quizzes.setAccommodation", { courseId, studentId: idOf("mira"), timeFactor: 2 });
   const [choice, , explanation] = items;
   for (const { by, option, distance, essay } of attempts) {
