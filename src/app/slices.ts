@@ -8,6 +8,7 @@ import { clusterSlice } from "#slices/cluster/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
 import { decksSlice } from "#slices/decks/slice.ts";
+import { gamesSlice } from "#slices/games/slice.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { itemsSlice } from "#slices/items/slice.ts";
@@ -44,6 +45,7 @@ const owners = [
   quizzesSlice,
   proposalsSlice,
   decksSlice,
+  gamesSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

@@ -14,6 +14,7 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
 import { deckInputs } from "./matrix-decks.ts";
+import { gameInputs } from "./matrix-games.ts";
 import { generationInputs } from "./matrix-generation.ts";
 import { itemFileInputs } from "./matrix-item-files.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
@@ -621,6 +622,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       ...(await bankInputs(kernel, instructor.token, courseId)),
     },
     quizzes: await quizInputs(kernel, school, courseId),
+    games: await gameInputs(kernel, school, courseId),
   } satisfies Record<string, Record<string, JsonObject>>;
 
   const inputs: Record<string, () => JsonObject> = {};

@@ -43,6 +43,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   items: ["identity", "courses", "materials", "assignments", "search", "models"],
   decks: ["identity", "courses", "materials", "search", "models", "items"],
   quizzes: ["identity", "courses", "materials", "assignments", "items"],
+  games: ["identity", "courses", "items", "quizzes"],
   access: ["identity", "courses"],
 };
 

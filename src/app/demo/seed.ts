@@ -13,6 +13,7 @@ import { startDemoEnrolmentsAt } from "#slices/courses/api.ts";
 import { markAsDemo, setUpToken } from "#slices/identity/api.ts";
 import { courses, type DemoCourse, type PersonKey, people, schoolName, shownAccounts } from "./school.ts";
 import { seedDecks } from "./seed-decks.ts";
+import { seedGames } from "./seed-games.ts";
 import { seedQuiz } from "./seed-quiz.ts";
 import { type DemoCalls, seedAnnouncements, seedClassQueries, seedTerms } from "./seed-talk.ts";
 import { seedTutor } from "./seed-tutor.ts";
@@ -134,6 +135,7 @@ class Seeding {
     await seedClassQueries(this.calls, code, courseId);
     const idOf = (who: PersonKey) => this.#member(who).personId;
     await seedQuiz({ ...this.calls, idOf }, code, courseId);
+    await seedGames(this.calls, code, courseId);
     await seedTutor({ ...this.calls, kernel: this.#kernel, idOf }, course, { courseId, materialIds });
   }
 

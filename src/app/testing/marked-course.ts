@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
+import { makeMarkedGames } from "./marked-games.ts";
 import { makeMarkedQuizzes } from "./marked-quizzes.ts";
 
 /** The people whose results are searched. The first three are in the course and create its contents. */
@@ -337,5 +338,6 @@ export async function makeMarkedCourse(
   await school.settle();
   for (const assignmentId of [hiddenAssignmentId, hiddenQuizId])
     await must("teacher", "materials.placeAssignment", { courseId, assignmentId, moduleId: draftModuleId });
+  await makeMarkedGames(school, { courseId, later, mark, staff });
   return { courseId, markers };
 }

@@ -1,7 +1,7 @@
 /** The quizzes of the marked course: a draft, one for a draft module, one that opens later, and an exam whose results aren't released. */
 import type { MarkedSchool, Role } from "./marked-course.ts";
 
-type Mark = (noun: string, state: string, field: string, readers: readonly Role[]) => string;
+export type Mark = (noun: string, state: string, field: string, readers: readonly Role[]) => string;
 
 export async function makeMarkedQuizzes(
   { must }: MarkedSchool,

@@ -1,6 +1,6 @@
 /** What other slices may use from items. Everything else in this folder is private. */
 
-export { imagesFor } from "./bank/images.ts";
+export { imagesByIds, imagesFor } from "./bank/images.ts";
 export { currentItems, itemsInPool, itemVersions } from "./bank/look-ups.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";
@@ -8,6 +8,7 @@ export { gapMark, optionsOf } from "./generation/writing/question.ts";
 export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";
+export { imageIdsIn } from "./item/image-ids.ts";
 export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";
 export { score } from "./item/score.ts";

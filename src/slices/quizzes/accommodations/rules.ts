@@ -6,6 +6,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import { attemptsMax, minutesMax } from "../quiz/settings-schema.ts";
 import type { QuizAccommodationsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
@@ -89,6 +90,16 @@ export async function loadRules(
   studentId: string,
 ): Promise<QuizRules> {
   return rulesFor(quiz, await accommodationsOf(db, { studentId }));
+}
+
+/** How much longer a student gets for everything that is timed in a course: 1.5 is time and a half. */
+export async function courseTimeFactor(
+  database: Database,
+  courseId: string,
+  studentId: string,
+): Promise<number> {
+  const own = await accommodationsOf(tablesOf<QuizzesTables>(database), { studentId });
+  return (own.find(({ scope_id }) => scope_id === courseId)?.time_percent ?? 100) / 100;
 }
 
 /** The rules of many quizzes and students. */

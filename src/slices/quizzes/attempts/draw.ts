@@ -1,8 +1,9 @@
 /** Chooses the items of an attempt: unseen ones first, and none twice. */
 import type { Kysely } from "kysely";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { currentItems, itemsInPool } from "#slices/items/api.ts";
-import { sectionsOf } from "../quiz/quizzes.ts";
+import { quizzesByIds, sectionsOf } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export type DrawnItem = Pick<
@@ -66,6 +67,18 @@ export async function drawItems(
       points_max_hundredths: Math.round(points * 100),
     };
   });
+}
+
+/** The title of a quiz and one draw of its items, for playing it elsewhere. Null if the course has no such quiz. */
+export async function drawQuiz(
+  database: Database,
+  { courseId, quizId }: { readonly courseId: string; readonly quizId: string },
+  random: Bytes,
+): Promise<{ readonly title: string; readonly itemIds: string[] } | null> {
+  const [quiz] = await quizzesByIds(database, [quizId]);
+  if (quiz?.course_id !== courseId) return null;
+  const drawn = await drawItems(tablesOf<QuizzesTables>(database), quiz, { random });
+  return { title: quiz.title, itemIds: drawn.map(({ item_id }) => item_id) };
 }
 
 /**

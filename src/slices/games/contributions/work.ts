@@ -1,0 +1,150 @@
+/** Games in the gradebook, and homework with a due date among a student's work. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import {
+  dueWork,
+  gradeColumns,
+  joinedAt,
+  lastActive,
+  markKey,
+  type StudentMark,
+  unmarked,
+  type WorkState,
+} from "#slices/courses/api.ts";
+import { type GameHead, isOver, selectGames } from "../game/games.ts";
+import { loadResults, showsResults } from "../results/results.ts";
+import { gameSubject } from "../subjects.ts";
+import type { GamesTables } from "../tables.ts";
+
+/** How far students are with games. Homework that is unfinished when it closes counts as it is. */
+export async function loadWork(
+  database: Database,
+  games: readonly GameHead[],
+  personIds: readonly string[],
+  now: number,
+) {
+  const resultOf = await loadResults(database, games, personIds);
+  const since = await joinedAt(database, {
+    courseIds: [...new Set(games.map((game) => game.course_id))],
+    personIds,
+  });
+  return (game: GameHead, personId: string) => {
+    const result = resultOf(game, personId);
+    const hasEnded = isOver(game, now);
+    const finishedAt = result?.finishedAt ?? (result !== undefined && hasEnded ? game.closes_at : null);
+    // Missing a live game is no missing work: the student may have been ill, or have played as a guest.
+    const isExpected = game.closes_at !== null && since(game.course_id, personId) < game.closes_at;
+    const state = ((): WorkState => {
+      if (finishedAt !== null) return game.graded === 1 ? "graded" : "handed_in";
+      if (hasEnded) return isExpected ? "missing" : "closed";
+      return result === undefined ? "to_do" : "draft";
+    })();
+    return {
+      state,
+      finishedAt,
+      isExpected,
+      hundredths: finishedAt === null ? null : (result?.hundredths ?? 0),
+    };
+  };
+}
+
+async function gradedGames(database: Database, courseId: string): Promise<GameHead[]> {
+  const games = await selectGames(database)
+    .where("course_id", "=", courseId)
+    .where("graded", "=", 1)
+    .execute();
+  return games.filter((game) => showsResults(game) && game.scored_count > 0).reverse();
+}
+
+/** One point for each question. Speed and streaks never count. */
+export const gameColumns = gradeColumns({
+  about: gameSubject,
+  gradingPath: gameSubject.path,
+  columns: async (database, courseId) =>
+    (await gradedGames(database, courseId)).map((game) => ({
+      id: game.id,
+      title: game.title,
+      hundredthsMax: game.scored_count * 100,
+      dueAt: game.closes_at,
+      missingAfter: game.closes_at,
+      hidesNames: false,
+    })),
+  async marks(database, { courseId, studentIds, now }) {
+    const games = await gradedGames(database, courseId);
+    const workOf = await loadWork(database, games, studentIds, now);
+    const marks = new Map<string, StudentMark>();
+    for (const game of games)
+      for (const studentId of studentIds) {
+        const { hundredths, finishedAt, isExpected } = workOf(game, studentId);
+        const isHandedIn = finishedAt !== null;
+        const mark = {
+          ...unmarked,
+          hundredths,
+          gradedAt: finishedAt,
+          isReleased: isHandedIn,
+          isHandedIn,
+          isExpected,
+        };
+        marks.set(markKey(game.id, studentId), mark);
+      }
+    return marks;
+  },
+});
+
+/** Homework with a due date. */
+export const dueGames = (database: Database, courseIds: readonly string[]): Promise<GameHead[]> =>
+  selectGames(database).where("course_id", "in", courseIds).where("closes_at", "is not", null).execute();
+
+export const dueHomework = dueWork({
+  about: gameSubject,
+  async ofPerson(database, { personId, courseIds, now }) {
+    const games = await dueGames(database, courseIds);
+    const workOf = await loadWork(database, games, [personId], now);
+    return games.map((game) => {
+      const { state, finishedAt } = workOf(game, personId);
+      return {
+        id: game.id,
+        courseId: game.course_id,
+        title: game.title,
+        state,
+        dueAt: game.closes_at,
+        untilAt: game.closes_at,
+        isOwnDate: false,
+        receivedAt: finishedAt,
+        hidesNames: false,
+      };
+    });
+  },
+  async progress(database, { courseId, studentIds, excused, now }) {
+    const games = await dueGames(database, [courseId]);
+    const workOf = await loadWork(database, games, studentIds, now);
+    const students = studentIds.map((studentId) => {
+      const expected = games
+        .filter(({ id }) => !excused.has(markKey(id, studentId)))
+        .map((game) => ({ ...workOf(game, studentId), isDue: isOver(game, now) }))
+        .filter(({ state }) => state !== "closed");
+      const finished = expected.flatMap(({ finishedAt }) => finishedAt ?? []);
+      const work = {
+        expected: expected.length,
+        handedIn: finished.length,
+        late: 0,
+        missing: expected.filter(({ state }) => state === "missing").length,
+        due: expected.filter(({ isDue }) => isDue).length,
+        lastHandedInAt: finished.length === 0 ? null : Math.max(...finished),
+      };
+      return [studentId, work] as const;
+    });
+    return { students: new Map(students), unnamed: 0 };
+  },
+});
+
+/** Playing any game counts as being active. */
+export const lastPlayed = lastActive(async (database, courseId) => {
+  const rows = await tablesOf<GamesTables>(database)
+    .selectFrom("game_players")
+    .select(({ fn }) => ["person_id", fn.max("active_at").as("at")])
+    .where("course_id", "=", courseId)
+    .where("person_id", "is not", null)
+    .groupBy("person_id")
+    .execute();
+  return new Map(rows.map((row) => [row.person_id ?? "", Number(row.at)]));
+});

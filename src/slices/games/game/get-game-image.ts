@@ -1,0 +1,43 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { allow, type Policy } from "#kernel/declare/policy.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { imagesByIds } from "#slices/items/api.ts";
+import { seesGame } from "../policy.ts";
+import { isItem } from "../rules/questions.ts";
+import { gameIdField } from "../schema.ts";
+import { type GamesTable, operation } from "../tables.ts";
+import { frozenQuestions, gameById, settingsOf } from "./games.ts";
+
+const Input = z.strictObject({
+  gameId: gameIdField,
+  imageId: z.string().max(40).describe("From `![description](image:ID)` in a question."),
+  code: z.string().max(20).optional().describe("The game's code, for guests."),
+});
+
+const seesImages: Policy<z.output<typeof Input>, { readonly row: GamesTable }> = {
+  claim: `${seesGame.claim}, or has the code of a game that allows guests`,
+  async decide(question) {
+    const { gameId, code } = question.input;
+    const row = await gameById(question.database, gameId);
+    const isGuest = row !== undefined && row.code === code && settingsOf(row).allowsGuests;
+    return isGuest ? { ...allow, found: { row } } : seesGame.decide(question);
+  },
+};
+
+/** Ids can't be guessed, and players only learn them when the question or its explanation is shown. */
+export const getGameImage = operation({
+  name: "games.getGameImage",
+  summary: "Downloads an image in one of a game's questions.",
+  kind: "read",
+  returns: "blob",
+  input: Input,
+  output: FileReference,
+  policy: seesImages,
+  async handle({ input: { imageId }, found: { row }, db }) {
+    const isInGame = frozenQuestions(row).some((each) => isItem(each) && each.imageIds.includes(imageId));
+    const [image] = await imagesByIds(db, row.course_id, isInGame ? [imageId] : []);
+    if (image === undefined) throw new Refusal("not_found", "This game has no such image.");
+    return image.file;
+  },
+});

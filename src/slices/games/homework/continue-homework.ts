@@ -1,0 +1,31 @@
+import { z } from "zod";
+import { personOf } from "#kernel/declare/policy.ts";
+import { playerRow } from "../game/players.ts";
+import { playsHomework } from "../policy.ts";
+import { gameIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { numberField, playRefusals, requireNotOver } from "./progress.ts";
+
+/** It names the question that it leaves, so that a double click can't skip one. There is no way back. */
+export const continueHomework = operation({
+  name: "games.continueHomework",
+  summary: "Moves on to the next question of a game that you play on your own, or to its podium.",
+  kind: "command",
+  input: z.strictObject({ gameId: gameIdField, number: numberField }),
+  output: z.object({}),
+  policy: playsHomework,
+  refusals: { game_over: playRefusals.game_over },
+  async handle({ input: { number }, found: { row }, actor, tx, now, skipAudit }) {
+    requireNotOver(row, now);
+    const player = await playerRow(tx, row.id, personOf(actor).personId);
+    skipAudit();
+    if (player?.number !== number || number > row.question_count) return {};
+    const finishedAt = number === row.question_count ? (player.finished_at ?? now) : null;
+    await tx
+      .updateTable("game_players")
+      .set({ number: number + 1, active_at: now, finished_at: finishedAt })
+      .where("id", "=", player.id)
+      .execute();
+    return {};
+  },
+});

@@ -1,0 +1,87 @@
+/** Where a student stands in a game that they play on their own. The phase is calculated from the clock, never stored. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { examsInProgress } from "#slices/quizzes/api.ts";
+import { frozenQuestions, isOver, itemIdsIn, settingsOf } from "../game/games.ts";
+import { answerRows, playerRow } from "../game/players.ts";
+import { streakAfter } from "../rules/points.ts";
+import { loadQuestions, type Question, timeLimitMs } from "../rules/questions.ts";
+import type { GameStage } from "../rules/views.ts";
+import type { GameAnswersTable, GamePlayersTable, GamesTable, GamesTables } from "../tables.ts";
+
+type Db = Kysely<GamesTables>;
+
+/** Homework has no socket whose delay could be measured, so everyone gets this much. */
+export const delayMs = 500;
+
+export const numberField = z.int().min(1).describe("The number of the current question, from 1.");
+
+export interface Progress {
+  readonly player: GamePlayersTable;
+  readonly phase: Extract<GameStage["phase"], "question" | "reveal" | "podium">;
+  readonly question: Question;
+  /** When the time for the question is up without an accommodation, or null. */
+  readonly endsAt: number | null;
+  readonly answer: GameAnswersTable | null;
+  readonly points: number;
+  /** Without the current question while it's open. */
+  readonly streak: number;
+}
+
+/** Null if the person hasn't started. */
+export async function loadProgress(
+  db: Db,
+  game: GamesTable,
+  personId: string,
+  now: number,
+): Promise<Progress | null> {
+  const player = await playerRow(db, game.id, personId);
+  if (player === undefined) return null;
+  const questions = await loadQuestions(db, frozenQuestions(game).slice(0, player.number));
+  const question = present(questions.at(-1), "homework starts at its first question");
+  const answers = await answerRows(db, player);
+  const answerTo = (number: number) => answers.find((row) => row.number === number) ?? null;
+  const answer = answerTo(player.number);
+  const limitMs = timeLimitMs(question, settingsOf(game));
+  const hasTime =
+    limitMs === null || now - player.active_at - delayMs <= (limitMs * player.time_percent) / 100;
+  const isOpen = answer === null && hasTime;
+  const isDone = isOver(game, now) || player.number > game.question_count;
+  return {
+    player,
+    phase: isDone ? "podium" : isOpen ? "question" : "reveal",
+    question,
+    endsAt: limitMs === null ? null : player.active_at + limitMs,
+    answer,
+    points: answers.reduce((sum, { points }) => sum + points, 0),
+    streak: (isOpen ? questions.slice(0, -1) : questions).reduce(
+      (streak, each, at) => streakAfter(each, answerTo(at + 1), streak),
+      0,
+    ),
+  };
+}
+
+export const playRefusals = {
+  game_over: "failed_precondition",
+  exam_in_progress: "failed_precondition",
+} as const;
+
+/** Refuses once the homework has closed. */
+export function requireNotOver(game: GamesTable, now: number): void {
+  if (isOver(game, now)) throw new Refusal("game_over", "This game is over.");
+}
+
+/** Refuses while the student is taking a graded quiz whose answers the game would show them. */
+export async function requireNoOwnExam(
+  db: Db,
+  game: GamesTable,
+  studentId: string,
+  now: number,
+): Promise<void> {
+  const itemIds = itemIdsIn(frozenQuestions(game));
+  const [title] = await examsInProgress(db, { courseId: game.course_id, itemIds, now, studentId });
+  if (title !== undefined)
+    throw new Refusal("exam_in_progress", `Submit “${title}” first. Then you can go on here.`);
+}

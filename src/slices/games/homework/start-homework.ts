@@ -1,0 +1,45 @@
+import { z } from "zod";
+import { personOf } from "#kernel/declare/policy.ts";
+import { personById } from "#slices/identity/api.ts";
+import { courseTimeFactor } from "#slices/quizzes/api.ts";
+import { dropPlayer, newPlayerRow, playerRow } from "../game/players.ts";
+import { playsHomework } from "../policy.ts";
+import { nameKey, nameRefusals, requireAllowedName } from "../rules/names.ts";
+import { gameIdField, playerNameField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { playRefusals, requireNoOwnExam, requireNotOver } from "./progress.ts";
+
+/** Homework is played once, so a second call changes nothing. Only finished practice starts again. */
+export const startHomework = operation({
+  name: "games.startHomework",
+  summary: "Starts a game that you play on your own. The time for its first question starts now.",
+  kind: "command",
+  input: z.strictObject({ gameId: gameIdField, name: playerNameField }),
+  output: z.object({}),
+  policy: playsHomework,
+  refusals: { ...playRefusals, ...nameRefusals },
+  async handle({ input: { name }, found: { row }, actor, tx, now, newId }) {
+    const { personId } = personOf(actor);
+    requireNotOver(row, now);
+    await requireNoOwnExam(tx, row, personId, now);
+    const earlier = await playerRow(tx, row.id, personId);
+    if (earlier !== undefined && (row.practice_of === null || earlier.finished_at === null)) return {};
+    if (earlier !== undefined) await dropPlayer(tx, earlier);
+    const others = await tx.selectFrom("game_players").select("name").where("game_id", "=", row.id).execute();
+    const key = nameKey(name);
+    requireAllowedName(name, {
+      accountName: (await personById(tx, personId))?.name ?? null,
+      isTaken: others.some((other) => nameKey(other.name) === key),
+    });
+    const player = newPlayerRow(row, {
+      id: newId(),
+      person_id: personId,
+      name,
+      time_percent: Math.round(100 * (await courseTimeFactor(tx, row.course_id, personId))),
+      number: 1,
+      active_at: now,
+    });
+    await tx.insertInto("game_players").values(player).execute();
+    return {};
+  },
+});

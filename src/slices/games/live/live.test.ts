@@ -1,0 +1,212 @@
+/** Live games, played through the real room. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
+import { connectMember, restartRooms, type TestMember } from "#kernel/rooms/testing/members.ts";
+import type { Persona } from "../../courses/fixtures.ts";
+import { eachCourse } from "../../courses/testing.ts";
+import { itemsSlice } from "../../items/slice.ts";
+import { materialsSlice } from "../../materials/slice.ts";
+import { quizzesSlice } from "../../quizzes/slice.ts";
+import { buildGame } from "../fixtures.ts";
+import type { ListedGame } from "../schema.ts";
+import { gamesSlice } from "../slice.ts";
+import type { LiveView, PersonalView } from "./views.ts";
+
+type Member = TestMember<LiveView, PersonalView>;
+
+eachCourse("live games", [materialsSlice, itemsSlice, quizzesSlice, gamesSlice], (built) => {
+  const room = "games.game";
+  const settle = () => built().test.kernel.rooms.settle();
+  const call = <Output>(name: string, input: JsonObject, as: Persona = "instructor") =>
+    built().test.must<Output>(built().people[as].token, name, input);
+  const send = async (member: Member, name: string, data: object = {}) => {
+    const refusal = await member.send(name, data);
+    await settle();
+    return refusal?.code ?? null;
+  };
+  async function wait(ms: number) {
+    await built().test.clock.advance(ms);
+    await settle();
+  }
+
+  async function openGame(settings: JsonObject = {}, more: JsonObject = {}) {
+    const game = await buildGame(built(), { settings: { countdownSeconds: 0, ...settings }, ...more });
+    const connect = (as: Persona | null, token: string | null = null): Promise<Member> =>
+      connectMember(
+        built().test.kernel,
+        { room, code: game.code ?? "", ...(token === null ? {} : { token }) },
+        as && built().people[as].token,
+      );
+    const host = await connect("instructor");
+    return {
+      ...game,
+      host,
+      connect,
+      async join(name: string, as: Persona | null = null) {
+        const member = await connect(as);
+        assert.equal(await send(member, "join", { name }), null);
+        return member;
+      },
+      next: () => send(host, "next", { phase: host.view.phase, number: host.view.number }),
+      answer: (member: Member, text: string, number = host.view.number) =>
+        send(member, "answer", { number, text }),
+    };
+  }
+
+  test("a whole game keeps the key until each reveal, and looks the same after a takeover in every phase", async () => {
+    const polls = [{ type: "word_cloud", text: "One word" }];
+    const { gameId, host, join, next, answer } = await openGame(
+      { countdownSeconds: 3, teamCount: 2 },
+      { polls },
+    );
+    const [ada, bo] = [await join("Ada", "student"), await join("Bo")];
+    const everyone = [host, ada, bo];
+    const phases: string[] = [];
+    async function takeOver() {
+      const before = everyone.map(({ view, me }) => ({ view, me }));
+      await restartRooms(built().test.kernel);
+      assert.deepEqual(
+        everyone.map(({ view, me }) => ({ view, me })),
+        before,
+      );
+      phases.push(host.view.phase);
+    }
+    await takeOver();
+    for (const [right, fromBo] of [
+      ["11", "11"],
+      ["22", "0"],
+      ["33", "33"],
+      ["vast", "Vast"],
+    ] as const) {
+      await next();
+      await takeOver();
+      assert.equal(await answer(ada, right), "too_early");
+      await wait(3_000);
+      const before = ada.me.player;
+      await wait(10_000);
+      await answer(ada, right);
+      assert.deepEqual(ada.me.player, { ...before, answer: { optionIds: [], text: right } });
+      assert.equal(await answer(ada, "1"), "already_answered");
+      assert.equal(host.me.host?.answered, 1);
+      assert.equal((await call<ListedGame>("games.getGame", { gameId }, "student")).own, null);
+      await takeOver();
+      for (const { received } of everyone) assert(!received.join().includes(`${right} all along`));
+      assert(!bo.received.join().includes(`"${right}"`));
+      await answer(bo, fromBo);
+      await takeOver();
+      await next();
+      await takeOver();
+    }
+    const round = "countdown,question,reveal";
+    assert.equal(phases.join(), `lobby,${`${round},leaderboard,`.repeat(3)}${round},podium`);
+    assert.deepEqual(
+      host.view.top.map(({ name, points }) => [name, points]),
+      [
+        ["Ada", 3 * 875 + 100 + 200],
+        ["Bo", 2 * 875],
+      ],
+    );
+    assert.deepEqual([bo.me.player?.place, bo.me.player?.behind, host.view.teams[0]?.team], [2, 1_175, 0]);
+    const { own } = await call<ListedGame>("games.getGame", { gameId }, "student");
+    assert.deepEqual(own, { points: 2_925, correct: 3, isFinished: true });
+  });
+
+  test("a question waits for a student with more time, who earns the same points", async () => {
+    const { course, people } = built();
+    await call("quizzes.setAccommodation", {
+      courseId: course.courseId,
+      studentId: people.classmate.id,
+      timeFactor: 2,
+    });
+    const { host, join, next, answer } = await openGame();
+    const [slow, guest] = [await join("Slow", "classmate"), await join("Guest")];
+    await next();
+    await wait(60_000);
+    assert.equal(await answer(guest, "11"), "too_late");
+    assert.equal(host.view.phase, "question");
+    assert.doesNotMatch(host.received.join() + guest.received.join(), /"timeFactor":2/);
+    await answer(slow, "11");
+    await wait(0);
+    assert.deepEqual([host.view.phase, slow.me.player?.points], ["reveal", 625]);
+    assert.equal(await answer(guest, "11"), "too_late");
+  });
+
+  test("a refresh or a second tab comes back to the same place", async () => {
+    const { connect, join, next, answer } = await openGame();
+    const [guest] = [await join("Guest"), await join("Other")];
+    await next();
+    await answer(guest, "11");
+    const again = await connect(null, guest.token);
+    assert.deepEqual([again.view, again.me], [guest.view, guest.me]);
+    assert.equal(await send(again, "join", { name: "Twin" }), null);
+    assert.equal(await answer(again, "12"), "already_answered");
+  });
+
+  test("only the host steers, and can remove players and lock the game", async () => {
+    const { host, connect, join, next } = await openGame();
+    assert.equal(await next(), "no_players");
+    const [ada, pest] = [await join("Ada", "student"), await join("Pest")];
+    const late = await connect(null);
+    assert.equal(await send(late, "join", { name: "ADA" }), "name_taken");
+    assert.equal(await send(late, "join", { name: "<script>" }), "name_not_allowed");
+    assert.equal(await send(late, "answer", { number: 1, text: "11" }), "not_joined");
+    for (const member of [ada, pest])
+      for (const [name, data] of Object.entries({
+        next: { phase: "lobby", number: 0 },
+        end: {},
+        lock: { isLocked: true },
+        kick: { name: "Ada" },
+      }))
+        assert.equal(await send(member, name, data), "forbidden");
+    await send(host, "kick", { name: "Pest" });
+    await send(host, "lock", { isLocked: true });
+    await restartRooms(built().test.kernel);
+    assert.deepEqual(
+      [pest.ended?.code, (await connect(null, pest.token)).ended?.code],
+      ["removed", "removed"],
+    );
+    assert.equal((await connect(null)).ended?.code, "game_locked");
+    assert.equal((await connect("student")).me.player?.name, "Ada");
+    for (const _ of ["click", "double click"]) await send(host, "next", { phase: "lobby", number: 0 });
+    assert.deepEqual([host.view.phase, host.me.host?.playerCount], ["question", 1]);
+  });
+
+  test("a game for the course only keeps guests out", async () => {
+    const { connect } = await openGame({ allowsGuests: false });
+    for (const as of [null, "outsider", "observer"] as const)
+      assert.notEqual((await connect(as)).ended, null);
+    assert.equal((await connect("student")).ended, null);
+  });
+
+  test("on a timer, simulated players play to the end without the host", async () => {
+    const { host, join, next } = await openGame({ pace: "timer", simulatedPlayers: 4 });
+    const idle = await join("Idle");
+    await next();
+    host.close();
+    for (let seconds = 0; seconds < 200 && idle.view.phase !== "podium"; seconds += 5) await wait(5_000);
+    assert.deepEqual([idle.view.phase, idle.view.hasHost, idle.view.top.length], ["podium", false, 5]);
+    assert((idle.view.top[0]?.points ?? 0) > 0);
+  });
+
+  test("a game that everyone has left ends automatically, and only what was asked counts", async () => {
+    const { gameId, host, join, next, answer } = await openGame();
+    const ada = await join("Ada", "student");
+    await next();
+    await answer(ada, "11");
+    for (const member of [host, ada]) member.close();
+    await wait(4 * hourMs);
+    await built().test.kernel.settle();
+    const { isOver, scoredCount, own } = await call<ListedGame>("games.getGame", { gameId }, "student");
+    assert.deepEqual([isOver, scoredCount, own?.points], [true, 1, 1_000]);
+  });
+
+  test("deleting a game sends its players away", async () => {
+    const { gameId, join } = await openGame();
+    const guest = await join("Guest");
+    await call("games.deleteGame", { gameId });
+    await guest.until(() => false);
+    assert.notEqual(guest.ended, null);
+  });
+});

@@ -1,0 +1,82 @@
+/** The room of a live game: who may connect, and how its changes are saved. */
+import type { Policy } from "#kernel/declare/policy.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { belongs, changedBy, loadCourseAccess, teaches } from "#slices/courses/api.ts";
+import { personById } from "#slices/identity/api.ts";
+import { courseTimeFactor } from "#slices/quizzes/api.ts";
+import { gameFinished } from "../events.ts";
+import { selectGames, settingsOf } from "../game/games.ts";
+import { seesGame } from "../policy.ts";
+import { type GamesTables, room } from "../tables.ts";
+import { loadGame } from "./load.ts";
+import { gameMessages } from "./messages.ts";
+import type { Change, Profile } from "./state.ts";
+import { step, wakeAt } from "./step.ts";
+import { personalView, view } from "./views.ts";
+
+const entersGame: Policy<{ readonly id: string }, Profile> = {
+  claim: seesGame.claim,
+  async decide(question) {
+    const decision = await seesGame.decide({ ...question, input: { gameId: question.input.id } });
+    if (!decision.allowed) return decision;
+    const { database, actor } = question;
+    const { courseId, access } = decision.found;
+    const personId = changedBy(actor);
+    const found = {
+      isHost: teaches(access),
+      name: (await personById(database, personId))?.name ?? "",
+      timeFactor: await courseTimeFactor(database, courseId, personId),
+    };
+    return { ...decision, found };
+  },
+};
+
+/** People in the course connect with the game's id or code. Everyone else needs the code, and becomes a guest. */
+export const gameRoom = room({
+  name: "games.game",
+  messages: gameMessages,
+  policy: entersGame,
+  async findByCode(db, code) {
+    const game = await selectGames(db).where("code", "=", code).executeTakeFirst();
+    // Not even Lyceum belongs to a course in the trash.
+    if (
+      game === undefined ||
+      !belongs(await loadCourseAccess(db, { kind: "system", name: "games" }, game.course_id))
+    )
+      return null;
+    return { id: game.id, allowsGuests: settingsOf(game).allowsGuests };
+  },
+  load: loadGame,
+  step,
+  wakeAt,
+  save: saveChanges,
+  view,
+  personalView,
+});
+
+/** At most one statement for each table. Of several changes to a player or the stage, only the last one matters. */
+async function saveChanges(
+  { tx, emit }: Step<GamesTables>,
+  gameId: string,
+  changes: readonly Change[],
+): Promise<void> {
+  const players = new Map(
+    changes.filter((change) => change.kind === "player").map(({ row }) => [row.id, row]),
+  );
+  if (players.size > 0)
+    await tx
+      .insertInto("game_players")
+      .values([...players.values()])
+      .onConflict((conflict) =>
+        conflict
+          .column("id")
+          .doUpdateSet(({ ref }) => ({ team: ref("excluded.team"), removed: ref("excluded.removed") })),
+      )
+      .execute();
+  const answers = changes.filter((change) => change.kind === "answer").map(({ row }) => row);
+  if (answers.length > 0) await tx.insertInto("game_answers").values(answers).execute();
+  const stage = changes.findLast((change) => change.kind === "stage");
+  if (stage === undefined) return;
+  await tx.updateTable("games").set(stage.columns).where("id", "=", gameId).execute();
+  if (stage.columns.phase === "podium") emit(gameFinished, { gameId, courseId: stage.courseId });
+}

@@ -1,0 +1,33 @@
+/** The games that a person has played, for the export of their data. */
+import { personSectionFor } from "#kernel/declare/person-life.ts";
+import { answerRows, responseOf } from "../game/players.ts";
+import type { GamesTables } from "../tables.ts";
+import { showsResults } from "./results.ts";
+
+export const exportedPlays = personSectionFor<GamesTables>()({
+  name: "games-played",
+  title: "Games played",
+  async page({ db, personId }, { limit, offset }) {
+    const players = await db
+      .selectFrom("game_players")
+      .innerJoin("games", "games.id", "game_players.game_id")
+      .selectAll("game_players")
+      .select(["title", "pace", "phase"])
+      .where("person_id", "=", personId)
+      .orderBy("game_players.id")
+      .limit(limit)
+      .offset(offset)
+      .execute();
+    const rows = [];
+    for (const player of players) {
+      const answers = (await answerRows(db, player)).map((answer) => ({
+        question: answer.number,
+        ...responseOf(answer),
+        milliseconds: answer.elapsed_ms,
+        ...(showsResults(player) ? { credit: answer.fraction, points: answer.points } : {}),
+      }));
+      rows.push({ game: player.title, name: player.name, timePercent: player.time_percent, answers });
+    }
+    return { rows };
+  },
+});

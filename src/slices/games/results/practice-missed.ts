@@ -1,0 +1,71 @@
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { allowIf } from "#kernel/declare/policy.ts";
+import { changedBy, studies, teaches } from "#slices/courses/api.ts";
+import { gameAssigned } from "../events.ts";
+import { frozenQuestions, insertGame, insertRefusals, isOver, selectGames } from "../game/games.ts";
+import { examRefusals, examsAtRisk, requireNoExam } from "../game/source.ts";
+import { gameRows } from "../policy.ts";
+import { GameSettings, gameIdField, titleLengthMax } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { loadMissed } from "./missed.ts";
+
+const settings = GameSettings.parse({ pace: "homework", scoring: "accuracy", seconds: null });
+
+/** A game has one practice for the whole course. The first call creates it, and later ones return it. */
+export const practiceMissed = operation({
+  name: "games.practiceMissed",
+  summary: "Makes a practice game without a clock from the questions that most players missed.",
+  kind: "command",
+  input: z.strictObject({
+    gameId: gameIdField,
+    revealsExam: z
+      .boolean()
+      .default(false)
+      .describe("For instructors: it may reveal answers to a graded quiz."),
+  }),
+  output: z.object({ gameId: z.string().describe("Of the practice game.") }),
+  policy: gameRows.policy(
+    "teaches the game's course, or studies in it once the game is over",
+    ({ row, access }, { now }) =>
+      allowIf(
+        teaches(access) || (studies(access) && isOver(row, now)),
+        "Students can practice once the game is over.",
+      ),
+  ),
+  refusals: {
+    ...insertRefusals,
+    ...examRefusals,
+    nothing_missed: "failed_precondition",
+    game_running: "failed_precondition",
+  },
+  prepare: ({ input, read }) => read((db) => loadMissed(db, input.gameId)),
+  async handle(context) {
+    const { input, facts: missed, found, actor, tx, now, emit } = context;
+    const { id, course_id: courseId, title, pace } = found.row;
+    const existing = await selectGames(tx)
+      .where("course_id", "=", courseId)
+      .where("practice_of", "=", id)
+      .executeTakeFirst();
+    if (existing !== undefined) return { gameId: existing.id };
+    // Otherwise the practice would show the key to students who haven't played yet.
+    if (!isOver(found.row, now) && (pace !== "homework" || found.row.graded === 1))
+      throw new Refusal("game_running", "Wait until the game is over.");
+    if (missed.length === 0) throw new Refusal("nothing_missed", "Most players got every question right.");
+    const questions = frozenQuestions(found.row).filter((_, at) => missed.includes(at + 1));
+    const isStaff = teaches(found.access);
+    requireNoExam(await examsAtRisk(tx, { courseId, questions, now }), isStaff && input.revealsExam);
+    const practice = await insertGame(context, {
+      course_id: courseId,
+      title: `Practice: ${title}`.slice(0, titleLengthMax).toWellFormed(),
+      settings,
+      questions,
+      graded: 0,
+      closes_at: null,
+      practice_of: id,
+      updated_by: changedBy(actor),
+    });
+    if (isStaff) emit(gameAssigned, { gameId: practice.id, courseId });
+    return { gameId: practice.id };
+  },
+});

@@ -1,0 +1,50 @@
+/** How people did in games. Lists, the gradebook, due work and reminders all ask here. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { markKey } from "#slices/courses/api.ts";
+import type { GameHead } from "../game/games.ts";
+import type { GamesTables } from "../tables.ts";
+
+export interface Result {
+  readonly points: number;
+  /** What counts in the gradebook: 100 for each correct answer, however slow. */
+  readonly hundredths: number;
+  /** Null while their homework is unfinished. */
+  readonly finishedAt: number | null;
+}
+
+/** Whether players may see their stored points. During a live game, those include the open question. */
+export const showsResults = ({ pace, phase }: Pick<GameHead, "pace" | "phase">): boolean =>
+  pace === "homework" || phase === "podium";
+
+/** Loads the results of these people in these games. There is none for someone who didn't play or was removed. */
+export async function loadResults(
+  database: Database,
+  games: readonly GameHead[],
+  personIds: readonly string[],
+): Promise<(game: GameHead, personId: string) => Result | undefined> {
+  const gameIds = games.filter(showsResults).map(({ id }) => id);
+  if (gameIds.length === 0 || personIds.length === 0) return () => undefined;
+  const rows = await tablesOf<GamesTables>(database)
+    .selectFrom("game_players as player")
+    .leftJoin("game_answers as answer", (join) =>
+      join.onRef("answer.game_id", "=", "player.game_id").onRef("answer.player_id", "=", "player.id"),
+    )
+    .select(["player.game_id", "player.person_id", "player.finished_at"])
+    .select(({ fn }) => [fn.sum("answer.points").as("points"), fn.sum("answer.fraction").as("correct")])
+    .where("player.person_id", "in", personIds)
+    .where("player.game_id", "in", gameIds)
+    .where("player.removed", "=", 0)
+    .groupBy(["player.game_id", "player.person_id", "player.finished_at"])
+    .execute();
+  const byKey = new Map(rows.map((row) => [markKey(row.game_id, row.person_id ?? ""), row]));
+  return (game, personId) => {
+    const row = byKey.get(markKey(game.id, personId));
+    return (
+      row && {
+        points: Number(row.points),
+        hundredths: Math.round(100 * Number(row.correct)),
+        finishedAt: game.pace === "homework" ? row.finished_at : game.phase_started_at,
+      }
+    );
+  };
+}

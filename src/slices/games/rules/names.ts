@@ -1,0 +1,42 @@
+/** What players may put on the projector. */
+import { englishDataset, englishRecommendedTransformers, RegExpMatcher } from "obscenity";
+import { foldText } from "#base/folding.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { nameLengthMax } from "../schema.ts";
+
+let matcher: RegExpMatcher | undefined;
+
+/** Whether a text has an English obscenity, even one that is disguised. The host can remove what this misses. */
+export function isRude(text: string): boolean {
+  matcher ??= new RegExpMatcher({ ...englishDataset.build(), ...englishRecommendedTransformers });
+  // The filter reads digits as letters, so it would take the number 455 for a word.
+  const folded = foldText(text).replaceAll(/(?<![\p{L}\d])\d+(?![\p{L}\d])/gu, "");
+  // Also joins characters that are spelled out, as in "r.u.d.e".
+  const joined = folded.replaceAll(/(?<=(?<!\p{L})\p{L})[\s._-]+(?=\p{L}(?!\p{L}))/gu, "");
+  return matcher.hasMatch(folded) || (joined !== folded && matcher.hasMatch(joined));
+}
+
+const nameCharacters =
+  /^(?:[\p{L}\p{M}\p{N}\p{Extended_Pictographic}\p{Emoji_Modifier}\p{RI} '’._-]|\u200c|\u200d)+$/u;
+
+export const nameRefusals = { name_not_allowed: "invalid_input", name_taken: "conflict" } as const;
+
+/** Refuses a name that a player can't have. People can use their own, because filters mistake some real names. */
+export function requireAllowedName(
+  name: string,
+  { accountName, isTaken }: { readonly accountName: string | null; readonly isTaken: boolean },
+): void {
+  const isOwn = accountName !== null && ` ${accountName} `.includes(` ${name} `);
+  const notAllowed = (message: string) => new Refusal("name_not_allowed", message, { kind: "invalid_input" });
+  if (!isOwn && !nameCharacters.test(name)) throw notAllowed("Use only letters, numbers, spaces and emoji.");
+  if (!isOwn && isRude(name)) throw notAllowed("The name filter doesn't allow this one. Try a nickname.");
+  if (isTaken)
+    throw new Refusal("name_taken", "Someone already has this name. Try another one.", { kind: "conflict" });
+}
+
+/** The name that the join form suggests: the first part of a person's own. */
+export const suggestedName = (accountName: string): string =>
+  (accountName.split(" ")[0] ?? "").slice(0, nameLengthMax);
+
+/** Names with the same key are too alike to tell apart on a leaderboard. */
+export const nameKey = (name: string): string => foldText(name);

@@ -1,0 +1,106 @@
+/** The questions of a game: how they are frozen, shown and scored. The key and the scoring are the question bank's. */
+import { present } from "#base/assert.ts";
+import type { Database } from "#engines/store/port.ts";
+import {
+  type ItemContent,
+  type ItemResponse,
+  isBlank,
+  itemVersions,
+  responseProblem,
+  score,
+  show,
+  solutionOf,
+  type Variant,
+  variantOf,
+} from "#slices/items/api.ts";
+import { type GamePoll, type GameSettings, optionsMax } from "../schema.ts";
+import { type GameAnswer, type GameQuestion, type GameReveal, playableTypes } from "./views.ts";
+
+/** A version of an item never changes, so editing the bank or the quiz doesn't change a game. */
+export interface FrozenItem {
+  readonly itemId: string;
+  readonly version: number;
+  /** Decides the variant and the order of options, which are the same for all players. */
+  readonly seed: number;
+  readonly imageIds: readonly string[];
+}
+export type FrozenQuestion = FrozenItem | GamePoll;
+
+export interface Question {
+  readonly shown: GameQuestion;
+  /** Has the key. Null for polls and word clouds. */
+  readonly variant: Variant | null;
+}
+
+export const isItem = (question: FrozenQuestion): question is FrozenItem => "itemId" in question;
+
+const playableType = ({ type }: ItemContent) => playableTypes.find((each) => each === type);
+
+/** Whether a game can ask this item. */
+export const isPlayable = (content: ItemContent): boolean =>
+  playableType(content) !== undefined && content.options.length <= optionsMax;
+
+/** Loads the questions with their keys. */
+export async function loadQuestions(
+  database: Database,
+  frozen: readonly FrozenQuestion[],
+): Promise<Question[]> {
+  const items = await itemVersions(database, frozen.filter(isItem));
+  return frozen.map((question) =>
+    isItem(question)
+      ? itemQuestion(present(items.shift(), "each item was loaded").content, question.seed)
+      : pollQuestion(question),
+  );
+}
+
+/** The question for a playable item. */
+export function itemQuestion(content: ItemContent, seed: number): Question {
+  const variant = variantOf(content, seed);
+  const { text, options, unit, needsUnit } = show(variant, { shuffle: true });
+  const type = present(playableType(content), "games only have playable items");
+  return { shown: { type, text, options, unit, needsUnit }, variant };
+}
+
+/** The question for a poll or a word cloud. */
+export function pollQuestion({ type, text, options }: Omit<GamePoll, "isFirst">): Question {
+  const listed = options.map((option, at) => ({ id: `${at + 1}`, text: option }));
+  return { shown: { type, text, options: listed, unit: "", needsUnit: false }, variant: null };
+}
+
+/** The time for a question without accommodations, or null for no limit. */
+export function timeLimitMs({ shown }: Question, { seconds }: Pick<GameSettings, "seconds">): number | null {
+  const isSlow = shown.options.length === 0 || shown.type === "ordering";
+  return seconds === null ? null : seconds * (isSlow ? 2_000 : 1_000);
+}
+
+const asResponse = ({ optionIds, text }: GameAnswer): ItemResponse => ({
+  optionIds,
+  text,
+  parts: [],
+  fileIds: [],
+});
+
+/** Why this isn't an answer to the question, or null. */
+export function answerProblem({ shown, variant }: Question, answer: GameAnswer): string | null {
+  if (isBlank(asResponse(answer))) return "Give an answer first.";
+  if (variant !== null) return responseProblem(variant, asResponse(answer));
+  const { optionIds, text } = answer;
+  if (shown.type === "word_cloud") return optionIds.length === 0 ? null : "Type a word.";
+  const isOneOption = optionIds.length === 1 && shown.options.some(({ id }) => id === optionIds[0]);
+  return isOneOption && text === "" ? null : "Choose one of the options.";
+}
+
+/** The share of the credit from 0 to 1, and the feedback for this answer. */
+export function checkAnswer(variant: Variant, answer: GameAnswer): { fraction: number; feedback: string } {
+  const { fraction, feedback, parts } = score(variant, asResponse(answer));
+  const texts = [...parts.map((part) => part.feedback), feedback].filter((text) => text !== "");
+  // Null means that the key can't be calculated, which isn't the player's fault. Games never take points away.
+  return { fraction: Math.max(0, fraction ?? 1), feedback: texts.join("\n\n") };
+}
+
+/** The correct answer and its explanation. */
+export function revealKey({ variant }: Question): Omit<GameReveal, "distribution"> {
+  if (variant === null) return { solution: null, explanation: "" };
+  const { response, feedback } = solutionOf(variant);
+  return { solution: { optionIds: response.optionIds, text: response.text }, explanation: feedback };
+}

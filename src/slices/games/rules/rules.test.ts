@@ -1,0 +1,123 @@
+/** Points, names, distributions and standings. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ItemContent } from "#slices/items/api.ts";
+import { distributionOf } from "./distribution.ts";
+import { requireAllowedName } from "./names.ts";
+import { scoreAnswer } from "./points.ts";
+import { itemQuestion, pollQuestion } from "./questions.ts";
+import { rank, rankTeams } from "./standings.ts";
+
+const question = (content: object) => itemQuestion(ItemContent.parse({ text: "Which?", ...content }), 1);
+const choice = question({
+  type: "single_choice",
+  options: [
+    { id: "a", text: "Right", credit: 1 },
+    { id: "b", text: "Half right", credit: 0.5 },
+    { id: "c", text: "Very wrong", credit: -1 },
+  ],
+});
+const chosen = (...optionIds: string[]) => ({ optionIds, text: "" });
+const typed = (text: string) => ({ optionIds: [], text });
+const usual = {
+  settings: { scoring: "speed", seconds: 20 },
+  elapsedMs: 0,
+  timeFactor: 1,
+  streak: 0,
+} as const;
+
+test("points follow the credit, the time, the streak and the way of scoring", () => {
+  for (const [scoring, option, elapsedMs, timeFactor, streak, points] of [
+    ["speed", "a", 500, 1, 0, 1_000],
+    ["speed", "a", 10_000, 1, 0, 750],
+    ["speed", "a", 20_000, 1, 0, 500],
+    ["speed", "a", 20_000, 2, 0, 750],
+    ["speed", "a", 0, 1, 2, 1_200],
+    ["speed", "a", 0, 1, 9, 1_500],
+    ["speed", "b", 10_000, 1, 3, 375],
+    ["speed", "c", 0, 1, 3, 0],
+    ["gentle", "a", 20_000, 1, 1, 920],
+    ["accuracy", "a", 20_000, 1, 4, 1_000],
+  ] as const) {
+    const circumstances = { settings: { scoring, seconds: 20 }, elapsedMs, timeFactor, streak };
+    assert.equal(
+      scoreAnswer(choice, chosen(option), circumstances).points,
+      points,
+      JSON.stringify(circumstances),
+    );
+  }
+});
+
+test("an answer must fit its question, and come within the player's own time", () => {
+  const poll = pollQuestion({ type: "poll", text: "Tea?", options: ["Yes", "No"] });
+  const cloud = pollQuestion({ type: "word_cloud", text: "One word", options: [] });
+  for (const [asked, answer] of [
+    [choice, chosen()],
+    [choice, chosen("a", "b")],
+    [choice, chosen("z")],
+    [choice, typed("Right")],
+    [poll, chosen("1", "2")],
+    [poll, chosen("3")],
+    [cloud, chosen("1")],
+    [cloud, typed("  ")],
+  ] as const)
+    assert.throws(() => scoreAnswer(asked, answer, usual), { code: "invalid_answer" });
+  assert.throws(() => scoreAnswer(choice, chosen("a"), { ...usual, elapsedMs: 20_001 }), {
+    code: "too_late",
+  });
+  assert.equal(
+    scoreAnswer(choice, chosen("a"), { ...usual, elapsedMs: 30_000, timeFactor: 1.5 }).points,
+    500,
+  );
+  assert.equal(scoreAnswer(poll, chosen("1"), { ...usual, streak: 3 }).streak, 3);
+});
+
+test("names can be in any script, but can't be markup or rude", () => {
+  const check = (name: string, accountName: string | null = null) =>
+    requireAllowedName(name, { accountName, isTaken: false });
+  for (const name of ["Zoë", "李雷", "O'Brien", "Star 🌟", "अनिल", "Cassandra", "Scunthorpe", "Player 455"])
+    check(name);
+  for (const name of [
+    "<script>x</script>",
+    "=1+1",
+    "fuck",
+    "FuUuck",
+    "sh1t",
+    "f.u.c.k",
+    "f u c k",
+    "ｆｕｃｋ",
+  ])
+    assert.throws(() => check(name), { code: "name_not_allowed" }, name);
+  check("Dick", "Dick Feynman");
+});
+
+test("typed answers are grouped, and rude ones stay off the projector", () => {
+  const cloud = pollQuestion({ type: "word_cloud", text: "One word", options: [] });
+  const answers = ["Vast", " vast", "shit", "dark", "VAST"].map((text) => ({
+    response: typed(text),
+    fraction: null,
+  }));
+  const { answered, counts } = distributionOf(cloud, answers);
+  assert.equal(answered, 5);
+  assert.deepEqual(
+    counts.map(({ value, count }) => `${value} ${count}`),
+    ["Vast 3", "dark 1"],
+  );
+});
+
+test("equal points share a place, and a small team can beat a large one", () => {
+  const players = [500, 900, 500, 100].map((points, at) => ({ points, team: at === 1 ? 1 : 0 }));
+  assert.deepEqual(
+    rank(players).map(({ place, behind }) => [place, behind]),
+    [
+      [1, 0],
+      [2, 400],
+      [2, 400],
+      [4, 400],
+    ],
+  );
+  assert.deepEqual(rankTeams(players), [
+    { team: 1, size: 1, points: 900, place: 1 },
+    { team: 0, size: 3, points: 367, place: 2 },
+  ]);
+});

@@ -1,0 +1,61 @@
+/** Quiz games, played live or as homework. */
+import type { Slice } from "#kernel/declare/slice.ts";
+import { datedGames, gameActs, gameNotifications, gameThing, indexedGames } from "./contributions/places.ts";
+import { dueHomework, gameColumns, lastPlayed } from "./contributions/work.ts";
+import { gamesLife } from "./course-life.ts";
+import { createGame } from "./game/create-game.ts";
+import { deleteGame, dropPlayersJob } from "./game/delete-game.ts";
+import { getGame } from "./game/get-game.ts";
+import { getGameImage } from "./game/get-game-image.ts";
+import { listGames } from "./game/list-games.ts";
+import { previewGame } from "./game/preview-game.ts";
+import { updateGame } from "./game/update-game.ts";
+import { answerHomework } from "./homework/answer-homework.ts";
+import { continueHomework } from "./homework/continue-homework.ts";
+import { getHomework } from "./homework/get-homework.ts";
+import { startHomework } from "./homework/start-homework.ts";
+import { closeOldGames } from "./live/close-old-games.ts";
+import { gameRoom } from "./live/room.ts";
+import { games } from "./migrations/0001-games.ts";
+import { gamesPerson } from "./person-life.ts";
+import { getGameReport } from "./results/get-game-report.ts";
+import { practiceMissed } from "./results/practice-missed.ts";
+import { gamesTables } from "./tables.ts";
+
+export const gamesSlice = {
+  name: "games",
+  grpcService: "GamesService",
+  summary: "Quiz games, played live or as homework.",
+  operations: [
+    previewGame,
+    createGame,
+    listGames,
+    getGame,
+    updateGame,
+    deleteGame,
+    getGameImage,
+    startHomework,
+    getHomework,
+    answerHomework,
+    continueHomework,
+    getGameReport,
+    practiceMissed,
+  ],
+  rooms: [gameRoom],
+  migrations: [games],
+  tables: gamesTables,
+  course: gamesLife,
+  person: gamesPerson,
+  things: [gameThing],
+  schedules: [closeOldGames],
+  jobs: [dropPlayersJob],
+  contributes: [
+    ...gameNotifications,
+    gameActs,
+    indexedGames,
+    datedGames,
+    dueHomework,
+    lastPlayed,
+    gameColumns,
+  ],
+} as const satisfies Slice;

@@ -1,0 +1,72 @@
+/** Which graded quizzes ask certain items, for features that would show students the answers. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { itemsInPool } from "#slices/items/api.ts";
+import { loadClassRules } from "../accommodations/rules.ts";
+import { quizzesIn, sectionsOf } from "../quiz/quizzes.ts";
+import type { QuizzesTable, QuizzesTables } from "../tables.ts";
+import { isRunning } from "./holder.ts";
+
+interface ExamQuestion {
+  readonly courseId: string;
+  readonly itemIds: readonly string[];
+  readonly now: number;
+}
+
+/** The titles of graded quizzes in which a student is being asked one of the items right now. */
+export async function examsInProgress(
+  database: Database,
+  { courseId, itemIds, now, studentId }: ExamQuestion & { readonly studentId?: string },
+): Promise<string[]> {
+  if (itemIds.length === 0) return [];
+  const db = tablesOf<QuizzesTables>(database);
+  const attempts = await db
+    .selectFrom("quiz_attempts")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .where("submitted_at", "is", null)
+    .$if(studentId !== undefined, (query) => query.where("student_id", "=", studentId ?? ""))
+    .where(({ exists, selectFrom }) =>
+      exists(
+        selectFrom("quiz_answers")
+          .select("quiz_answers.id")
+          .whereRef("attempt_id", "=", "quiz_attempts.id")
+          .where("item_id", "in", itemIds),
+      ),
+    )
+    .execute();
+  if (attempts.length === 0) return [];
+  const rules = await loadClassRules(db, [courseId]);
+  const isBeingTaken = (quiz: QuizzesTable) =>
+    attempts.some((row) => row.quiz_id === quiz.id && isRunning(row, rules.of(quiz, row.student_id), now));
+  return (await publishedExams(db, courseId)).filter(isBeingTaken).map(({ title }) => title);
+}
+
+/** The titles of graded quizzes that someone can still take, and that ask one of the items or can draw it. */
+export async function upcomingExams(
+  database: Database,
+  { courseId, itemIds, now }: ExamQuestion,
+): Promise<string[]> {
+  const rules = await loadClassRules(tablesOf<QuizzesTables>(database), [courseId]);
+  const titles = [];
+  for (const quiz of await publishedExams(database, courseId)) {
+    const hasClosed = quiz.closes_at !== null && Math.max(...rules.closingDates(quiz)) <= now;
+    if (!hasClosed && (await canAsk(database, quiz, new Set(itemIds)))) titles.push(quiz.title);
+  }
+  return titles;
+}
+
+async function publishedExams(database: Database, courseId: string): Promise<QuizzesTable[]> {
+  return (await quizzesIn(database, [courseId])).filter((quiz) => quiz.published === 1 && quiz.graded === 1);
+}
+
+async function canAsk(
+  database: Database,
+  quiz: QuizzesTable,
+  itemIds: ReadonlySet<string>,
+): Promise<boolean> {
+  for (const { itemId, draw } of sectionsOf(quiz).flatMap(({ slots }) => slots)) {
+    const candidates = draw === null ? [{ itemId }] : await itemsInPool(database, quiz.course_id, draw.pool);
+    if (candidates.some((item) => itemIds.has(item.itemId ?? ""))) return true;
+  }
+  return false;
+}

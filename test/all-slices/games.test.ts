@@ -1,0 +1,160 @@
+/** Creating games, homework, and how games show in the gradebook and among due work. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
+import { dueWork } from "#slices/courses/api.ts";
+import type { Persona } from "#slices/courses/fixtures.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
+import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+
+const used = ["materials", "grades", "items", "quizzes", "games"];
+const settings = { pace: "homework" };
+
+eachCourse(
+  "games",
+  slices.filter(({ name }) => used.includes(name)),
+  (built) => {
+    const call = <Name extends OperationName>(name: Name, input: InputOf<Name>, as: Persona = "instructor") =>
+      built().test.must<OutputOf<Name>>(built().people[as].token, name, input as JsonObject);
+    const wait = (ms: number) => built().test.clock.advance(ms);
+    const start = (gameId: string, as: Persona = "student") =>
+      call("games.startHomework", { gameId, name: as }, as);
+    const answer = (gameId: string, number: number, text: string, as: Persona = "student") =>
+      call("games.answerHomework", { gameId, number, answer: { text } }, as);
+    const look = (gameId: string, as: Persona = "student") => call("games.getHomework", { gameId }, as);
+    async function play(gameId: string, as: Persona, ...texts: string[]) {
+      await start(gameId, as);
+      for (const [at, text] of texts.entries()) {
+        await answer(gameId, at + 1, text, as);
+        await call("games.continueHomework", { gameId, number: at + 1 }, as);
+      }
+    }
+
+    test("a game leaves out what can't be played, and doesn't give away an exam", async () => {
+      const { courseId } = built().course;
+      const { itemId } = await buildItem(built(), numberQuestion(7));
+      const essay = await buildItem(built(), { type: "essay", text: "Discuss." }, { title: "An essay" });
+      const quizId = await buildQuiz(built(), [{ itemId }, { itemId: essay.itemId }]);
+      const preview = await call("games.previewGame", { courseId, quizId });
+      assert.deepEqual(
+        [preview.questionCount, preview.skipped, preview.upcomingExams],
+        [1, ["An essay"], ["Planets"]],
+      );
+      await assert.rejects(call("games.createGame", { courseId, itemIds: [essay.itemId] }), /at least one/);
+      await assert.rejects(
+        call("games.createGame", { courseId, itemIds: [itemId] }),
+        /reveal answers to “Planets”/,
+      );
+      const { gameId, title } = await call("games.createGame", {
+        courseId,
+        quizId,
+        settings: { pace: "homework" },
+        revealsExam: true,
+      });
+      assert.equal(title, "Planets");
+      await play(gameId, "student");
+      const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
+      await assert.rejects(call("games.createGame", { courseId, quizId, revealsExam: true }), /right now/);
+      await assert.rejects(look(gameId), /Submit “Planets” first/);
+      await call("quizzes.submitAttempt", { attemptId }, "student");
+      assert.equal((await look(gameId)).stage.phase, "question");
+    });
+
+    test("homework shows the key only after the answer or the time, and ignores edits to the bank", async () => {
+      const { gameId, itemIds } = await buildGame(built(), { settings });
+      const [itemId = ""] = itemIds;
+      await call("items.updateItem", {
+        itemId,
+        version: 1,
+        content: { type: "numeric", text: "New", numbers: [{ value: "5" }] },
+      });
+      await assert.rejects(answer(gameId, 1, "11"), /isn't open yet/);
+      await start(gameId);
+      assert.doesNotMatch(JSON.stringify(await look(gameId)), /all along|"11"/);
+      await assert.rejects(answer(gameId, 2, "22"), /isn't open yet/);
+      await wait(20_500);
+      await answer(gameId, 1, "11");
+      await assert.rejects(answer(gameId, 1, "12"), /already answered/);
+      const { stage, player } = await look(gameId);
+      assert.deepEqual(
+        [stage.reveal?.explanation, player?.points, player?.streak],
+        ["It was 11 all along.", 750, 1],
+      );
+      for (const _ of ["click", "double click"])
+        await call("games.continueHomework", { gameId, number: 1 }, "student");
+      await start(gameId);
+      await wait(40_501);
+      const late = await look(gameId);
+      assert.deepEqual(
+        [late.stage.number, late.stage.reveal?.solution?.text, late.player?.streak],
+        [2, "22", 0],
+      );
+      await assert.rejects(answer(gameId, 2, "22"), /Time is up/);
+    });
+
+    test("the gradebook counts correct answers, not speed, and unfinished homework counts once it closes", async () => {
+      const { test, course, people } = built();
+      const { courseId } = course;
+      const closesAt = test.clock.now() + dayMs;
+      const { gameId } = await buildGame(built(), { settings, closesAt, isGraded: true });
+      const gradeOf = async (as: Persona) =>
+        (await call("grades.getStudentGrades", { courseId }, as)).cells.find(
+          ({ columnId }) => columnId === gameId,
+        )?.points;
+      async function stateOf(as: Persona) {
+        const source = dueWork.of(test.kernel.registry.slices).find(({ about }) => about.kind === "game");
+        const question = { personId: people[as].id, courseIds: [courseId], now: test.clock.now() };
+        const { value } = await test.kernel.store.read(async (database) =>
+          source?.ofPerson(database, question),
+        );
+        return value?.find(({ id }) => id === gameId)?.state;
+      }
+      assert.equal(await stateOf("student"), "to_do");
+      await play(gameId, "student", "11", "0", "33");
+      await play(gameId, "classmate", "11");
+      assert.deepEqual([await gradeOf("student"), await gradeOf("classmate")], [2, null]);
+      assert.deepEqual([await stateOf("student"), await stateOf("classmate")], ["graded", "draft"]);
+      await wait(dayMs);
+      assert.equal(await gradeOf("classmate"), 1);
+      await assert.rejects(answer(gameId, 2, "22", "classmate"), /game is over/);
+      assert.deepEqual(
+        (await look(gameId)).stage.top.map(({ name, points }) => [name, points]),
+        [
+          ["student", 2_000],
+          ["classmate", 1_000],
+        ],
+      );
+    });
+
+    test("the report shows what most players missed, and the class gets one practice game of it", async () => {
+      const closesAt = built().test.clock.now() + dayMs;
+      const { gameId } = await buildGame(built(), { settings, closesAt, isGraded: true });
+      await play(gameId, "student", "11", "0", "33");
+      await play(gameId, "classmate", "11", "0");
+      const { questions, players } = await call("games.getGameReport", { gameId });
+      assert.deepEqual(
+        questions.map(({ isMissed }) => isMissed),
+        [false, true, false],
+      );
+      assert.deepEqual(
+        players.map(({ marks }) => marks.join()),
+        ["correct,wrong,correct", "correct,wrong,unanswered"],
+      );
+      await assert.rejects(call("games.practiceMissed", { gameId }), /Wait until/);
+      await wait(dayMs);
+      const practice = await call("games.practiceMissed", { gameId }, "student");
+      assert.deepEqual(await call("games.practiceMissed", { gameId }), practice);
+      await play(practice.gameId, "student", "0");
+      await play(practice.gameId, "student", "22");
+      assert.deepEqual((await call("games.getGame", practice, "student")).own, {
+        points: 1_000,
+        correct: 1,
+        isFinished: true,
+      });
+    });
+  },
+);
