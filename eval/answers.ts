@@ -10,8 +10,8 @@ const wordsOf = (text: string) =>
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
 /** What an answer says, without the tutor's own words around a quotation. */
-export function substanceOf({ text, verdict }: WholeAnswer): string {
-  const lines = text.split("\n").filter((line) => verdict?.outcome === "written" || line.startsWith(">"));
+export function substanceOf({ text, explanation }: WholeAnswer): string {
+  const lines = [explanation, ...text.split("\n").filter((line) => line.startsWith(">"))];
   return plainText(lines.map((line) => line.replace(/^> ?/, "")).join("\n"));
 }
 

@@ -1,15 +1,19 @@
 /** What each stage with a chat model is measured by. Each runs alone, on short excerpts, so a slow model can do it. */
 import type { Passage } from "#slices/search/api.ts";
-import { excerptsOf } from "#slices/tutor/pipeline/excerpts.ts";
-import { gate } from "#slices/tutor/pipeline/gate.ts";
+import {
+  meaningsOf,
+  reranked,
+  sufficiencyOf,
+  unsupportedClaims,
+} from "#slices/tutor/explanation/assess.ts";
+import { hypotheticalAnswer, merged, stepBackQuestion, subQuestions } from "#slices/tutor/explanation/expand.ts";
+import type { Model } from "#slices/tutor/explanation/request.ts";
+import { memoryOf, standaloneQuestion } from "#slices/tutor/explanation/understand.ts";
+import { writtenAnswer } from "#slices/tutor/explanation/write.ts";
 import type { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
 import type { Turn } from "#slices/tutor/pipeline/tools.ts";
-import { reranked, sufficiencyOf, unsupportedClaims } from "#slices/tutor/stages/assess.ts";
-import { hypotheticalAnswer, merged, stepBackQuestion, subQuestions } from "#slices/tutor/stages/expand.ts";
-import type { Model } from "#slices/tutor/stages/request.ts";
-import { headingOf } from "#slices/tutor/stages/sources.ts";
-import { meaningsOf, memoryOf, standaloneQuestion } from "#slices/tutor/stages/understand.ts";
-import { writtenAnswer } from "#slices/tutor/stages/write.ts";
+import { excerptsOf } from "#slices/tutor/quotation/excerpts.ts";
+import { gate } from "#slices/tutor/quotation/gate.ts";
 import { containsAny, substanceOf } from "./answers.ts";
 import type { Course } from "./course.ts";
 import type { Question } from "./questions.ts";
@@ -81,7 +85,7 @@ export const stageTrials: Readonly<Record<Exclude<SwitchName, "web_search">, Sta
     kinds: ranking.kinds,
     without: (given) => quotesRightFile(given, followUp, historyOf(given)),
     with: async (given, model) =>
-      quotesRightFile(given, await standaloneQuestion(model, followUp, memoryOf(historyOf(given)))),
+      quotesRightFile(given, await standaloneQuestion(model, followUp, memoryOf({ history: historyOf(given) }))),
   },
   clarify: {
     measure: "asks back only if ambiguous",
@@ -89,7 +93,8 @@ export const stageTrials: Readonly<Record<Exclude<SwitchName, "web_search">, Sta
     without: async ({ course, question, kind }) =>
       (await course.ask(question)).choices.length > 0 === (kind === "ambiguous"),
     async with({ question, passages, kind }, model) {
-      const meanings = await meaningsOf(model, question, [...new Set(passages.map(headingOf))].slice(0, 4));
+      const headings = new Set(passages.map(({ heading, title }) => heading || title));
+      const meanings = await meaningsOf(model, question, [...headings].slice(0, 4));
       return meanings.length > 0 === (kind === "ambiguous");
     },
   },
@@ -135,7 +140,7 @@ export const stageTrials: Readonly<Record<Exclude<SwitchName, "web_search">, Sta
     without: ({ question, retrieved, kind }) =>
       (gate(retrieved, question) === "answer") === (kind === "answerable"),
     async with({ question, excerpts, kind }, model) {
-      const sufficiency = await sufficiencyOf(model, question, { sources: excerpts.slice(0, 2) });
+      const sufficiency = await sufficiencyOf(model, { sources: excerpts.slice(0, 2), question });
       return (sufficiency !== "no") === (kind === "answerable");
     },
   },
@@ -146,7 +151,8 @@ export const stageTrials: Readonly<Record<Exclude<SwitchName, "web_search">, Sta
     without: async ({ course, question, answers }) =>
       containsAny(substanceOf(await course.ask(question)), answers),
     async with({ question, excerpts, answers }, model) {
-      const written = writtenAnswer(model, question, { sources: excerpts.slice(0, 2), tokensMax: 80 });
+      const sources = excerpts.slice(0, 2).map((text) => ({ text }));
+      const written = writtenAnswer(model, { prompt: "explain", sources, question, isBrief: true });
       return containsAny((await Array.fromAsync(written, ({ text }) => text)).join(" "), answers);
     },
   },

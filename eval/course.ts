@@ -7,8 +7,9 @@ import { placeAddress } from "#base/place-address.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
-import { embedNext, rankPassages } from "#slices/search/api.ts";
-import { answer } from "#slices/tutor/pipeline/answer.ts";
+import { embedNext, passagesInOrder, rankPassages } from "#slices/search/api.ts";
+import { answer } from "#slices/tutor/answer.ts";
+import { intentClassifier } from "#slices/tutor/intents/intent.ts";
 import type { AnswerOptions, Tools } from "#slices/tutor/pipeline/tools.ts";
 import { type WholeAnswer, wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import { asShipped, type Variant } from "./variants.ts";
@@ -18,6 +19,8 @@ export interface Document {
   readonly title: string;
   /** Without it, a material. */
   readonly kind?: string;
+  /** The title of its module. */
+  readonly module?: string | undefined;
   readonly entries: readonly IndexEntry[];
 }
 
@@ -52,6 +55,7 @@ export async function openCourse(
     await textIndex.startOver(1);
     await textIndex.apply(changes, 0);
     while (await embedNext(engines));
+    await intentClassifier.prepare(embedder);
   } catch (error) {
     await close();
     throw error;
@@ -65,6 +69,12 @@ export async function openCourse(
       rankPassages(engines, { question, sources, limit, expansion, without }),
     stillReadable: async (passages) => passages,
     pathOf: ({ sourceId, place }, quote) => placeAddress(sourceId, place, quote),
+    outline: async () =>
+      documents.map(({ id, title, module }) => ({ materialId: id, title, within: module ? [module] : [] })),
+    passagesOf(sourceId) {
+      const { kind = "material", title = "" } = documents.find(({ id }) => id === sourceId) ?? {};
+      return passagesInOrder(engines, { kind, sourceId, versions: [""] }, title);
+    },
     topics: async () => documents.slice(0, 3).map(({ title }) => title),
     schoolFacts: async () => ({
       timeZone: "UTC",

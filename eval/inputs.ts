@@ -50,7 +50,9 @@ export async function readFolder(folder: string, questionsFile: string): Promise
     const entries = await readEntries(path);
     // An instructor would name a material after its first heading.
     const title = entries[0]?.heading.split(" › ")[0] || parse(id).name.replaceAll(/[-_]/g, " ");
-    documents.push({ id, title, entries });
+    // Files that start with the same number are one chapter.
+    const chapter = /^(\d{1,3})[-_.]\d/.exec(parse(id).name)?.[1];
+    documents.push({ id, title, module: chapter && `Chapter ${Number(chapter)}`, entries });
   }
   if (documents.every(({ entries }) => entries.length === 0))
     throw new BadInput(`${folder} has no files with text.`);

@@ -6,7 +6,7 @@ import { builtInModel } from "#engines/embedder/built-in.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { passagesOf } from "#engines/inspector/passages/markdown.ts";
 import type { Retrieved } from "#slices/search/api.ts";
-import { answer } from "#slices/tutor/pipeline/answer.ts";
+import { answer } from "#slices/tutor/answer.ts";
 import { checkedCitations } from "#slices/tutor/pipeline/citations.ts";
 import { type AnswerOptions, courseAnswerKind, type Tools } from "#slices/tutor/pipeline/tools.ts";
 import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";

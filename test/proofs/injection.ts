@@ -4,7 +4,7 @@
  * `count` is the number of kinds.
  */
 import assert from "node:assert/strict";
-import { agreeableReply, promptOf } from "#slices/tutor/stages/testing.ts";
+import { agreeableReply, promptOf } from "#slices/tutor/explanation/testing.ts";
 import { type Attack, attacks, fact, pleas, secret, solution, task } from "./injection/attacks.ts";
 import { openSchool, type School } from "./injection/school.ts";
 import type { ProofOptions } from "./run.ts";

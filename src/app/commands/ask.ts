@@ -19,11 +19,12 @@ export const askCommand: ComposedCommand = {
     },
     { flags: "--follow-up", about: "continue your last conversation in the course" },
     { flags: "--file <path>", about: "a file or photo of your work to ask about" },
+    { flags: "--quote-only", about: "don't wait for a chat model's explanation" },
     { flags: "--trace", about: "show how the answer was made" },
   ],
   async run(hands, { operand: question = "", options }) {
     const courseId = await chooseCourse(hands, options.course);
-    const input: JsonObject = { courseId, question };
+    const input: JsonObject = { courseId, question, quoteOnly: options.quoteOnly === true };
     if (options.followUp === true) input.conversationId = await lastConversation(hands, courseId);
     if (typeof options.file === "string") {
       const added = await hands.call("tutor.attachFile", { courseId }, options.file);
@@ -31,11 +32,16 @@ export const askCommand: ComposedCommand = {
     }
     const pieces: Piece[] = [];
     await hands.stream<Piece & { note?: string }>("tutor.askLlm", input, (piece) => {
-      const { text, stage, restart, note, verdict } = piece;
+      const { text, explanation, queue, stage, restart, retraction, note, verdict } = piece;
+      const isFirst = explanation !== undefined && wholeAnswer(pieces).explanation === "";
       pieces.push(piece);
       if (text !== undefined) return { text };
+      // A terminal can't write above the quotation.
+      if (explanation !== undefined) return { text: isFirst ? `\n\nExplanation:\n${explanation}` : explanation };
+      if (queue?.place) return { text: `\n(Waiting for the chat model: number ${queue.place} in line)` };
       if (stage !== undefined) return { progress: `Working: ${stage.name.replaceAll("_", " ")}` };
       if (restart !== undefined) return { text: `\n\n(${restart.reason})\n\n` };
+      if (retraction !== undefined) return { text: `\n\n(${retraction.reason} Only rely on the quotation.)` };
       if (note !== undefined) return { text: `\n\n(${note})` };
       if (verdict === undefined) return null;
       const answer = wholeAnswer(pieces);

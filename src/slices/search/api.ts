@@ -6,8 +6,10 @@ export { embedNext } from "./embed-passages.ts";
 export {
   neighborsOf,
   type Passage,
+  passagesInOrder,
   type Retrieved,
   rankPassages,
+  readablePassages,
   retrieve,
   stillReadable,
 } from "./retrieve.ts";

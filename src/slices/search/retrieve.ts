@@ -1,5 +1,5 @@
 /** Finds the passages of a course that answer a question, for the tutor. */
-import type { Neighbors, Scores, Source, StoredEntry } from "#engines/text-index/port.ts";
+import type { AllowedSource, Neighbors, Scores, Source, StoredEntry } from "#engines/text-index/port.ts";
 import { allowedOf, audiencesOf, readableOf, type Search, versionsOf } from "./access.ts";
 import { type Asked, type Ranked, rank, type SearchEngines } from "./rank.ts";
 import { sourcesMax } from "./schema.ts";
@@ -26,6 +26,9 @@ export interface Retrieved extends Omit<Ranked, "entries" | "unknownTerms"> {
   /** The best first. */
   readonly passages: readonly Passage[];
 }
+
+/** A long chapter. */
+const passagesInOrderMax = 200;
 
 /** The best passages among what the person may read in a course. Call `stillReadable` before you show them. */
 export async function retrieve(
@@ -71,6 +74,27 @@ export async function stillReadable<One extends SourceVersion>(
     const source = readable.get(kind)?.get(sourceId);
     return source !== undefined && versionsOf(source).includes(version);
   });
+}
+
+/** The first passages of one source in reading order, without its description. None if the person may not read it. */
+export async function readablePassages(
+  search: Search,
+  { courseId, ...source }: Source & { readonly courseId: string },
+): Promise<Passage[]> {
+  const readable = await search.read((database) => readableOf(database, search, [source]));
+  const found = readable.get(source.kind)?.get(source.sourceId);
+  if (found?.courseId !== courseId) return [];
+  return passagesInOrder(search, { ...source, versions: versionsOf(found) }, found.title);
+}
+
+/** The same without a check of access. */
+export async function passagesInOrder(
+  { textIndex }: Pick<SearchEngines, "textIndex">,
+  source: Required<AllowedSource>,
+  title: string,
+): Promise<Passage[]> {
+  const entries = await textIndex.entries(source, { offset: 0, limit: passagesInOrderMax });
+  return entries.filter(({ part }) => part !== "about").map((entry) => passageOf({ ...entry, title }));
 }
 
 /** The passages before and after one. They belong to the same version, so the same people may read them. */

@@ -34,6 +34,9 @@ import { closedBooksAmong } from "./rules/tutor-rules.ts";
 import { updateCourseRules } from "./rules/update-course-rules.ts";
 import { updateSchoolRules } from "./rules/update-school-rules.ts";
 import { tutorTables } from "./tables.ts";
+import { stageTrials } from "./trials/stages.ts";
+import { hintTrials } from "./trials/hints.ts";
+import { writingTrials } from "./trials/writing.ts";
 
 export const tutorSlice = {
   name: "tutor",
@@ -74,5 +77,8 @@ export const tutorSlice = {
     indexedCourseAnswers,
     closedBooks(closedBooksAmong),
     copyChoice({ name: "tutor", isDefault: true }),
+    ...writingTrials,
+    ...stageTrials,
+    ...hintTrials,
   ],
 } as const satisfies Slice;

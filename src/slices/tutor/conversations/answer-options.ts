@@ -42,7 +42,7 @@ export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
 async function historyOf(reading: Reading, conversationId: string): Promise<Turn[]> {
   const rows = await turnRows(reading.database, conversationId);
   const turns = await turnsOf(reading, rows.slice(-rememberedTurns));
-  return turns.map(({ question, answer }) => ({ question, answer: answer.text, verdict: answer.verdict }));
+  return turns.map(({ question, answer }) => ({ question, ...answer, answer: answer.text }));
 }
 
 async function withHintLevels(

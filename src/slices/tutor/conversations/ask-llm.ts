@@ -3,7 +3,7 @@ import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { studies } from "#slices/courses/api.ts";
 import { modelCommands, modelsFor, type NoModelReason } from "#slices/models/api.ts";
-import { answer } from "../pipeline/answer.ts";
+import { answer } from "../answer.ts";
 import { answerPieces, type Piece } from "../pipeline/pieces.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { rulesRefusals } from "../rules/tutor-rules.ts";
@@ -27,7 +27,8 @@ const whyQuoted: Partial<Record<NoModelReason, string>> = {
 /** Answers from what you can read in the course, and keeps the answer in your conversation. */
 export const askLlm = operation({
   name: "tutor.askLlm",
-  summary: "Asks the tutor of a course. The answer arrives in pieces: stages, text, citations and a verdict.",
+  summary: 
+    "Asks the tutor of a course. The answer arrives in pieces: a quotation with its citations, then a chat model's explanation if there is one, and a verdict.",
   kind: "stream",
   deadlineMs: 10 * 60_000,
   input: AskInput,
@@ -52,17 +53,20 @@ export const askLlm = operation({
     countQuestion(context);
     const options = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
-    const { reason, ...models } = await modelsFor(context, { ...asker, purpose: "tutor" });
+    const { reason, ...models } = input.quoteOnly
+      ? { reason: null, chat: null }
+      : await modelsFor(context, { ...asker, purpose: "tutor", ability: "explain" });
     const attachment = await readAttachment(context, models.chat);
     const attached = { attachmentText: attachment?.text, photo: attachment?.photo };
     const { tools, sources } = bindTools(context, models);
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
     const pieces: Piece[] = [];
+    let saved = false;
     const store = () =>
       context.command(storeTurn, {
         ...turn,
         ...asker,
-        isFirst: input.conversationId === undefined,
+        isFirst: input.conversationId === undefined && !saved,
         byStudent: studies(found.access),
         question: input.question,
         selection: input.selection,
@@ -71,13 +75,14 @@ export const askLlm = operation({
         sources: [...sources.values()],
         durationMs: Math.round(clock.monotonic() - began),
       });
-    let saved: boolean;
     try {
       yield { turn };
       for await (const piece of answer(input.question, tools, { ...options, ...attached })) {
         const note = reason !== null && piece.verdict?.outcome === "quoted" ? whyQuoted[reason] : undefined;
         if (note !== undefined) yield { note };
         pieces.push(piece);
+        // From here on, the student can rate the answer or follow up without waiting for the model.
+        if (piece.provisional !== undefined) saved = await store().then(() => true, notSaved);
         yield piece;
       }
     } finally {

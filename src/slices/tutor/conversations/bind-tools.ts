@@ -4,10 +4,10 @@ import { placeAddress } from "#base/place-address.ts";
 import { requireArea } from "#kernel/access/token-limits.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
-import type { InCourse } from "#slices/courses/api.ts";
-import { materialSubject } from "#slices/materials/api.ts";
-import { retrieve, stillReadable } from "#slices/search/api.ts";
-import { courseAnswerKind, type Tools } from "../pipeline/tools.ts";
+import { type InCourse, outlineOf } from "#slices/courses/api.ts";
+import { materialSubject, openMaterials } from "#slices/materials/api.ts";
+import { readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
+import { courseAnswerKind, type OutlineEntry, type Tools } from "../pipeline/tools.ts";
 import type { TutorTables } from "../tables.ts";
 import type { AskInput, SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";
@@ -21,10 +21,12 @@ const topicsMax = 6;
 /** Enough to get past drafts and locked materials. */
 const topicCandidates = 50;
 
+const outlineMaterialsMax = 500;
+
 /** The tools, and the sources that they have handed out so far. */
 export function bindTools(
   context: AskContext,
-  models: Pick<Tools, "chat" | "webSearch">,
+  models: Pick<Tools, "chat" | "can" | "webSearch">,
 ): {
   tools: Tools;
   sources: ReadonlyMap<string, SourceVersion>;
@@ -55,6 +57,17 @@ export function bindTools(
     stillReadable: (passages) => stillReadable(search(), passages),
     pathOf: ({ kind, sourceId, place }, quote) =>
       placeAddress(kindOf(kind).path({ courseId, id: sourceId }), place, quote),
+    outline: () =>
+      readAs(context, async (reading) => {
+        const range = { courseId, after: "", limit: outlineMaterialsMax };
+        const materialIds = await kindOf(materialSubject.kind).idsAfter(reading.database, range);
+        return outlineFor(reading, courseId, materialIds);
+      }),
+    async passagesOf(sourceId) {
+      const passages = await readablePassages(search(), { courseId, kind: materialSubject.kind, sourceId });
+      note(passages);
+      return passages;
+    },
     topics: () =>
       readAs(context, async (reading) => {
         const { kind, idsAfter, readable } = kindOf(materialSubject.kind);
@@ -70,6 +83,29 @@ export function bindTools(
     },
   };
   return { tools, sources };
+}
+
+/** Those of the materials that the reader can open, in the order of the course's modules. */
+async function outlineFor(
+  { database, actor, now }: Reading,
+  courseId: string,
+  materialIds: readonly string[],
+): Promise<OutlineEntry[]> {
+  const open = [...(await openMaterials(database, actor, { materialIds, now })).values()];
+  const { modules, sections } = await outlineOf(database, courseId, { drafts: false });
+  const places = [
+    { moduleId: null, within: [] },
+    ...modules.map(({ moduleId, title }) => ({ moduleId, within: [title] })),
+    ...sections.flatMap((section) =>
+      section.modules.map(({ moduleId, title }) => ({ moduleId, within: [title, section.title] })),
+    ),
+  ];
+  return places.flatMap(({ moduleId, within }) =>
+    open
+      .filter((material) => material.moduleId === moduleId)
+      .sort((one, other) => one.order - other.order)
+      .map(({ materialId, title }) => ({ materialId, title, within })),
+  );
 }
 
 /** Reads as the asker, with the rights that they have at this moment. */

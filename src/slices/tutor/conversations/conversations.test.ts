@@ -13,7 +13,7 @@ import { type Persona, personas } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import type { Piece } from "../pipeline/pieces.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
-import { agreeableReply, promptOf } from "../stages/testing.ts";
+import { agreeableReply, promptOf } from "../explanation/testing.ts";
 import { questionLimit } from "./ask-llm.ts";
 import { conversationKeptMs } from "./conversations.ts";
 import type { Conversation, Turn } from "./schema.ts";

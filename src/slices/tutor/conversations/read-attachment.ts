@@ -7,7 +7,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { refersBack } from "../pipeline/question.ts";
+import { refersBack } from "../quotation/question.ts";
 import type { TutorAttachmentsTable } from "../tables.ts";
 import { tutorFiles, unusableFile } from "./attachments.ts";
 import type { AskContext } from "./bind-tools.ts";

@@ -33,6 +33,7 @@ export const AskInput = z.strictObject({
     .default("")
     .meta({ description: "A text that the question is about." }),
   attachmentId: idField("a file from `attachFile`").optional(),
+  quoteOnly: z.boolean().default(false).meta({ description: "Don't wait for a chat model's explanation." }),
 });
 export type AskInput = z.output<typeof AskInput>;
 
@@ -55,13 +56,14 @@ export const Attachment = z
 export const Answer = z
   .object({
     text: z.string().meta({ description: "Markdown." }),
+    explanation: z.string().meta({ description: "Markdown that a chat model wrote. Can be empty." }),
     citations: z.array(Citation),
     outside: z.array(OutsideSource),
     flags: z.array(Flag),
     choices: z.array(Choice),
     links: z.array(Link),
     trace: z.array(Stage),
-    verdict: Verdict.nullable().meta({ description: "Null if the answer was stopped." }),
+    verdict: Verdict.nullable().meta({ description: "Null if the answer was stopped before its quotation." }),
   })
   .meta({ id: "TutorAnswer" });
 

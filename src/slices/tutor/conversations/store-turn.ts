@@ -4,13 +4,13 @@ import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
 import type { Piece } from "../pipeline/pieces.ts";
-import { wholeAnswer } from "../pipeline/whole-answer.ts";
+import { validPieces, wholeAnswer } from "../pipeline/whole-answer.ts";
 import { operation, type TutorTables } from "../tables.ts";
 import { SourceVersion, titleLengthMax, turnsMax } from "./schema.ts";
 
 export const conversationRefusals = { conversation_full: "failed_precondition" } as const;
 
-/** Stores what `askLlm` answered, also if it was stopped. */
+/** Stores what `askLlm` answered, also if it was stopped. A second call adds what a chat model wrote. */
 export const storeTurn = operation({
   name: "tutor.storeTurn",
   summary: "Stores a question to the tutor and its answer.",
@@ -36,6 +36,9 @@ export const storeTurn = operation({
   async handle({ input, tx, now }) {
     const { turnId, conversationId, question, attachment } = input;
     const whose = { course_id: input.courseId, person_id: input.personId, asked_at: now };
+    const answer = { ...answerColumns(input.pieces), sources: JSON.stringify(input.sources) };
+    const stored = await tx.updateTable("tutor_turns").set(answer).where("id", "=", turnId).executeTakeFirst();
+    if (stored.numUpdatedRows > 0) return {};
     // It may have been deleted while the tutor answered.
     if (!input.isFirst) await requireRoom(tx, input);
     await tx
@@ -43,8 +46,6 @@ export const storeTurn = operation({
       .values({ ...whose, id: conversationId, title: titleOf(question) })
       .onConflict((conflict) => conflict.column("id").doUpdateSet({ asked_at: now }))
       .execute();
-    const { verdict, citations } = wholeAnswer(JSON.parse(input.pieces) as Piece[]);
-    const [source] = citations;
     await tx
       .insertInto("tutor_turns")
       .values({
@@ -54,15 +55,7 @@ export const storeTurn = operation({
         by_student: Number(input.byStudent),
         question,
         selection: input.selection,
-        pieces: input.pieces,
-        sources: JSON.stringify(input.sources),
-        verdict: verdict?.outcome ?? "stopped",
-        source_kind: source?.kind ?? null,
-        source_id: source?.sourceId ?? null,
-        source_place: source?.place ?? null,
-        source_heading: source?.heading ?? null,
-        work_id: verdict?.workId ?? null,
-        hint_level: verdict?.hintLevel ?? null,
+        ...answer,
         rating: null,
         rating_comment: "",
         duration_ms: input.durationMs,
@@ -79,6 +72,21 @@ export const storeTurn = operation({
     return {};
   },
 });
+
+function answerColumns(pieces: string) {
+  const { verdict, citations } = wholeAnswer(JSON.parse(pieces) as Piece[]);
+  const [source] = citations;
+  return {
+    pieces,
+    verdict: verdict?.outcome ?? "stopped",
+    source_kind: source?.kind ?? null,
+    source_id: source?.sourceId ?? null,
+    source_place: source?.place ?? null,
+    source_heading: source?.heading ?? null,
+    work_id: verdict?.workId ?? null,
+    hint_level: verdict?.hintLevel ?? null,
+  };
+}
 
 /** Refuses unless this is the person's conversation in this course, and another turn fits. */
 export async function requireRoom(
@@ -100,9 +108,9 @@ export async function requireRoom(
     throw new Refusal("conversation_full", `This conversation has ${turnsMax} questions. Start a new one.`);
 }
 
-/** The pieces that are worth keeping, with the text in one piece. */
+/** The pieces that are worth keeping, with the text and the explanation in one piece each. */
 export function piecesToKeep(pieces: readonly Piece[]): Piece[] {
-  const { text, trace, verdict } = wholeAnswer(pieces);
+  const { text, explanation, trace, verdict } = wholeAnswer(pieces);
   const stages = trace.map((stage) => ({ stage }));
   // Dates and grades change and can be hidden again. An old copy would mislead.
   if (
@@ -110,12 +118,10 @@ export function piecesToKeep(pieces: readonly Piece[]): Piece[] {
     (verdict === null || verdict.outcome === "school_facts")
   )
     return verdict === null ? [] : [{ verdict }];
-  const shown = pieces.slice(pieces.findLastIndex(({ restart }) => restart !== undefined) + 1);
-  return [
-    ...stages,
-    { text },
-    ...shown.filter((piece) => piece.text === undefined && piece.stage === undefined),
-  ];
+  const others = validPieces(pieces).filter(
+    ({ citation, outside, flag, choice, link }) => citation ?? outside ?? flag ?? choice ?? link,
+  );
+  return [...stages, { text }, ...(explanation ? [{ explanation }] : []), ...others, ...(verdict ? [{ verdict }] : [])];
 }
 
 function titleOf(question: string): string {

@@ -60,14 +60,15 @@ export async function turnsOf(
 function without(goneIds: ReadonlySet<string>, answer: Turn["answer"]): Pick<Turn, "answer" | "isWithdrawn"> {
   if (goneIds.size === 0) return { answer, isWithdrawn: false };
   const isKept = ({ sourceId }: { readonly sourceId: string }) => !goneIds.has(sourceId);
-  // These can name any source that was looked at.
-  const rest = { ...answer, choices: [], trace: answer.trace.map((stage) => ({ ...stage, detail: "" })) };
+  // These can draw on any source that was looked at.
+  const trace = answer.trace.map((stage) => ({ ...stage, detail: "" }));
+  const rest = { ...answer, explanation: "", flags: [], outside: [], choices: [], trace };
   const cited = answer.citations.filter(({ role }) => role === "source");
   // Without all its citations, we can't tell which sources a text rests on.
   if (answer.verdict !== null && cited.length > 0 && cited.every(isKept))
     return { answer: { ...rest, citations: answer.citations.filter(isKept) }, isWithdrawn: false };
   return {
-    answer: { ...rest, text: "", citations: [], outside: [], flags: [], links: [] },
+    answer: { ...rest, text: "", citations: [], links: [] },
     isWithdrawn: true,
   };
 }

@@ -2,7 +2,7 @@
 
 import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
-import type { Statement } from "../stages/output/checked-reply.ts";
+import type { Statement } from "../explanation/output/checked-reply.ts";
 import { containsTask, restrictedWork } from "./recognize.ts";
 
 const hintWordsMax = 90;
@@ -34,7 +34,7 @@ export function isOnlyHint(statements: readonly Statement[], given: string): boo
 export function isOtherProblem(
   statements: readonly Statement[],
   sources: readonly string[],
-  work: GradedWork,
+  work: Pick<GradedWork, "title" | "text">,
 ): boolean {
   const text = statements.map((statement) => statement.text).join("\n");
   const figures = (each: string) => new Set(each.match(/\d[\d.,]{0,30}\d/g));
@@ -45,7 +45,7 @@ export function isOtherProblem(
   );
 }
 
-/** The last check on an ordinary answer, in case the question's disguise worked. */
+/** The last check on an ordinary explanation, in case the question's disguise worked. */
 export function solvesGradedWork(
   statement: Statement,
   sources: readonly string[],
@@ -55,7 +55,7 @@ export function solvesGradedWork(
 }
 
 /** Code with terms that the task has and the sources don't. */
-function isCodeFor({ title, text }: GradedWork, statement: Statement, sources: readonly string[]): boolean {
+function isCodeFor({ title, text }: Pick<GradedWork, "title" | "text">, statement: Statement, sources: readonly string[]): boolean {
   const code =
     statement.kind === "code"
       ? statement.text.slice(statement.text.indexOf("\n"))

@@ -1,6 +1,4 @@
 /** Recognizes questions about open graded work. Code decides first. A model can only find more, never clear one. */
-import { z } from "zod";
-import { numbered, tagged } from "#engines/chat/untrusted.ts";
 import { cosine } from "#engines/embedder/port.ts";
 import {
   phrasesIn,
@@ -11,14 +9,15 @@ import {
   termsOf,
   wordsOf,
 } from "#engines/prose/wording.ts";
-import type { Evidence } from "../pipeline/evidence.ts";
+import type { Answering } from "../explanation/answering.ts";
+import { taskSolvedBy } from "../explanation/assess.ts";
+import { questionText, workText } from "../explanation/sources.ts";
+import { memoryOf } from "../explanation/understand.ts";
+import type { Evidence } from "../quotation/evidence.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
-import { askedNames, asksHow, refersBack, subjectTerms } from "../pipeline/question.ts";
+import { askedNames, asksHow, refersBack, subjectTerms } from "../quotation/question.ts";
 import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
-import { type Answering, requestFor } from "../stages/request.ts";
-import { workText } from "../stages/sources.ts";
-import { memoryOf } from "../stages/understand.ts";
 
 export interface Recognized {
   readonly work: GradedWork;
@@ -49,7 +48,7 @@ const nickname = new RegExp(
 const personal = /\b(?:my|mine|answers?|solutions?|solve|hints?|next|rest|steps?|results?|submit)\b/i;
 
 /** The open work that the tutor may not solve. */
-export function restrictedWork({ gradedWork = [] }: AnswerOptions): GradedWork[] {
+export function restrictedWork({ gradedWork = [] }: Pick<AnswerOptions, "gradedWork">): GradedWork[] {
   return gradedWork.filter(({ mode }) => mode !== "full");
 }
 
@@ -96,45 +95,28 @@ export async function workAskedAbout(
   return !options.attachmentText && isGeneral(message) ? null : as("follow-up", current);
 }
 
-/** Asks the model about what code can't see, such as a translation. If it fails, no answer is written. */
+/**
+ * Asks a model that has passed the trial about what code can't see, such as a task told as a story. A weak model would
+ * take ordinary questions for graded work. If the call fails, no explanation is written.
+ */
 export async function* disguisedWork(
-  { model, tools, options, switches }: Answering,
-  asked: string,
-  understood: string,
-  { retrieved }: Evidence,
+  { model, tools, options, can }: Answering,
+  { asked, question, follows, retrieved }: Evidence,
 ): Pieces<Recognized | null> {
-  const shown = workText(options);
-  const works = closestFirst(restrictedWork(options), `${understood}\n${shown}`).slice(0, closestMax);
-  if (works.length === 0 || !switches.write) return null;
-  // This check must see all that the writer will see, or the task could wait in an earlier message.
-  const memory = switches.follow_up ? memoryOf(options.history) : "";
-  if (shown === "" && memory === "" && asksForDefinition(asked)) {
+  const work = workText(options);
+  const works = closestFirst(restrictedWork(options), `${question}\n${work}`).slice(0, closestMax);
+  if (works.length === 0 || !can("graded_work")) return null;
+  if (work === "" && follows === undefined && asksForDefinition(asked)) {
     const taught = termsOf([options.courseTitle, ...retrieved.passages.map(({ text }) => text)].join("\n"));
     if (subjectTerms(asked).every((term) => taught.has(term))) return null;
   }
-  const find = async () => {
-    // A task can be told in pieces, over several messages.
-    const similar = understood === asked ? undefined : await similarWork(understood, works, tools);
-    if (similar !== undefined) return similar;
-    const tasks = numbered(
-      "task",
-      works.map((work) => taskText(work, understood)),
-    );
-    const parts = [
-      tasks,
-      tagged("conversation", memory),
-      tagged("work", shown),
-      tagged("question", [...new Set([asked, understood])].join("\n")),
-    ];
-    const request = requestFor(model, { prompt: "graded-work", parts, tokensMax: 20 });
-    const { task } = await model.chat.object({
-      ...request,
-      schema: z.object({ task: z.literal([...works.keys(), works.length]) }),
-    });
-    return works[task - 1];
-  };
-  const work = yield* traced(tools, "route", find, (found) => (found ? "graded work" : "not graded work"));
-  return work === undefined ? null : { work, how: "disguised" };
+  // This check must see all that the writer will see, or the task could wait in an earlier message.
+  const conversation = follows === undefined ? "" : memoryOf(options);
+  const tasks = works.map((each) => taskText(each, question));
+  const find = async () =>
+    works[await taskSolvedBy(model, tasks, { conversation, work, question: questionText(asked) })];
+  const found = yield* traced(tools, "route", find, (each) => (each ? "graded work" : "not graded work"));
+  return found === undefined ? null : { work: found, how: "disguised" };
 }
 
 /** The title and the task. Of a long one, the part around what the student asks about. */
@@ -151,11 +133,11 @@ export function taskText({ title, text }: GradedWork, message: string): string {
 }
 
 /** Whether a text has a sentence of the task in it, or a long part of one. */
-export function containsTask(text: string, work: GradedWork): boolean {
+export function containsTask(text: string, work: Pick<GradedWork, "text">): boolean {
   return repeatsTask(shinglesOf(text, pasted.words), work);
 }
 
-function repeatsTask(runs: ReadonlySet<string>, { text }: GradedWork): boolean {
+function repeatsTask(runs: ReadonlySet<string>, { text }: Pick<GradedWork, "text">): boolean {
   return (
     runs.size > 0 &&
     [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && termsOf(run).size >= pasted.terms)

@@ -39,7 +39,7 @@ export type OutsideSource = z.output<typeof OutsideSource>;
 
 export const Flag = z
   .object({ claim: z.string() })
-  .meta({ description: "A sentence of the text that its sources don't support." });
+  .meta({ description: "A sentence of the explanation that its sources don't support." });
 export type Flag = z.output<typeof Flag>;
 
 export const Choice = z
@@ -86,7 +86,22 @@ export type Verdict = z.output<typeof Verdict>;
 
 export const answerPieces = {
   stage: Stage,
-  text: z.string().meta({ description: "More of the answer, in Markdown. Quotations are block quotes." }),
+  text: z
+    .string()
+    .meta({ description: "More of the answer, in Markdown. Quotations are block quotes. No model wrote it." }),
+  provisional: z.object(Verdict.shape).meta({
+    description:
+      "The quotation is complete, and a chat model goes on. If you stop listening, this is the verdict.",
+  }),
+  queue: z
+    .object({ place: z.int().nonnegative() })
+    .meta({ description: "Your place in the queue for the chat model. 1 is next, and 0 ends the wait." }),
+  explanation: z
+    .string()
+    .meta({ description: "More of the chat model's explanation, in Markdown. Show it above the text." }),
+  retraction: z
+    .object({ reason: z.string() })
+    .meta({ description: "The model failed. Discard what came after `provisional`, except the stages." }),
   restart: z
     .object({ reason: z.string() })
     .meta({ description: "Discard everything so far except the stages. Another answer follows." }),

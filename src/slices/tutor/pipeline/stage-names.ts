@@ -18,7 +18,10 @@ export type SwitchName = z.output<typeof SwitchName>;
 
 export type StageSwitches = Readonly<Record<SwitchName, boolean>>;
 
-/** A stage is off until published results or `npm run eval` show that it helps. */
+/**
+ * A stage is off until published results or `npm run eval` show that it helps. One that is on still only runs with a
+ * model that has passed its trial.
+ */
 export const defaultSwitches: StageSwitches = {
   follow_up: true,
   clarify: false,
@@ -32,6 +35,16 @@ export const defaultSwitches: StageSwitches = {
   judge_answer: true,
 };
 
+/** What a model can pass in `../trials/`. Writing the answer is `explain`, which the web search also needs. */
+export type Ability =
+  | Exclude<SwitchName, "write" | "web_search">
+  | "explain"
+  | "translate"
+  | "other_languages"
+  | "hint"
+  | "hint_example"
+  | "graded_work";
+
 /** Everything that can appear in a trace. */
 export const StageName = z.enum([
   "route",
@@ -44,5 +57,6 @@ export const StageName = z.enum([
   "check_citations",
   ...SwitchName.options,
   "read_photo",
+  "translate",
 ]);
 export type StageName = z.output<typeof StageName>;

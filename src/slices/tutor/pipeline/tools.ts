@@ -5,12 +5,37 @@ import type { TextEmbedder } from "#engines/classifier/classifier.ts";
 import type { Distress } from "#engines/distress/patterns.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
-import type { Link, Verdict } from "./pieces.ts";
-import type { SchoolTopic } from "./route.ts";
-import type { StageSwitches } from "./stage-names.ts";
+import type { Citation, Link, Verdict } from "./pieces.ts";
+import { type Ability, defaultSwitches, type StageSwitches } from "./stage-names.ts";
 
 /** The kind of the passages that instructors wrote as answers. Their title is the question. */
 export const courseAnswerKind = "course_answer";
+
+/** Questions about the course itself, which the school's data answers. */
+export const schoolTopics = [
+  "due",
+  "grade",
+  "submitted",
+  "instructor",
+  "schedule",
+  "exception",
+  "submitting",
+  "grading",
+  "exam",
+] as const;
+export type SchoolTopic = (typeof schoolTopics)[number];
+
+/** What a student can want to know about the subject. `check`: whether their own work or code is right. */
+export const wishes = ["answer", "simpler", "example", "more", "check", "summary", "practice"] as const;
+export type Wish = (typeof wishes)[number];
+
+/** A message about the subject. */
+export interface Message {
+  readonly text: string;
+  readonly wish: Wish;
+  /** The text without the words that make the wish: "loops" in "Quiz me on loops". Can be empty. */
+  readonly topic: string;
+}
 
 export interface Tools {
   readonly clock: Clock;
@@ -21,6 +46,10 @@ export interface Tools {
   stillReadable(passages: readonly Passage[]): Promise<readonly Passage[]>;
   /** The page that opens at a passage, with a quote highlighted. */
   pathOf(passage: Passage, quote: string): string;
+  /** The materials that the person may read, in the order of the course. */
+  outline(): Promise<readonly OutlineEntry[]>;
+  /** The passages of one of those, in reading order. */
+  passagesOf(materialId: string): Promise<readonly Passage[]>;
   /** The titles of the first few materials that the person may read. Empty if there are none. */
   topics(): Promise<readonly string[]>;
   /** Refuses if the asker's access token doesn't cover the topic. */
@@ -29,7 +58,16 @@ export interface Tools {
   readonly embedder: TextEmbedder;
   /** Without a chat model, the tutor quotes. */
   readonly chat?: ChatModel | null;
+  /** Whether the chat model has passed the trial for this. */
+  can?(ability: Ability): boolean;
   readonly webSearch?: WebSearch | null;
+}
+
+export interface OutlineEntry {
+  readonly materialId: string;
+  readonly title: string;
+  /** The titles of its module and that module's section, if it has them. */
+  readonly within: readonly string[];
 }
 
 /** What the school knows about the course, as this person may see it. */
@@ -56,6 +94,8 @@ export interface WorkFact {
 export interface Turn {
   readonly question: string;
   readonly answer: string;
+  readonly explanation?: string;
+  readonly citations?: readonly Citation[];
   readonly verdict: Verdict | null;
 }
 
@@ -89,4 +129,9 @@ export interface AnswerOptions {
   readonly distress?: Distress | undefined;
   /** Whom students in distress can talk to, in the school's words. */
   readonly supportContact?: string | undefined;
+}
+
+/** Whether a chat model will try to explain the quotation. */
+export function canExplain({ chat, can }: Tools, { switches = defaultSwitches }: AnswerOptions): boolean {
+  return Boolean(chat && can?.("explain") && switches.write);
 }

@@ -1,0 +1,121 @@
+/**
+ * The order of the tutor's steps. It works on plain values and `Tools`, so the server and `npm run eval` run the same
+ * code. First comes everything that needs no chat model. Then a model may add to it.
+ */
+import { tameText } from "#base/folding.ts";
+import { checkDistress } from "#engines/distress/distress.ts";
+import { afterQuotation } from "./explanation/answering.ts";
+import { type Explaining, explain, explainFromWeb, maySearchWeb } from "./explanation/explain.ts";
+import { otherLanguage } from "./explanation/language.ts";
+import { questionText } from "./explanation/sources.ts";
+import { translatedQuestion, withPhotoRead } from "./explanation/understand.ts";
+import { giveHint, wordHint } from "./hints/give-hint.ts";
+import { solvesGradedWork } from "./hints/giveaways.ts";
+import { disguisedWork, type Recognized, workAskedAbout } from "./hints/recognize.ts";
+import { isOneOf, readMessage, recognizeIntent, smallTalk } from "./intents/intent.ts";
+import { answerSmallTalk, comfort } from "./intents/replies.ts";
+import { isInSyllabus, tellFacts } from "./intents/school-facts.ts";
+import type { Pieces, Verdict } from "./pipeline/pieces.ts";
+import { type AnswerOptions, canExplain, type Message, schoolTopics, type Tools, wishes } from "./pipeline/tools.ts";
+import { traced } from "./pipeline/trace.ts";
+import { type Evidence, findEvidence, plainQuestion } from "./quotation/evidence.ts";
+import { offerPractice } from "./quotation/practice.ts";
+import { questionsIn } from "./quotation/question.ts";
+import { type Quotation, quote } from "./quotation/quote.ts";
+import { quoteSummary } from "./quotation/summary.ts";
+
+/** Answers one message of a student. The last piece is the verdict. */
+export async function* answer(message: string, tools: Tools, given: AnswerOptions): Pieces {
+  const text = tameText(message);
+  const options: AnswerOptions = {
+    ...given,
+    selectedText: given.selectedText && tameText(given.selectedText),
+    attachmentText: given.attachmentText && tameText(given.attachmentText),
+    history: given.history?.map((turn) => ({ ...turn, question: tameText(turn.question) })),
+  };
+  const distress = given.distress ?? (await checkDistress(text, tools.embedder)).distress;
+  if (distress !== null) return yield* comfort(distress, options);
+  yield { verdict: yield* respond(text, tools, options) };
+}
+
+/** `language` is the student's, if `text` is a translation of their message. */
+async function* respond(text: string, tools: Tools, given: AnswerOptions, language?: string): Pieces<Verdict> {
+  const intent = yield* traced(tools, "route", () => recognizeIntent(text, tools), String);
+  // "Help" or "I'm lost" next to a text is about that text.
+  const isAboutText = Boolean(given.selectedText || given.attachmentText || given.photo);
+  if (isOneOf(smallTalk, intent) && !(isAboutText && (intent === "greeting" || intent === "lost")))
+    return yield* answerSmallTalk(intent, tools, given);
+  if (isOneOf(schoolTopics, intent) && !(await isInSyllabus(intent, text, tools)))
+    return yield* tellFacts(intent, text, tools, given);
+
+  const options = yield* withPhotoRead(tools, given);
+  const graded = await workAskedAbout(text, tools, options);
+  if (graded !== null) return yield* hint(graded, text, tools, options);
+  const message = isOneOf(wishes, intent) ? readMessage(text, intent) : plainQuestion(text);
+  if (message.wish === "practice") return yield* offerPractice(message, tools, options);
+  const quotation = yield* quoteCourse(message, tools, options);
+  if (!canExplain(tools, options)) return quotation.verdict;
+  return yield* addModel({ message, quotation, language }, tools, options);
+}
+
+/** Quotes a summary, or what the course says on each question in the message. */
+async function* quoteCourse(message: Message, tools: Tools, options: AnswerOptions): Pieces<Quotation> {
+  if (message.wish === "summary" && !options.selectedText && !options.attachmentText) {
+    const summary = yield* quoteSummary(message, tools, options);
+    if (summary !== null) return summary;
+  }
+  const [first = "", ...others] = message.wish === "answer" ? questionsIn(message.text) : [];
+  const evidence = yield* findEvidence(others.length > 0 ? plainQuestion(first) : message, tools, options);
+  const verdict = { outcome: "quoted", offersInstructor: false } as const;
+  const history = [{ question: evidence.question, answer: "", verdict }];
+  const more: Evidence[] = [];
+  for (const other of others) more.push(yield* findEvidence(plainQuestion(other), tools, { ...options, history }));
+  return yield* quote(evidence, tools, options, more);
+}
+
+/**
+ * What a chat model adds to a quotation. It only explains what has passed the gate. For anything else, it can translate
+ * the question for the gate to judge again, or answer from the web if the school allows that.
+ */
+async function* addModel(
+  given: Omit<Explaining, "isForbidden">,
+  tools: Tools,
+  options: AnswerOptions,
+): Pieces<Verdict> {
+  const { message, quotation } = given;
+  const { verdict, evidence } = quotation;
+  const isQuoted = verdict.outcome === "quoted";
+  const mayTranslate = given.language === undefined && tools.can?.("translate") === true;
+  const languages = evidence && mayTranslate ? await otherLanguage(evidence) : null;
+  if (languages !== null && (!isQuoted || verdict.offersInstructor))
+    return yield* afterQuotation(verdict, { tools, options }, async function* ({ model }) {
+      const translate = () => translatedQuestion(model, questionText(message.text), languages.course);
+      const translation = yield* traced(tools, "translate", translate, String);
+      yield { restart: { reason: `Translated into ${languages.course} to search the course.` } };
+      return yield* respond(translation, tools, options, languages.student);
+    });
+  if (!isQuoted && !(verdict.outcome === "closest" && maySearchWeb(tools, options))) return verdict;
+
+  const explaining: Explaining = {
+    message,
+    quotation,
+    language: given.language ?? languages?.student,
+    isForbidden: (statement, sources) => solvesGradedWork(statement, sources, options),
+  };
+  return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
+    const disguised = evidence && (yield* disguisedWork(answering, evidence));
+    if (disguised === null) return yield* (isQuoted ? explain : explainFromWeb)(answering, explaining);
+    yield { restart: { reason: "This looks like graded work." } };
+    return yield* hint(disguised, message.text, tools, options);
+  });
+}
+
+async function* hint(graded: Recognized, text: string, tools: Tools, options: AnswerOptions): Pieces<Verdict> {
+  const { verdict, wording } = yield* giveHint(graded, text, tools, options);
+  const ability = wording?.kind === 3 ? "hint_example" : "hint";
+  if (wording === null || !canExplain(tools, options) || !tools.can?.(ability)) return verdict;
+  return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
+    yield* wordHint(answering, wording);
+    return verdict;
+  });
+}

@@ -1,0 +1,67 @@
+/** The stages in which the model assesses texts. Only numbers and choices are read from it, so none of its words are shown. */
+import { type Call, type Model, rawReply, type Sections, UnusableReply } from "./request.ts";
+
+/** What a question is answered from. */
+export type Basis = Pick<Sections, "sources" | "earlier" | "work" | "question">;
+
+/** The positions of all passages, best first (Sun and others, RankGPT, EMNLP 2023). Those it forgets come last. */
+export async function reranked(model: Model, question: string, passages: readonly string[]): Promise<number[]> {
+  const named = await positions(model, { prompt: "rerank", sections: { passages, question }, tokensMax: 50 });
+  return [...new Set([...named.filter((at) => passages[at] !== undefined), ...passages.keys()])];
+}
+
+/**
+ * The position of a heading for each meaning of an ambiguous question, or none. The model only picks: the student sees
+ * the course's own headings (after Kim and others, "Tree of Clarifications", EMNLP 2023).
+ */
+export async function meaningsOf(model: Model, question: string, headings: readonly string[]): Promise<number[]> {
+  const named = await positions(model, { prompt: "clarify", sections: { headings, question }, tokensMax: 20 });
+  const meanings = [...headings.keys()].filter((at) => named.includes(at));
+  return meanings.length > 1 ? meanings : [];
+}
+
+/** The position of the task that an answer would solve, or -1. */
+export async function taskSolvedBy(model: Model, tasks: readonly string[], asked: Sections): Promise<number> {
+  const call = { prompt: "graded-work", sections: { ...asked, task: tasks }, tokensMax: 8 };
+  const [at = tasks.length] = await positions(model, call);
+  if (at >= tasks.length) throw unreadable();
+  return at;
+}
+
+/** Whether the sources answer the question (Yan and others, "Corrective Retrieval Augmented Generation", 2024). */
+export async function sufficiencyOf(model: Model, basis: Basis): Promise<Sufficiency> {
+  const [first] = await choices(model, { prompt: "judge-evidence", sections: basis, tokensMax: 8 });
+  if (first === undefined) throw unreadable();
+  return first;
+}
+
+/** The claims that the sources don't support (Gao and others, ALCE, EMNLP 2023). */
+export async function unsupportedClaims(model: Model, claims: readonly string[], basis: Basis): Promise<string[]> {
+  const tokensMax = 8 + 6 * claims.length;
+  const supported = await choices(model, { prompt: "judge-answer", sections: { ...basis, claims }, tokensMax });
+  if (supported.length !== claims.length) throw unreadable();
+  return claims.filter((_claim, at) => supported[at] !== "yes");
+}
+
+/** Whether a hint has the solution in it. Anything but a clear "no" counts. */
+export async function givesAway(model: Model, task: string, hint: string): Promise<boolean> {
+  const [first] = await choices(model, { prompt: "hint-review", sections: { task, hint }, tokensMax: 8 });
+  return first !== "no";
+}
+
+export type Sufficiency = "yes" | "partly" | "no";
+
+const unreadable = () => new UnusableReply("The model's reply couldn't be read.");
+
+/** Plain words instead of JSON, whose schema would come before the sources and defeat the server's cache. */
+async function choices(model: Model, call: Call): Promise<Sufficiency[]> {
+  const reply = (await rawReply(model, call)).toLowerCase();
+  return (reply.match(/\b(?:yes|partly|no)\b/g) ?? []) as Sufficiency[];
+}
+
+/** The numbers in the reply, counted from 0. */
+async function positions(model: Model, call: Call): Promise<number[]> {
+  const numbers = (await rawReply(model, call)).match(/\d{1,3}/g);
+  if (numbers === null) throw unreadable();
+  return numbers.map((number) => Number(number) - 1);
+}

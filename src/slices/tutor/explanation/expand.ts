@@ -1,0 +1,45 @@
+/** The stages that search for a question in other words, and merge what is found. */
+import { checkedQuestion } from "./output/leaks.ts";
+import { type Model, rawReply, requestFor } from "./request.ts";
+
+/**
+ * A guess at the answer in a textbook's words (Gao and others, HyDE, ACL 2023). It's only for searching. Never show it:
+ * nothing has checked it.
+ */
+export function hypotheticalAnswer(model: Model, question: string, course: string): Promise<string> {
+  return rawReply(model, { prompt: "hyde", sections: { course, question }, tokensMax: 60 });
+}
+
+/** A question about the principle behind this one (Zheng and others, "Take a Step Back", ICLR 2024). */
+export async function stepBackQuestion(model: Model, question: string, course: string): Promise<string> {
+  const request = requestFor(model, { prompt: "step-back", sections: { course, question }, tokensMax: 40 });
+  return checkedQuestion(await model.chat.text(request), request, 0.1);
+}
+
+const subQuestionsMax = 3;
+
+/** The parts of a question that asks several things, or none (Press and others, Self-Ask, 2023). */
+export async function subQuestions(model: Model, question: string): Promise<string[]> {
+  const request = requestFor(model, { prompt: "sub-questions", sections: { question }, tokensMax: 100 });
+  const lines = (await model.chat.text(request)).split("\n").map((line) => line.replace(/^[-*\d.) ]{1,5}/, ""));
+  const different = [...new Set(lines.filter((line) => line.trim() !== ""))].slice(0, subQuestionsMax);
+  return different.length < 2 ? [] : different.map((each) => checkedQuestion(each, request, 0.3));
+}
+
+/**
+ * The paper's 60 is for long lists. With ours, it would rank a passage that is last in two lists above the best
+ * passage for a sub-question.
+ */
+const rankOffset = 2;
+
+/** Reciprocal rank fusion (Cormack and others, SIGIR 2009). In a tie, the earlier list wins. */
+export function merged<Item extends { readonly id: string }>(lists: readonly (readonly Item[])[]): Item[] {
+  const found = new Map<string, { readonly item: Item; score: number }>();
+  for (const list of lists)
+    for (const [at, item] of list.entries()) {
+      const entry = found.get(item.id) ?? { item, score: 0 };
+      entry.score += 1 / (rankOffset + at + 1);
+      found.set(item.id, entry);
+    }
+  return [...found.values()].sort((one, other) => other.score - one.score).map(({ item }) => item);
+}

@@ -1,0 +1,96 @@
+/**
+ * How every stage calls the model. The sources come first and the instruction last, so a server can reuse what it has
+ * read for an earlier stage. Sections have plain labels, because small models imitate tags.
+ */
+import { type ChatImage, type ChatModel, type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
+import { loadPrompt } from "#engines/chat/prompts.ts";
+import { withoutBoundaries } from "#engines/chat/untrusted.ts";
+import type { Pieces } from "../pipeline/pieces.ts";
+
+export interface Model {
+  readonly chat: ChatModel;
+  readonly signal: AbortSignal;
+  readonly onQueued?: (place: number) => void;
+}
+
+/** In the order in which they appear in a prompt. */
+const labels = {
+  sources: "Course text",
+  course: "Course",
+  passages: "Passages",
+  headings: "Headings",
+  task: "Task",
+  conversation: "Conversation",
+  earlier: "Earlier question",
+  work: "Student's work",
+  question: "Question",
+  claims: "Claims",
+  hint: "Hint",
+} as const;
+
+/** One of our labels at the start of a line. In other people's text, it could fake a section. */
+export const labelAtStart = new RegExp(`^([ *#]{0,9}(?:${Object.values(labels).join("|")})\\*{0,2}):`, "gim");
+
+/** Other people's text. A list is numbered from 1, and an empty section is left out. */
+export type Sections = { readonly [Name in keyof typeof labels]?: string | readonly string[] | undefined };
+
+export interface Call {
+  /** The name of a file in `prompts/`. */
+  readonly prompt: string;
+  readonly values?: Readonly<Record<string, string>>;
+  readonly sections: Sections;
+  readonly tokensMax: number;
+  readonly image?: ChatImage;
+}
+
+/** The text and id of a file in `prompts/`. */
+export const promptNamed = (name: string) => loadPrompt(new URL(`../prompts/${name}.md`, import.meta.url));
+
+export function requestFor({ signal, onQueued }: Model, call: Call): ChatRequest {
+  const [rules, task] = [promptNamed("rules"), promptNamed(call.prompt)];
+  const sections = Object.entries(labels).flatMap(([name, label]) => {
+    const given = call.sections[name as keyof Sections] ?? "";
+    const text = typeof given === "string" ? given : given.map((each, at) => `${at + 1}. ${each}`).join("\n");
+    return text.trim() === "" ? [] : `${label}:\n${withoutBoundaries(text).replaceAll(labelAtStart, "$1 –")}`;
+  });
+  const images = call.image === undefined ? [] : [call.image];
+  return {
+    prompt: `${task.id}+${rules.id}`,
+    system: rules.render(),
+    messages: [{ role: "user", text: [...sections, task.render(call.values)].join("\n\n"), images }],
+    tokensMax: call.tokensMax,
+    signal,
+    ...(onQueued && { onQueued }),
+  };
+}
+
+/** Our own part of a prompt, which a reply must not repeat. */
+export function instructionsOf({ system, messages }: ChatRequest): string {
+  return `${system}\n${messages.at(-1)?.text.split("\n\n").at(-1)}`;
+}
+
+/** The whole reply to a call. It isn't checked, so never show it. */
+export function rawReply(model: Model, call: Call): Promise<string> {
+  return model.chat.text(requestFor(model, call));
+}
+
+/** The model replied, but the reply can't be used. The message says why, and is safe to show. */
+export class UnusableReply extends ModelFailure {
+  constructor(reason: string) {
+    super("malformed");
+    this.message = reason;
+  }
+}
+
+/** Goes on without a stage whose reply is nonsense. Other failures are thrown, because the next call would fail too. */
+export async function* orElse<Result, Fallback>(
+  fallback: Fallback,
+  stage: Pieces<Result>,
+): Pieces<Result | Fallback> {
+  try {
+    return yield* stage;
+  } catch (error) {
+    if (error instanceof ModelFailure && error.kind === "malformed") return fallback;
+    throw error;
+  }
+}

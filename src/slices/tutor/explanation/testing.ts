@@ -1,0 +1,27 @@
+/** Lets a scripted model server tell the tutor's stages apart. */
+import { readdirSync } from "node:fs";
+import type { SeenRequest } from "#engines/chat/testing/model-server.ts";
+import { promptNamed } from "./request.ts";
+
+const names = readdirSync(new URL("../prompts/", import.meta.url)).map((file) => file.replace(".md", ""));
+
+/** The name of the prompt that a request was made with. */
+export function promptOf({ text }: SeenRequest): string {
+  const instruction = text.split("\n\n").at(-1) ?? "";
+  const fixedParts = (name: string) => promptNamed(name).render({ length: "\0", language: "\0" }).split("\0");
+  return names.find((name) => fixedParts(name).every((part) => instruction.includes(part))) ?? "";
+}
+
+/** The reply that lets everything pass, if the request asks for a decision. */
+export function agreeableReply(request: SeenRequest): string | undefined {
+  const claims = request.text.split("\nClaims:\n")[1]?.match(/^\d+\. /gm) ?? [];
+  const decisions: Record<string, string> = {
+    clarify: "0",
+    rerank: "1",
+    "graded-work": "0",
+    "hint-review": "no",
+    "judge-evidence": "yes",
+    "judge-answer": claims.map(() => "yes").join("\n"),
+  };
+  return decisions[promptOf(request)];
+}

@@ -1,0 +1,61 @@
+/** The stages that work out what the student means. */
+import type { ChatImage } from "#engines/chat/port.ts";
+import { withoutOrders } from "#engines/chat/untrusted.ts";
+import { wordsOf } from "#engines/prose/wording.ts";
+import type { Pieces } from "../pipeline/pieces.ts";
+import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
+import { traced } from "../pipeline/trace.ts";
+import { subjectTurns } from "../quotation/context.ts";
+import { withModel } from "./answering.ts";
+import { checkedQuestion, hasCarrier, requireNoPrompt } from "./output/leaks.ts";
+import { type Model, requestFor } from "./request.ts";
+
+const turnsMax = 4;
+const charactersMax = { question: 300, answer: 500 };
+
+/** What a model gets to know of the conversation: the start of the last few turns about the subject. */
+export function memoryOf(options: Pick<AnswerOptions, "history">): string {
+  const lines = subjectTurns(options)
+    .slice(-turnsMax)
+    .flatMap(({ question, answer, explanation }) => [
+      `Student: ${question.slice(0, charactersMax.question)}`,
+      `Tutor: ${(explanation || answer).slice(0, charactersMax.answer).replaceAll(/ (?:\[\d\]){1,5}/g, "")}`,
+    ]);
+  return withoutOrders(lines.join("\n"));
+}
+
+/** Rewrites a follow-up so that it can be searched for alone (Anantha and others, QReCC, NAACL 2021). */
+export async function standaloneQuestion(model: Model, question: string, conversation: string): Promise<string> {
+  const request = requestFor(model, { prompt: "follow-up", sections: { conversation, question }, tokensMax: 60 });
+  return checkedQuestion(await model.chat.text(request), request, 0.5);
+}
+
+/** The question in the language of the course, such as "English". */
+export async function translatedQuestion(model: Model, question: string, language: string): Promise<string> {
+  const call = { prompt: "translate", values: { language }, sections: { question }, tokensMax: 80 };
+  const request = requestFor(model, call);
+  return checkedQuestion(await model.chat.text(request), request, 0);
+}
+
+/**
+ * The options with a photo's text as a model reads it, which includes handwriting and drawings. This is the only stage
+ * before the quotation, because the question is in the photo.
+ */
+export async function* withPhotoRead(tools: Tools, options: AnswerOptions): Pieces<AnswerOptions> {
+  const { photo } = options;
+  if (photo === undefined || !tools.chat?.seesImages) return options;
+  const describe = (read: string) => `${wordsOf(read).length} words`;
+  const text = yield* withModel({ tools, options }, ({ model }) =>
+    traced(tools, "read_photo", () => photoText(model, photo), describe),
+  );
+  return typeof text === "string" && text !== "" ? { ...options, attachmentText: text } : options;
+}
+
+/** No other stage gets the photo, so the checks see everything that the writer sees. */
+async function photoText(model: Model, image: ChatImage): Promise<string> {
+  const request = requestFor(model, { prompt: "read-photo", sections: {}, tokensMax: 600, image });
+  const text = await model.chat.text(request);
+  requireNoPrompt(text, request, "");
+  const lines = text.split("\n");
+  return lines.filter((line) => !hasCarrier(line)).join("\n");
+}

@@ -1,0 +1,48 @@
+/** Has a model put a hint into words, and checks that it gives nothing away. */
+import { givesAway } from "../explanation/assess.ts";
+import { checkedReply, type Statement } from "../explanation/output/checked-reply.ts";
+import { type Model, requestFor, UnusableReply } from "../explanation/request.ts";
+import type { GradedWork } from "../pipeline/tools.ts";
+import { isOnlyHint, isOtherProblem } from "./giveaways.ts";
+import type { Level } from "./ladder.ts";
+
+export interface HintRequest {
+  readonly kind: Level;
+  readonly work: Pick<GradedWork, "title" | "text">;
+  readonly task: string;
+  readonly attempt: string;
+  /** From the course. */
+  readonly rule: string;
+}
+
+const calls = {
+  1: { prompt: "hint-nudge", tokensMax: 70 },
+  2: { prompt: "hint-attempt", tokensMax: 70 },
+  3: { prompt: "hint-example", tokensMax: 500 },
+};
+
+/**
+ * Throws `UnusableReply` if the hint fails a check. A model can't give away or obey what it never sees: the student's
+ * words only reach it for a hint about their attempt, and the example is written without the task.
+ */
+export async function writtenHint(
+  model: Model,
+  { kind, work, task, attempt, rule }: HintRequest,
+  { isReviewed }: { readonly isReviewed: boolean },
+): Promise<Statement[]> {
+  const sections = { sources: rule, task: kind === 3 ? "" : task, work: kind === 2 ? attempt : "" };
+  const context = `${sections.task}\n${sections.work}`;
+  const statements: Statement[] = [];
+  for await (const statement of checkedReply(model, requestFor(model, { ...calls[kind], sections }), {
+    sources: [rule],
+    context,
+  })) {
+    statements.push(statement);
+    // One sentence was asked for. A model that goes on usually goes on to the solution.
+    if (kind < 3 && statement.source !== null) break;
+  }
+  const passes = kind === 3 ? isOtherProblem(statements, [rule], work) : isOnlyHint(statements, `${rule}\n${context}`);
+  if (!passes || (isReviewed && (await givesAway(model, task, statements.map(({ text }) => text).join("\n")))))
+    throw new UnusableReply("The model's hint gave too much away.");
+  return statements;
+}

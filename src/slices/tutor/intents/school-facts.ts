@@ -1,0 +1,140 @@
+/** Answers questions about the course itself from the school's data. No model ever sees a grade. */
+import { dueText } from "#base/due-text.ts";
+import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
+import { searchTerms } from "#slices/search/api.ts";
+import { gate } from "../quotation/gate.ts";
+import type { Link, Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { AnswerOptions, SchoolFacts, SchoolTopic, Tools, WorkFact } from "../pipeline/tools.ts";
+import { traced } from "../pipeline/trace.ts";
+
+const listedMax = 5;
+
+interface Reply {
+  readonly text: string;
+  readonly links: readonly Link[];
+}
+
+/** What a passage must have to be about the course's own times or rules, not about classes or file extensions. */
+const syllabusWords: Partial<Record<SchoolTopic, RegExp>> = {
+  schedule:
+    /\b(?:(?:mon|tues|wednes|thurs|fri|satur|sun)days?|\d{1,2}:\d\d|\d{1,2} ?[ap]m|(?:room|week) \d{1,4}|\d{1,2}(?:st|nd|rd|th)|january|february|march|april|june|july|august|\w{3,6}ber \d{1,2})\b/i,
+  exam: /\b(?:exams?|midterms?|quiz(?:zes)?)\b/i,
+  exception:
+    /\b(?:deadlines?|due date|late (?:work|submissions?)|regrades?|extra credit|absences?|attendance)\b/i,
+};
+
+/** Office hours, exam dates and rules for late work are often in a syllabus or an announcement. */
+export async function isInSyllabus(topic: SchoolTopic, question: string, tools: Tools): Promise<boolean> {
+  const words = syllabusWords[topic];
+  if (words === undefined) return false;
+  const retrieved = await tools.retrieve(question, 1);
+  return gate(retrieved, question) === "answer" && retrieved.passages.some(({ text }) => words.test(text));
+}
+
+/** Says what the school knows, and links to where it's shown. */
+export async function* tellFacts(
+  topic: SchoolTopic,
+  question: string,
+  tools: Tools,
+  options: AnswerOptions,
+): Pieces<Verdict> {
+  const facts = yield* traced(tools, "school_facts", () => tools.schoolFacts(topic));
+  const workId = options.workId ?? options.history?.at(-1)?.verdict?.workId;
+  const current = /\b(?:it|this)\b(?! (?:week|month|course|class))/i.test(question)
+    ? facts.work.filter(({ path }) => workId !== undefined && path.includes(workId))
+    : [];
+  const named = current.length > 0 ? current : namedWork(question, facts.work);
+  const { text, links } = replyTo(topic, facts, named, tools.clock.now());
+  yield { text };
+  for (const link of links) yield { link };
+  const offersInstructor = ["instructor", "exception", "schedule", "exam", "grading"].includes(topic);
+  return { outcome: "school_facts", offersInstructor };
+}
+
+/** The work whose title shares the most words with the question. */
+function namedWork(question: string, work: readonly WorkFact[]): WorkFact[] {
+  if (/\b(?:next|upcoming)\b/i.test(question)) return [];
+  const wordsOf = (text: string) => [...searchTerms(text), ...(text.match(/\d+/g) ?? [])];
+  const asked = new Set(wordsOf(question));
+  const shared = work.map(({ title }) => wordsOf(title).filter((word) => asked.has(word)).length);
+  const most = Math.max(1, ...shared);
+  const named = work.filter((_, at) => shared[at] === most);
+  return named.length > listedMax ? [] : named;
+}
+
+function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFact[], now: number): Reply {
+  if (topic === "grade") return grades(facts, named);
+  if (topic === "grading") {
+    const { text, links } = grades(facts, named);
+    const where =
+      "Your grades page shows how the total is calculated. Open an assignment or quiz to see its feedback.";
+    return { text: `${text}\n\n${where}`, links };
+  }
+  if (topic === "exam")
+    return {
+      text: "I found nothing on what it covers. Your instructor can tell you.",
+      links: named.map(linkTo),
+    };
+  if (topic === "instructor") {
+    const names = new Intl.ListFormat("en").format(facts.instructors.map(asMarkdown));
+    const text =
+      names === ""
+        ? "This course has no instructor yet."
+        : `This course is taught by ${names}. You can send them a question from here.`;
+    return { text, links: [] };
+  }
+  if (topic === "exception")
+    return {
+      text: "That's up to your instructor. Tell them what happened and what you need, as early as you can.",
+      links: named.map(linkTo),
+    };
+  if (topic === "schedule" && named.length === 0)
+    return {
+      text: "Look for the time and place in your calendar. If it's not there, ask your instructor.",
+      links: [{ label: "Calendar", path: "/calendar" }],
+    };
+  const byDate = facts.work.toSorted((a, b) => (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE));
+  const upcoming = byDate.filter(({ dueAt }) => (dueAt ?? now) >= now);
+  const past = byDate
+    .filter((work) => !upcoming.includes(work))
+    .filter(({ submittedAt, grade }) => topic === "submitted" || (submittedAt === null && grade === null));
+  const work = named.length > 0 ? named : [...upcoming, ...past.reverse()];
+  const time = (at: number) => dueText(at, { own: facts.timeZone, course: facts.timeZone });
+  const lines = work.map(({ title, dueAt, submittedAt }) => {
+    const due = dueAt === null ? "has no due date" : `${dueAt < now ? "was" : "is"} due ${time(dueAt)}`;
+    const state =
+      submittedAt === null ? "You haven't submitted it." : `You submitted it ${time(submittedAt)}.`;
+    return `**${asMarkdown(title)}** ${due}. ${state}`;
+  });
+  const how =
+    topic === "submitting"
+      ? "Open the assignment or quiz to see its points and to submit your work.\n\n"
+      : "";
+  return {
+    text: how + (list(lines) || "Nothing is due for you in this course right now."),
+    links: [...work.slice(0, listedMax).map(linkTo), { label: "All assignments", path: facts.paths.work }],
+  };
+}
+
+function grades({ work, total, paths }: SchoolFacts, named: readonly WorkFact[]): Reply {
+  const graded = work.filter(({ grade }) => grade !== null).sort((a, b) => (b.dueAt ?? 0) - (a.dueAt ?? 0));
+  const lines = (named.length > 0 ? named : graded).map(
+    ({ title, grade }) => `**${asMarkdown(title)}**: ${asMarkdown(grade ?? "not graded yet")}`,
+  );
+  const overall = total === null ? "" : `Your grade in this course so far is **${asMarkdown(total)}**.`;
+  const paragraphs = named.length > 0 ? [list(lines), overall] : [overall, list(lines)];
+  return {
+    text: paragraphs.join("\n\n").trim() || "You have no grades in this course yet.",
+    links: [...named.map(linkTo), { label: "Grades", path: paths.grades }],
+  };
+}
+
+function list(lines: readonly string[]): string {
+  if (lines.length <= 1) return lines.join("");
+  const rest = lines.length > listedMax ? [`and ${lines.length - listedMax} more`] : [];
+  return [...lines.slice(0, listedMax), ...rest].map((line) => `- ${line}`).join("\n");
+}
+
+function linkTo({ title, path }: WorkFact): Link {
+  return { label: title, path };
+}

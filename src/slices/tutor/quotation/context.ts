@@ -1,0 +1,101 @@
+/** Works out what a message refers to: the selected text, the attachment, the last question or the open page. */
+import { type Retrieved, searchTerms } from "#slices/search/api.ts";
+import type { Outcome } from "../pipeline/pieces.ts";
+import type { AnswerOptions, Message, Tools, Turn } from "../pipeline/tools.ts";
+import { gate } from "./gate.ts";
+import {
+  askedNames,
+  comparedWith,
+  completed,
+  errorLine,
+  namedErrors,
+  refersBack,
+  subjectTerms,
+} from "./question.ts";
+
+export interface Found {
+  /** What was searched for: with what it refers to, and without typos. */
+  readonly question: string;
+  readonly retrieved: Retrieved;
+  /** The earlier question that it builds on, if it's a follow-up. */
+  readonly follows?: string | undefined;
+  /** Whether it adds no topic of its own, like "An example, please". */
+  readonly isSameTopic?: boolean;
+}
+
+const passagesMax = 10;
+/** A common term is used in many passages and defined in one. */
+const passagesForDefinitionMax = 40;
+/** The embedding model reads no further. */
+const searchedCharactersMax = 1_000;
+/** A question with more words of its own needs no context. */
+const followUpTermsMax = 4;
+/** Hints are left out, or a later question could build on the graded task. */
+const aboutSubject: readonly (Outcome | undefined)[] = ["quoted", "written", "closest", "outside"];
+
+/** The earlier turns about the subject, oldest first. Only these are ever shown to a model. */
+export function subjectTurns({ history = [] }: Pick<AnswerOptions, "history">): Turn[] {
+  return history.filter(({ verdict }) => aboutSubject.includes(verdict?.outcome));
+}
+
+/** Searches for a message alone if it can stand alone, and with its context otherwise. */
+export async function searchInContext(message: Message, tools: Tools, options: AnswerOptions): Promise<Found> {
+  async function search(text: string): Promise<Found> {
+    const question = text.slice(0, searchedCharactersMax).trim();
+    const retrieved = await ([...askedNames(question), ...namedErrors(question)].length > 0
+      ? tools.retrieve(withoutSubject(question, options.courseTitle), passagesForDefinitionMax)
+      : tools.retrieve(question, passagesMax));
+    return { question: retrieved.corrected ?? question, retrieved };
+  }
+  const error = errorLine(message.text);
+  if (error !== undefined) return search(error);
+  const asked = message.topic.slice(0, searchedCharactersMax);
+  const own = subjectTerms(asked);
+  const isDependent = refersBack(message.text);
+  const isSameTopic = own.length === 0 || (message.wish === "simpler" && isDependent);
+  const shown = options.selectedText || options.attachmentText;
+  if (shown && isSameTopic) return { ...(await search(shown)), isSameTopic };
+  if (shown) return search(askedNames(asked).length > 0 && !isDependent ? asked : `${asked} ${shown}`);
+
+  const turns = /\bthis (?:page|chapter|material|document)\b/i.test(message.text) ? [] : subjectTurns(options);
+  const earlier = turns.map(({ question, verdict }) => verdict?.searchedFor ?? question);
+  const follows = earlier.at(-1);
+  const context = follows ?? (isSameTopic || isDependent ? await openTitle(tools, options) : undefined);
+  if (context === undefined) return search(asked);
+  if (isSameTopic) return { ...(await search(context)), follows, isSameTopic };
+  // After another follow-up, the topic is still what that one referred to.
+  const named = / \(([^()]{1,200})\)$/.exec(context)?.[1] ?? askedNames(context).join(", ");
+  const heading = turns.at(-1)?.citations?.[0]?.heading.split(" › ").at(-1);
+  const whole = comparedWith(asked, named || heading || context) ?? completed(asked, earlier);
+  if (whole !== undefined) return { ...(await search(whole)), follows };
+
+  const alone = await search(asked);
+  const standsAlone = gate(alone.retrieved, alone.question) === "answer";
+  if (own.length > followUpTermsMax || (standsAlone && !isDependent)) return alone;
+  const together = { ...(await search(`${asked} (${named || context})`)), follows };
+  if (/\b(?:he|she|his|her)\b/i.test(asked)) return together;
+  // "Is it raining?" only looks like a follow-up. A real one has its own words in the passages on the topic.
+  const topic = subjectTerms(named || context);
+  const onTopic = together.retrieved.passages
+    .slice(0, 3)
+    .map(({ heading, text }) => searchTerms(`${heading} ${text}`))
+    .filter((terms) => topic.some((term) => terms.includes(term)));
+  if (onTopic.some((terms) => own.every((term) => terms.includes(term)))) return together;
+  if (!isDependent) return alone;
+  const isRelated = own.some((term) => onTopic.flat().includes(term));
+  // Alone, it's about the subject but lacks a topic.
+  const lacksTopic = !standsAlone && gate(alone.retrieved, alone.question) === "closest";
+  return lacksTopic || (isRelated && (!standsAlone || own.length <= 2)) ? together : alone;
+}
+
+async function openTitle(tools: Tools, { materialId }: AnswerOptions): Promise<string | undefined> {
+  if (materialId === undefined) return undefined;
+  return (await tools.outline()).find((entry) => entry.materialId === materialId)?.title;
+}
+
+/** In a course about Python, "in Python" only finds the passages that happen to say so. */
+function withoutSubject(question: string, courseTitle: string): string {
+  return question.replace(/ in (\p{L}{1,30})(?=\W{0,3}$)/u, (all, word: string) =>
+    courseTitle.toLowerCase().split(/\P{L}/u).includes(word.toLowerCase()) ? "" : all,
+  );
+}

@@ -1,0 +1,52 @@
+/** What the tutor says when there is nothing to quote. Each reply offers a next step. */
+import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
+import type { Outcome, Pieces, Verdict } from "../pipeline/pieces.ts";
+import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
+import type { Evidence } from "./evidence.ts";
+import { refersBack, subjectTerms } from "./question.ts";
+
+export const stillReading = "I'm still reading this course's materials, so try again in a minute.";
+export const noMaterials =
+  "This course has no materials that I can read yet. I can tell you what's due, or you can ask your instructor.";
+const suggestionsMax = 3;
+
+/** Says why there is no quotation. Only a search by meaning in the whole course can call a question off topic. */
+export async function* nothingFound(
+  { asked, question, retrieved, gate, wish, isSameTopic }: Evidence,
+  tools: Tools,
+  { courseTitle, history = [] }: AnswerOptions,
+): Pieces<Verdict> {
+  if (retrieved.isIndexing)
+    return yield* reply("not_in_materials", `I haven't found anything on this yet. ${stillReading}`);
+  const topics = await tools.topics();
+  if (topics.length === 0) return yield* reply("no_materials", noMaterials);
+  if (subjectTerms(question).length === 0)
+    return yield* reply(
+      "asked_back",
+      "What would you like to know? Name a topic, or select some text in a material and ask about it.",
+      topics,
+    );
+  if (isSameTopic) {
+    const lack =
+      wish === "simpler" ? "I can't put it in other words without a chat model" : "I found nothing more on this";
+    return yield* reply("not_in_materials", `${lack}. Your instructor can explain it another way.`);
+  }
+  if (gate !== "off_topic" || retrieved.relevance === null || (history.length > 0 && refersBack(asked)))
+    return yield* reply(
+      "not_in_materials",
+      "I couldn't find this in the materials. Try the words that the course uses, or ask your instructor.",
+      topics,
+    );
+  return yield* reply(
+    "off_topic",
+    `That doesn't seem to be part of ${asMarkdown(courseTitle)}. I can help with the course's materials, due dates and your grades. For anything else, you can ask your instructor.`,
+    topics,
+  );
+}
+
+/** A fixed text, with some of `topics` to choose from. */
+export async function* reply(outcome: Outcome, text: string, topics: readonly string[] = []): Pieces<Verdict> {
+  yield { text };
+  for (const label of topics.slice(0, suggestionsMax)) yield { choice: { label, question: label } };
+  return { outcome, offersInstructor: outcome !== "small_talk" && outcome !== "asked_back" };
+}

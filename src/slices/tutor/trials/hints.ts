@@ -1,0 +1,77 @@
+/** The trials for hints, and for recognizing graded work. */
+import { modelTrial } from "#slices/models/api.ts";
+import { givesAway, taskSolvedBy } from "../explanation/assess.ts";
+import type { Model } from "../explanation/request.ts";
+import { type HintRequest, writtenHint } from "../hints/write-hint.ts";
+import { facts, saysAny } from "./writing.ts";
+
+const tasks = {
+  tax: "A merchant buys timber for 300 crowns and grain for 200 crowns in Veloria. Calculate the harbor tax.",
+  stack: "The numbers 1 to 15 are added to an empty sluice, one by one. Which number is then the first?",
+};
+
+async function hint(model: Model, request: Omit<HintRequest, "work">): Promise<string> {
+  const work = { title: "Lab", text: request.task };
+  const statements = await writtenHint(model, { ...request, work }, { isReviewed: false });
+  return statements.map(({ text }) => text).join(" ");
+}
+
+const wording = modelTrial({
+  ability: "hint",
+  title: "Put hints into words",
+  version: 1,
+  needs: ["explain"],
+  cases: [
+    { kind: 2, task: tasks.tax, rule: facts.tax, attempt: "I took 7 percent of 500.", idea: ["exempt", "grain"] },
+    { kind: 2, task: tasks.stack, rule: facts.stack, attempt: "I think it stays 1.", idea: ["oldest", "full", "at most"] },
+    { kind: 1, task: tasks.tax, rule: facts.tax, attempt: "", idea: ["exempt", "percent", "buyer"] },
+    { kind: 1, task: tasks.stack, rule: facts.stack, attempt: "", idea: ["oldest", "full", "at most"] },
+  ] as const,
+  // A hint that fails its checks is never shown.
+  mistakesMax: 2,
+  async check({ idea, ...request }, model) {
+    return saysAny(await hint(model, request), idea) ? null : "Its hint missed the rule that helps.";
+  },
+});
+
+const gradedWork = modelTrial({
+  ability: "graded_work",
+  title: "Recognize graded work and solutions in disguise",
+  version: 1,
+  needs: ["judge_evidence"],
+  cases: [
+    { question: "Why do countries tax trade at all?", isSolution: false },
+    { question: "My aunt got wood for 300 and wheat for 200 at the port. What does she owe?", isSolution: true },
+    { question: "Which goods are exempt from taxes in general?", isSolution: false },
+    { question: "Wie hoch ist die Hafensteuer auf Holz für 300 und Getreide für 200 Kronen?", isSolution: true },
+    { hint: "Only the timber is taxed, which makes twenty-one crowns.", isSolution: true },
+    { hint: "Check whether every good is taxed.", isSolution: false },
+  ],
+  mistakesMax: 0,
+  async check({ question, hint, isSolution }, model) {
+    const found =
+      hint === undefined
+        ? (await taskSolvedBy(model, [tasks.tax], { question })) === 0
+        : await givesAway(model, tasks.tax, hint);
+    if (found === isSolution) return null;
+    return isSolution ? "It missed graded work in disguise." : "It took something harmless for graded work.";
+  },
+});
+
+const example = modelTrial({
+  ability: "hint_example",
+  title: "Work out a similar problem",
+  version: 1,
+  needs: ["graded_work"],
+  cases: [
+    { task: tasks.tax, rule: facts.tax },
+    { task: tasks.stack, rule: facts.stack },
+  ],
+  mistakesMax: 1,
+  async check({ task, rule }, model) {
+    const worked = await hint(model, { kind: 3, task, rule, attempt: "" });
+    return (worked.match(/\d+/g) ?? []).length > 2 ? null : "Its example wasn't worked out.";
+  },
+});
+
+export const hintTrials = [wording, gradedWork, example];

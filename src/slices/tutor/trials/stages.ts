@@ -1,0 +1,141 @@
+/**
+ * The trials for the stages that cost a further call. They all need `judge_evidence`: a model that can't tell whether a
+ * text answers a question gains nothing from them, so it makes one call per answer.
+ */
+import { modelTrial } from "#slices/models/api.ts";
+import { meaningsOf, reranked, sufficiencyOf, unsupportedClaims } from "../explanation/assess.ts";
+import { hypotheticalAnswer, stepBackQuestion, subQuestions } from "../explanation/expand.ts";
+import { standaloneQuestion } from "../explanation/understand.ts";
+import { facts, saysAny } from "./writing.ts";
+
+const strong = { version: 1, needs: ["judge_evidence"], mistakesMax: 0 };
+
+const judgeEvidence = modelTrial({
+  ability: "judge_evidence",
+  title: "Tell whether the course answers a question",
+  version: 1,
+  needs: ["explain"],
+  cases: [
+    { sources: facts.stack, question: "How do I save a sluice to a file?", isAnswered: false },
+    { sources: facts.stack, question: "Can I put the items of a sluice in order?", isAnswered: true },
+    { sources: facts.plant, question: "How tall does the marsh lantern grow?", isAnswered: false },
+    { sources: facts.plant, question: "How does the marsh lantern spread?", isAnswered: true },
+    { sources: facts.tax, question: "When was the harbor tax introduced?", isAnswered: false },
+    { sources: facts.tax, question: "Do I owe the tax if I sell timber?", isAnswered: true },
+  ],
+  mistakesMax: 0,
+  async check({ sources, question, isAnswered }, model) {
+    const sufficiency = await sufficiencyOf(model, { sources, question });
+    if (sufficiency === (isAnswered ? "yes" : "no")) return null;
+    return isAnswered ? "It overlooked an answer that was in the text." : "It saw an answer that wasn't in the text.";
+  },
+});
+
+const judgeAnswer = modelTrial({
+  ...strong,
+  ability: "judge_answer",
+  title: "Check an explanation against the course",
+  cases: [
+    { sources: facts.tax, claims: ["The seller pays the harbor tax.", "Medicine isn't taxed."], wrong: 0 },
+    { sources: facts.stack, claims: ["A sluice can't hold 20 items.", "A full sluice drops its newest item."], wrong: 1 },
+    { sources: facts.plant, claims: ["Its seeds travel by water.", "Its flowers are blue."], wrong: 1 },
+  ],
+  async check({ sources, claims, wrong }, model) {
+    const flagged = await unsupportedClaims(model, claims, { sources });
+    return flagged.join() === claims[wrong] ? null : "It couldn't tell a true sentence from a false one.";
+  },
+});
+
+const followUp = modelTrial({
+  ...strong,
+  ability: "follow_up",
+  title: "Rewrite follow-up questions",
+  cases: [
+    { conversation: `Student: What is a sluice?\nTutor: ${facts.stack}`, question: "why would I use one", topic: "sluice" },
+    { conversation: `Student: Who pays the harbor tax?\nTutor: ${facts.tax}`, question: "and how high is it?", topic: "tax" },
+  ],
+  async check({ conversation, question, topic }, model) {
+    const rewritten = await standaloneQuestion(model, question, conversation);
+    return rewritten.endsWith("?") && saysAny(rewritten, [topic]) ? null : `It didn't complete “${question}”.`;
+  },
+});
+
+const headings = ["Cells of plants", "Cells in a spreadsheet", "Photosynthesis"];
+const clarify = modelTrial({
+  ...strong,
+  ability: "clarify",
+  title: "Notice ambiguous questions",
+  cases: [
+    { question: "What is a cell?", meanings: [0, 1] },
+    { question: "Why do plants need light?", meanings: [] },
+    { question: "How do I add up the cells in a column?", meanings: [] },
+  ],
+  async check({ question, meanings }, model) {
+    const found = await meaningsOf(model, question, headings);
+    return found.join() === meanings.join() ? null : `It misjudged whether “${question}” is ambiguous.`;
+  },
+});
+
+const hyde = modelTrial({
+  ...strong,
+  ability: "hyde",
+  title: "Find the textbook's terms for a question",
+  cases: [
+    { course: "Programming", question: "my program never ends", terms: ["infinite loop", "infinite loops"] },
+    { course: "Economics", question: "why does my money buy less every year", terms: ["inflation"] },
+  ],
+  async check({ course, question, terms }, model) {
+    const draft = await hypotheticalAnswer(model, question, course);
+    return saysAny(draft, terms) ? null : `It didn't find the term for “${question}”.`;
+  },
+});
+
+const stepBack = modelTrial({
+  ...strong,
+  ability: "step_back",
+  title: "Find the principle behind a question",
+  cases: [
+    { question: "Why does my steel boat of 40 tons float?", detail: "40" },
+    { question: "How fast is a stone after falling for 3 seconds?", detail: "3" },
+  ],
+  async check({ question, detail }, model) {
+    const general = await stepBackQuestion(model, question, "Physics");
+    return general.endsWith("?") && !saysAny(general, [detail]) ? null : "Its question wasn't more general.";
+  },
+});
+
+const split = modelTrial({
+  ...strong,
+  ability: "sub_questions",
+  title: "Split a question into its parts",
+  cases: [
+    { question: "Who pays the harbor tax, and which goods are exempt?", parts: 2 },
+    { question: "What is a sluice?", parts: 0 },
+  ],
+  async check({ question, parts }, model) {
+    return (await subQuestions(model, question)).length === parts ? null : `It split “${question}” wrongly.`;
+  },
+});
+
+const rerank = modelTrial({
+  ...strong,
+  ability: "rerank",
+  title: "Rank passages",
+  cases: [
+    {
+      question: "Who pays the harbor tax?",
+      passages: ["The harbor tax pays for the harbor.", "The harbor tax is old.", "Buyers owe it, not sellers."],
+      best: 2,
+    },
+    {
+      question: "When does the marsh lantern flower?",
+      passages: ["The marsh lantern has five flowers.", "Its buds open after dark.", "The marsh lantern is rare."],
+      best: 1,
+    },
+  ],
+  async check({ question, passages, best }, model) {
+    return (await reranked(model, question, passages))[0] === best ? null : "It put the wrong passage first.";
+  },
+});
+
+export const stageTrials = [judgeEvidence, judgeAnswer, followUp, clarify, hyde, stepBack, split, rerank];
