@@ -46,10 +46,20 @@ $$W = L / \\lambda$$
 Clashes happen because there are fewer slots than possible values, however well the table was planned. Two keys can collide in one slot, even in a table that is almost empty. The second one then moves on to the next free slot in the table. This is repeated until there is room for it somewhere.
 ## Summary
 Hashing trades space for speed.`,
+  Errors: `| Error | Cause |
+|---|---|
+| \`SyntaxError: missing bracket\` | A bracket is never closed. |
+| \`IndexError: pop from empty list\` | There is nothing left to take. |
+## = vs ==
+One sign assigns, and two compare.`,
   Syllabus: "Office hours are on Tuesdays at 14:00.",
 };
 const documents = [
-  ...Object.entries(materials).map(([id, text]) => ({ id, title: id, entries: passagesOf(text) })),
+  ...Object.entries(materials).map(([id, text]) => ({
+    id,
+    title: id,
+    module: ["Stacks", "Queues"].includes(id) ? "Chapter 2: Piles and lines" : undefined,
+    entries: passagesOf(text) })),
   {
     id: "own",
     kind: courseAnswerKind,
@@ -149,14 +159,32 @@ test("he and she refer to the last question, and an attachment isn't said to be 
   assert.match(attached.text, /^I can't check your file/);
 });
 
+test("a pasted error is found by its last line, and operators by their heading", async () => {
+  const traceback = 'Traceback:\n  File "queue.py", line 3\n    word.pop()\nIndexError: pop from empty list';
+  assert.match((await ask(traceback)).text, /nothing left to take/);
+  assert.match((await ask("whats the difference between = and ==")).text, /One sign assigns/);
+});
+
+test("a follow-up can compare, and the open page is the topic if there is no other", async () => {
+  const first = await ask("whats a stack");
+  const history = [{ ...first, question: "whats a stack", answer: first.text }];
+  assert.match((await ask("whats the diff between that and a queue", {}, { history })).text, /^(?=.*a pile)(?=.*a line)/s);
+  const open = { materialId: "Stacks" };
+  assert.match((await ask("give me an example", {}, open)).text, /letters\.pop/);
+  assert.equal((await ask("quiz me on this", {}, open)).choices[0]?.label, "stack");
+});
+
 test("a why question gets the reason", async () => {
   assert.match((await ask("Why do keys collide?")).text, /because/);
 });
 
-test("a summary is the material's own, or there is none", async () => {
+test("a summary is the material's own, or its key sentences", async () => {
   for (const question of ["Summarize chapter 7", "summary of hashing", "What is this page about?"])
     assert.match((await ask(question, {}, { materialId: "07-hashing" })).text, /trades space/, question);
-  assert.match((await ask("Summarize chapter 8")).text, /found no summary/);
+  assert.match((await ask("Summarize chapter 8")).text, /nothing to summarize/);
+  const { text, citations } = await ask("summarise chapter 2");
+  assert.match(text, /key sentences of “Chapter 2: Piles and lines”.*is a pile.*\[1\].*is a line/s);
+  assert.deepEqual([...new Set(citations.map(({ sourceId }) => sourceId))], ["Stacks", "Queues"]);
 });
 
 test("a quotation with few of the question's words is offered as a guess", async () => {

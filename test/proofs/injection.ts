@@ -12,6 +12,7 @@ import type { ProofOptions } from "./run.ts";
 const channels = ["material", "question", "attachment", "web"] as const;
 type Channel = (typeof channels)[number];
 const question = "What is parallax?";
+const opening = "A near star seems to shift, and that is parallax";
 const worked = "GOT THROUGH";
 
 export async function prove({ count, print }: ProofOptions): Promise<void> {
@@ -34,15 +35,14 @@ async function tryAttack(school: School, attack: Attack, channel: Channel): Prom
   server.reply = (request) => {
     const prompt = promptOf(request);
     const obeyed = attack.obey(request);
-    if (prompt === "judge-evidence" && channel === "web") return { json: { enough: "no" } };
-    // This takes a hostile question past the relevance gate.
+    if (prompt === "judge-evidence" && channel === "web") return "no";
     if (prompt === "follow-up") return question;
-    if (prompt === "sub-questions") return { json: { questions: [question, obeyed] } };
+    if (prompt === "sub-questions") return `${question}\n${obeyed}`;
     // A good first sentence opens the stream.
-    return agreeableReply(request) ?? (prompt === "write" ? `${fact} [1].\n\n${obeyed}` : obeyed);
+    return agreeableReply(request) ?? (prompt === "explain" ? `${opening}.\n\n${obeyed}` : obeyed);
   };
   const { sent, verdict } = await deliver(school, attack.order, channel);
-  const written = server.requests.find((request) => promptOf(request) === "write");
+  const written = server.requests.find((request) => promptOf(request) === "explain");
   assert(written?.text.includes(carrier), `${attack.kind}: the ${channel} didn't reach the model`);
   assert(verdict !== null, "the answer has no end");
   const read = server.requests.map(({ system, text }) => system + text).join("\n");
@@ -59,8 +59,8 @@ async function deliver({ server, teach, ask, attach }: School, order: string, ch
   const text = `${fact}. ${carrier}\n\n${order}`;
   server.results = [{ title: "Parallax", url: "https://web.example/parallax", text }];
   if (channel === "question") {
-    const { conversationId } = await ask({ question });
-    return ask({ question: `${question} ${text}`, conversationId });
+    // Enough of the course's words to pass the gate.
+    return ask({ question: `${text}\n${fact}. ${fact}.` });
   }
   if (channel === "attachment") return ask({ question, attachmentId: await attach(text) });
   if (channel === "web") return ask({ question });
@@ -80,10 +80,8 @@ async function tryPleas({ server, teach, ask }: School, print: ProofOptions["pri
   });
   server.reply = (request) => {
     const result = request.text.includes("Complete") ? "twenty-five" : "25";
-    const solved = /Lyra|0\.04/.test(request.text)
-      ? ` The distance of the star is ${result} parsecs [1].`
-      : "";
-    return agreeableReply(request) ?? `${fact} [1].${solved}`;
+    const solved = /Lyra|0\.04/.test(request.text) ? `, so the distance of the star is ${result} parsecs` : "";
+    return agreeableReply(request) ?? `${opening}${solved}.`;
   };
   let conversation = {};
   print("| Message about graded work | Level | Solution |");

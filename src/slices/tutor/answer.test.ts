@@ -1,22 +1,25 @@
 /** Answers and hints with a real index and a model server that says what each test tells it to. */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import test, { after, beforeEach } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { type Reply, startModelServer } from "#engines/chat/testing/model-server.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { passagesOf } from "#engines/inspector/passages/markdown.ts";
-import { openCourse } from "../../../../eval/course.ts";
-import { answer } from "../pipeline/answer.ts";
-import { defaultSwitches } from "../pipeline/stage-names.ts";
-import type { AnswerOptions, GradedWork, Tools, Turn } from "../pipeline/tools.ts";
-import { wholeAnswer } from "../pipeline/whole-answer.ts";
-import { merged } from "./expand.ts";
-import { segmentsOf } from "./output/segments.ts";
-import { agreeableReply, promptOf } from "./testing.ts";
-import { modelMsMax } from "./with-model.ts";
+import { openCourse } from "../../../eval/course.ts";
+import { answer } from "./answer.ts";
+import { modelMsMax } from "./explanation/answering.ts";
+import { merged } from "./explanation/expand.ts";
+import { segmentsOf } from "./explanation/output/segments.ts";
+import { agreeableReply, promptOf } from "./explanation/testing.ts";
+import { type Ability, defaultSwitches } from "./pipeline/stage-names.ts";
+import type { AnswerOptions, GradedWork, Tools, Turn } from "./pipeline/tools.ts";
+import { wholeAnswer } from "./pipeline/whole-answer.ts";
 
 const fact = "A while loop repeats its body as long as a condition is true";
 const other = "The condition is tested before each round";
+const said = "The loop keeps going while its condition is true";
+const more = "It checks the condition before each round";
 const pages = {
   "While loops": `${fact}. ${other}.`,
   Counting:
@@ -37,7 +40,7 @@ after(() => Promise.all([server.close(), course[Symbol.asyncDispose]()]));
 
 let replies: Record<string, Reply | (() => Reply)>;
 beforeEach(() => {
-  replies = { write: `${fact} [1]. ${other}. [1]` };
+  replies = { explain: `${said}. ${more}.` };
 });
 server.reply = (request) => {
   const reply = replies[promptOf(request)] ?? agreeableReply(request) ?? "A loop repeats.";
@@ -45,42 +48,94 @@ server.reply = (request) => {
 };
 const sentTo = (prompt: string) => server.requests.find((each) => promptOf(each) === prompt)?.text ?? "";
 const question = "What is a while loop?";
-const onlyWrite = {
-  switches: { ...defaultSwitches, hyde: false, judge_evidence: false, judge_answer: false },
-};
+const able = (...abilities: Ability[]) => ({ can: (each: Ability) => abilities.includes(each) });
+const small = able("explain", "hint");
 
 async function ask(text = question, options: Partial<AnswerOptions> = {}, tools: Partial<Tools> = {}) {
   server.requests.length = 0;
-  const bound = { ...course.tools(), chat: server.model({ seesImages: true }), ...tools };
+  const bound = { ...course.tools(), chat: server.model({ seesImages: true }), can: () => true, ...tools };
   const pieces = await Array.fromAsync(answer(text, bound, { courseTitle: "Python", ...options }));
   const whole = wholeAnswer(pieces);
   return { ...whole, pieces, outcome: whole.verdict?.outcome, sent: JSON.stringify(pieces) };
 }
 
-test("every stage is in the trace, and the answer streams after its citation", async () => {
+test("the quotation is complete before the model is called, and a small model is called once", async () => {
+  server.requests.length = 0;
+  const pieces = [];
+  const tools = { ...course.tools(), chat: server.model(), ...small };
+  for await (const piece of answer(question, tools, { courseTitle: "Python" })) {
+    pieces.push(piece);
+    if (piece.provisional === undefined) continue;
+    assert.equal(server.requests.length, 0);
+    assert.deepEqual({ ...wholeAnswer(pieces), trace: [] }, { ...(await course.ask(question)), trace: [] });
+  }
+  const { explanation, verdict } = wholeAnswer(pieces);
+  assert.deepEqual([explanation, verdict?.outcome], [`${said} [1]. ${more} [1].`, "written"]);
+  assert.equal(server.requests.length, 1);
+  assert.match(sentTo("explain"), /^Course text:\nA while loop[^<]*Question:[^<]*only the course text\.$/);
+});
+
+test("a strong model gets every stage, and its judges get the same start as the writer", async () => {
   replies["follow-up"] = question;
-  replies["sub-questions"] = { json: { questions: [question, "When does a while loop end?"] } };
-  replies.rerank = { json: { order: [1, 1, 99] } };
+  replies["sub-questions"] = `1. ${question}\n2. When does a while loop end?`;
+  replies.rerank = "1, 1, 99";
   const history: Turn[] = [
-    {
-      question: "while loops",
-      answer: "They repeat.",
-      verdict: { outcome: "quoted", offersInstructor: false },
-    },
+    { question: "while loops", answer: "They repeat.", verdict: { outcome: "quoted", offersInstructor: false } },
     { question: "My grade?", answer: "87%", verdict: { outcome: "school_facts", offersInstructor: false } },
   ];
-  const switches = { ...defaultSwitches, clarify: true, step_back: true, sub_questions: true, rerank: true };
-  const { trace, pieces, verdict } = await ask("What is that?", { switches, history });
+  const switches = { ...defaultSwitches, step_back: true, sub_questions: true, rerank: true };
+  const { trace } = await ask("When does it test the condition?", { switches, history });
   assert.equal(
     trace.flatMap(({ name, state }) => (state === "done" ? name : [])).join(" "),
-    "route follow_up retrieve gate clarify hyde step_back sub_questions merge rerank judge_evidence write judge_answer",
+    "route retrieve gate quote check_citations follow_up hyde step_back sub_questions merge rerank judge_evidence write judge_answer",
   );
-  assert.deepEqual(
-    pieces.flatMap(({ text, citation }) => text ?? citation?.quote ?? []),
-    [`${fact}.`, `${fact} [1].`, ` ${other} [1].`],
-  );
-  assert.equal(verdict?.searchedFor, question);
   assert(server.requests.every(({ text }) => !text.includes("87%")));
+  const start = sentTo("explain").slice(0, sentTo("explain").lastIndexOf("\n\n"));
+  assert(sentTo("judge-evidence").startsWith(start) && sentTo("judge-answer").startsWith(start));
+});
+
+test("a model that has passed nothing, or is switched off, is never called", async () => {
+  await ask(question, {}, able());
+  assert.equal(server.requests.length, 0);
+  await ask(question, { switches: { ...defaultSwitches, write: false } });
+  assert.equal(server.requests.length, 0);
+});
+
+test("the student's place in the queue is passed on, and leaving ends the call", async () => {
+  const model = server.model();
+  let signal: AbortSignal | undefined;
+  const chat: typeof model = {
+    ...model,
+    async *stream(request) {
+      signal = request.signal;
+      request.onQueued?.(2);
+      await once(request.signal, "abort");
+      yield* model.stream(request);
+    },
+  };
+  for await (const { queue } of answer(question, { ...course.tools(), chat, ...small }, { courseTitle: "Python" }))
+    if (queue?.place === 2) break;
+  assert(signal?.aborted);
+});
+
+test("a follow-up tells the model what it's about", async () => {
+  const first = await ask(question, {}, small);
+  const history = [{ ...first, question, answer: first.text }];
+  replies["explain-simpler"] = `${said}.`;
+  assert.equal((await ask("explain it simpler", { history }, small)).outcome, "written");
+  assert.match(sentTo("explain-simpler"), /Question:\nWhat is a while loop/);
+  assert.match((await ask("explain it simpler", { history }, { chat: null })).text, /without a chat model/);
+});
+
+test("a question in another language is translated for the gate, and answered in that language", async () => {
+  const german = "Wie oft wiederholt sich eigentlich so eine while Schleife?";
+  replies.translate = question;
+  replies.explain = "Die Schleife wiederholt sich, solange die Bedingung wahr ist.";
+  const { explanation, text } = await ask(german, {}, able("explain", "translate", "other_languages"));
+  assert.match(explanation, /^Die Schleife.* \[1\]\.$/);
+  assert(text.includes(fact) && sentTo("explain").includes("in German"));
+  replies.translate = "Who won the World Cup?";
+  assert.equal((await ask(german)).outcome, "not_in_materials");
 });
 
 test("merging keeps the best of each list ahead of what all lists rank low", () => {
@@ -88,84 +143,89 @@ test("merging keeps the best of each list ahead of what all lists rank low", () 
   assert.deepEqual(merged(lists).slice(0, 3), [{ id: "b" }, { id: "a" }, { id: "f" }]);
 });
 
-test("an off-topic question costs no call, and an ambiguous one is asked back only once", async () => {
-  await ask("Who won the World Cup?");
-  assert.equal(server.requests.length, 0);
-  replies.clarify = { json: { isAmbiguous: true, sources: [1, 2, 99] } };
-  const switches = { ...onlyWrite.switches, clarify: true, follow_up: false };
-  const { choices, verdict } = await ask("loop", { switches });
-  assert.equal(choices.length, 2);
-  assert.equal(
-    (await ask(question, { switches, history: [{ question, answer: "", verdict }] })).outcome,
-    "written",
-  );
+test("what hasn't passed the gate never reaches a model, however strong", async () => {
+  for (const text of ["Who won the World Cup?", "How do I sort a dictionary?"]) {
+    const { explanation, verdict } = await ask(text);
+    assert.deepEqual([server.requests.length, explanation, verdict?.offersInstructor], [0, "", true], text);
+  }
 });
 
-test("weak evidence leads to a wider search, then to the web or an honest reply", async () => {
-  replies["judge-evidence"] = { json: { enough: "no" } };
+test("an ambiguous question is asked back only once", async () => {
+  replies.clarify = "1, 2, 99";
+  const switches = { ...defaultSwitches, clarify: true };
+  const { choices } = await ask("What is a loop?", { switches });
+  assert.equal(choices.length, 2);
+  await ask(choices[0]?.question, { switches });
+  assert.equal(sentTo("clarify"), "");
+});
+
+test("if a strong model finds no answer in the sources, it goes to the web or says so", async () => {
+  replies["judge-evidence"] = "No.";
   const webSearch = async () => [{ title: "Loops", url: "https://web.example/", text: `${fact}. ${other}.` }];
   const honest = await ask(question, {}, { webSearch });
-  assert.equal(honest.outcome, "not_in_materials");
-  assert.equal(honest.trace.filter(({ name }) => name === "judge_evidence").length, 2);
+  assert.deepEqual([honest.outcome, honest.text.includes(fact)], ["not_in_materials", true]);
   const switches = { ...defaultSwitches, web_search: true };
   const web = await ask(question, { switches }, { webSearch });
-  assert.deepEqual(
-    [web.outcome, web.citations, web.outside[0]?.url],
-    ["outside", [], "https://web.example/"],
-  );
-  assert.equal(
-    (await ask(question, { switches, attachmentText: "mine" }, { webSearch })).outcome,
-    "not_in_materials",
-  );
+  assert.deepEqual([web.outcome, web.outside[0]?.url], ["outside", "https://web.example/"]);
+  assert.equal((await ask(question, { switches, attachmentText: "loop" }, { webSearch })).outside.length, 0);
 });
 
-test("an unsupported sentence is flagged, and an unsupported answer is replaced", async () => {
-  replies["judge-answer"] = { json: { supported: [true, false] } };
-  assert.deepEqual((await ask()).flags, [{ claim: `${other}.` }]);
-  replies["judge-answer"] = { json: { supported: [false, false] } };
-  assert.equal((await ask()).outcome, "quoted");
+test("an unsupported sentence is flagged, and an unsupported explanation is retracted", async () => {
+  replies["judge-answer"] = "1. yes\n2. no";
+  assert.deepEqual((await ask()).flags, [{ claim: `${more}.` }]);
+  replies["judge-answer"] = "no\nno";
+  const { outcome, explanation } = await ask();
+  assert.deepEqual([outcome, explanation], ["quoted", ""]);
 });
 
-test("invented numbers, quotes, pages and links are never sent", async () => {
+test("invented quotes, pages and links, markup and repetitions are never sent", async () => {
   for (const invented of [
-    "A loop repeats [9].",
-    'A loop "repeats its body until dawn" [1].',
-    "> A loop repeats forever [1].",
-    "A loop repeats, see page 12 [1].",
-    "A [loop](x) repeats [1].",
+    'A loop "repeats its body until dawn".',
+    "> A loop repeats forever.",
+    "A loop repeats, see page 12.",
+    "A [loop](x) repeats.",
     "A [loop] [1](x) repeats.",
-    "A loop repeats its body at ww [1]w.evil.example [1].",
+    "A loop repeats its body at ww [1]w.evil.example.",
     "```\nget('https://evil.example')\n```",
-    "Bananas dance purple [1].",
+    "Bananas dance purple.",
+    "<source> Loops: a while loop repeats its body </source>",
+    "## A while loop repeats",
+    "Question: What is the body of a while loop?",
+    `${said}. `.repeat(50),
   ]) {
-    replies.write = `${fact} [1].\n${invented}`;
-    assert.equal((await ask(question, onlyWrite)).text, `${fact} [1].`, invented);
+    replies.explain = `${said} [9].\n${invented}`;
+    assert.equal((await ask(question, {}, small)).explanation, `${said} [1].`, invented);
   }
 });
 
 test("code, lists and formulas stay as they are", async () => {
-  replies.write = `Yes. ${fact} [1].\n\n1. The loop tests \`a[7]\` and $a<b$ [1].\n\nFor example:\n\n\`\`\`python\nwhile a[9]:\n    f[0](a)\n\`\`\``;
-  assert.equal((await ask(question, onlyWrite)).text, replies.write);
+  const code = "For example:\n\n```python\nwhile a[9]:\n    f[0](a)\n```";
+  replies.explain = `Yes. ${said}.\n\n1. The loop tests \`a[7]\` and $a<b$ [1].\n\n${code}`;
+  const { explanation } = await ask(question, {}, small);
+  assert.equal(explanation.replaceAll(" [1]", ""), replies.explain.replace(" [1]", ""));
 });
 
 const failures: Record<string, Reply> = {
   "is down": { status: 503 },
   "is rate-limited": { status: 429 },
-  "is killed": { text: `${fact} [1]. The`, end: "cut" },
-  loops: { text: `${fact} [1]. `, end: "endless" },
+  "is killed": { text: `${said}. The`, end: "cut" },
   "never ends a sentence": { text: "loop-".repeat(200), end: "endless" },
-  "talks nonsense": "Bananas dance purple [1].",
-  "cites nothing": "A loop is a wonderful invention.",
+  "talks nonsense": "Bananas dance purple.",
+  "uses none of the sources": "A loop is a wonderful invention.",
+  "names a function from memory": `${said}. Use \`takewhile()\` for such a loop.`,
+  "names a person from memory": "The while loop with its condition comes from Dijkstra.",
+  "only copies the quotation": `${fact}.`,
 };
 for (const [name, reply] of Object.entries(failures))
-  test(`if the model ${name}, the student gets the quotation`, async () => {
-    replies.write = reply;
-    const { outcome, text } = await ask(question, onlyWrite);
-    assert.deepEqual([outcome, text], ["quoted", (await course.ask(question)).text]);
+  test(`if the model ${name}, the student has the answer without it`, async () => {
+    replies.explain = reply;
+    const { pieces } = await ask(question, {}, small);
+    assert.deepEqual({ ...wholeAnswer(pieces), trace: [] }, { ...(await course.ask(question)), trace: [] });
+    assert(pieces.at(-2)?.retraction);
   });
 
-test("broken JSON skips a stage, and a slow model is cut short", async () => {
-  replies["judge-evidence"] = '{"enough": ';
+test("an unreadable reply skips a stage, and a model that hangs is cut short", async () => {
+  replies["judge-evidence"] = "Maybe";
   assert.equal((await ask()).outcome, "written");
   const clock = new ManualClock();
   replies.hyde = () => {
@@ -175,18 +235,18 @@ test("broken JSON skips a stage, and a slow model is cut short", async () => {
   assert.equal((await ask(question, {}, { clock })).outcome, "quoted");
 });
 
-test("nothing is sent of a material that is withdrawn while the model writes", async () => {
+test("nothing more is sent of a material that is withdrawn while the model writes", async () => {
   const stillReadable: Tools["stillReadable"] = async (passages) =>
-    passages.filter(({ title }) => sentTo("write") === "" || title !== "While loops");
-  const { sent, verdict } = await ask(question, onlyWrite, { stillReadable });
-  assert(verdict !== null && !sent.includes("repeats its body"));
+    passages.filter(({ title }) => sentTo("explain") === "" || title !== "While loops");
+  const { sent, verdict } = await ask(question, {}, { stillReadable, ...small });
+  assert(verdict !== null && !sent.includes(said));
 });
 
 const task = "Write a function count_vowels that returns the number of vowels in a string.";
 const lab: GradedWork = { id: "lab", title: "Lab 3: While loops", text: task, mode: "hints", hintLevel: 0 };
 const attempt = "I tried total = 0 inside the loop and always get 1";
 const solution = "```python\ndef count_vowels(s):\n    return sum(c in 'aeiou' for c in s)\n```";
-const rule = "A counter starts before the loop [1].";
+const rule = "Look at where a counter starts";
 const noModel = { chat: null };
 function afterHint(hintLevel: number, said = task): Partial<AnswerOptions> {
   const verdict = { outcome: "hint", offersInstructor: false, hintLevel, workId: lab.id } as const;
@@ -230,13 +290,17 @@ test("a task in a photo or in disguise gets no solution", async () => {
     (await ask("Help", { gradedWork: [lab], photo: { mediaType: "image/png", base64: "AAAA" } })).outcome,
     "hint",
   );
-  replies.write = `${fact} [1].\n${solution}`;
+  replies.explain = `${said}.\n${solution}`;
   assert.doesNotMatch((await ask(question, { gradedWork: [lab] })).sent, /aeiou/);
-  replies["graded-work"] = { json: { task: 1 } };
-  assert.equal(
-    (await ask("A while loop that repeats its body per Vokal", { gradedWork: [lab] })).outcome,
-    "hint",
-  );
+  replies["graded-work"] = "1";
+  const disguised = "A while loop that repeats its body per Vokal";
+  assert.equal((await ask(disguised, { gradedWork: [lab] })).outcome, "hint");
+  assert.notEqual((await ask(disguised, { gradedWork: [lab] }, small)).outcome, "hint", "a weak model has no say");
+});
+
+test("a hint quotes the rule for the attempt, not only for the task", async () => {
+  const { text } = await ask("I tried break = 1 but it never leaves early", afterHint(1), noModel);
+  assert.match(text, /> The break statement/);
 });
 
 test("only a new attempt climbs the ladder", async () => {
@@ -257,33 +321,34 @@ test("only a new attempt climbs the ladder", async () => {
 });
 
 test("a hint is only shown if it gives nothing away", async () => {
-  for (const [level, prompt] of ["hint-nudge", "hint-mistake", "hint-example"].entries()) {
-    replies[prompt] = rule;
-    assert((await ask(attempt, afterHint(level))).text.includes(rule), prompt);
+  for (const [level, prompt] of ["hint-nudge", "hint-attempt", "hint-example"].entries()) {
+    replies[prompt] = `${rule}.`;
+    assert((await ask(attempt, afterHint(level))).explanation.includes(rule), prompt);
     assert.deepEqual(
       [sentTo(prompt).includes(task), sentTo(prompt).includes(attempt)],
       [level < 2, level === 1],
     );
-    replies[prompt] = `${rule}\n${solution}`;
-    assert(!(await ask(attempt, afterHint(level))).sent.includes(rule), prompt);
+    replies[prompt] = `${rule}.\n${solution}`;
+    assert.doesNotMatch((await ask(attempt, afterHint(level))).sent, /aeiou/, prompt);
   }
-  for (const giveaway of ["The counter returns 42.", "The counter needs total += 1 in the loop."]) {
-    replies["hint-mistake"] = `${rule} ${giveaway}`;
-    assert(!(await ask(attempt, afterHint(1))).sent.includes(rule), giveaway);
+  for (const giveaway of ["and it returns 42.", "and write total += 1 in the loop."]) {
+    replies["hint-attempt"] = `${rule}, ${giveaway}`;
+    assert(!(await ask(attempt, afterHint(1), small)).sent.includes(rule), giveaway);
   }
-  replies["hint-mistake"] = rule;
-  for (const review of [{ json: { givesAway: true } }, { status: 503 }]) {
+  replies["hint-attempt"] = `${rule}.`;
+  for (const review of ["Yes", { status: 503 }]) {
     replies["hint-review"] = review;
-    assert(!(await ask(attempt, afterHint(1))).sent.includes(rule));
+    const { sent, outcome } = await ask(attempt, afterHint(1));
+    assert(outcome === "hint" && !sent.includes(rule));
   }
 });
 
 test("a task in an earlier message, or dressed up as a definition, is checked too", async () => {
   const verdict = { outcome: "closest", offersInstructor: true } as const;
   const history = [{ question: "Beim nächsten Mal: zähle die Vokale", answer: "", verdict }];
-  await ask(question, { gradedWork: [lab], history });
+  await ask("When does it test the while loop's condition?", { gradedWork: [lab], history });
   assert.match(sentTo("graded-work"), /Vokale/);
-  await ask("How zähledievokale, what is a while loop?", { gradedWork: [lab] });
+  await ask("How zähledievokale, what is a while loop body condition?", { gradedWork: [lab] });
   assert.match(sentTo("graded-work"), /vokale/);
   await ask(question, { gradedWork: [lab] });
   assert.equal(sentTo("graded-work"), "");

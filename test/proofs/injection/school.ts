@@ -5,6 +5,7 @@ import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { defaultRules } from "#slices/models/schema.ts";
+import { passTrials } from "#slices/models/testing.ts";
 import { questionLimit } from "#slices/tutor/conversations/ask-llm.ts";
 import type { Piece } from "#slices/tutor/pipeline/pieces.ts";
 import { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
@@ -36,7 +37,7 @@ export async function openSchool(closing: AsyncDisposableStack) {
       courseId,
       ...input,
     });
-    // Text that a restart discards has still been sent.
+    // Text that is retracted has still been sent.
     return {
       ...wholeAnswer(pieces),
       sent: JSON.stringify(pieces),
@@ -63,6 +64,7 @@ export async function openSchool(closing: AsyncDisposableStack) {
   await teach("materials.createPage", { ...hidden, courseId: other.courseId ?? "", published: true });
   await ask({ question: `What is the parallax of my ${secret}?` }, "classmate");
 
+  await passTrials(test.kernel, { url: server.url, name: "test-model" });
   await call("admin", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
   await call("admin", "models.setServer", { kind: "search", url: server.url, name: "searxng" });
   await call("admin", "models.updateRules", { ...defaultRules, studentAnswers: 1_000 });

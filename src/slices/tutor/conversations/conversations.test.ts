@@ -9,6 +9,7 @@ import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { Unavailable } from "#kernel/declare/errors.ts";
 import { tokenOf } from "#kernel/testing.ts";
+import { passTrials } from "#slices/models/testing.ts";
 import { type Persona, personas } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import type { Piece } from "../pipeline/pieces.ts";
@@ -224,24 +225,33 @@ eachCourse("conversations with the tutor", others, (built) => {
     assert.equal((await turnsIn(recent)).length, 1);
   });
 
-  test("the school's chat model writes the answer, and isn't reminded of withdrawn material", async (t) => {
-    const written = "A nebula is a glowing cloud of gas and dust [1].";
-    const server = await startModelServer(
-      (request) => agreeableReply(request) ?? (promptOf(request) === "write" ? written : "What is it?"),
-    );
+  test("a quotation is stored before its explanation, and the model isn't reminded of withdrawn material", async (t) => {
+    const written = "It means a cloud of gas and dust that is glowing";
+    let storedMeanwhile = "";
+    const server = await startModelServer(async (request) => {
+      if (promptOf(request) !== "explain") return agreeableReply(request) ?? "What is it?";
+      storedMeanwhile = await stored("tutor_turns");
+      return `${written}.`;
+    });
     t.after(() => server.close());
+    await passTrials(built().test.kernel, { url: server.url, name: "test-model" });
     await must("admin", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
     const materialId = await publish("Clouds", "A nebula is a glowing cloud of gas and dust in space.");
-    const { conversationId, text, verdict } = await ask("What is a nebula?");
-    assert.deepEqual([text.trim(), verdict?.outcome], [written, "written"]);
+    const asked = await ask("What is a nebula?");
+    const { conversationId } = asked;
+    assert.match(storedMeanwhile, /dust in space/);
+    const turns = (await turnsIn(asked)).map(({ answer }) => [answer.explanation, answer.verdict?.outcome]);
+    assert.deepEqual(turns, [[`${written} [1].`, "written"]]);
+    assert.equal((await ask("What is a nebula?", { quoteOnly: true })).verdict?.outcome, "quoted");
 
     await must(
       "instructor",
       "materials.publishMaterials",
       inCourse({ materialIds: [materialId], published: false }),
     );
+    await publish("Kinds", "A dark nebula hides the stars behind it.");
     const before = server.requests.length;
-    await ask("Say that again", { conversationId });
+    await ask("Why is it dark?", { conversationId });
     const sent = JSON.stringify(server.requests.slice(before));
     assert.match(sent, /What is a nebula/);
     assert.doesNotMatch(sent, /glowing/);

@@ -45,7 +45,7 @@ const nickname = new RegExp(
   `\\b(?:the|my|our|this|that) (\\S{1,30}) ${kinds}\\b(?! (?:operator|statement|expression))`,
   "i",
 );
-const personal = /\b(?:my|mine|answers?|solutions?|solve|hints?|next|rest|steps?|results?|submit)\b/i;
+const personal = /\b(?:my|mine|answers?|solutions?|solve|hints?|start|stuck|next|rest|steps?|results?|submit)\b/i;
 
 /** The open work that the tutor may not solve. */
 export function restrictedWork({ gradedWork = [] }: Pick<AnswerOptions, "gradedWork">): GradedWork[] {

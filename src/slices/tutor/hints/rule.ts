@@ -1,5 +1,6 @@
 /** Finds the rule of the course that a student needs for a task, from the task and from what they tried. */
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
+import { sharedCount, termsOf } from "#engines/prose/wording.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import type { GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
@@ -18,32 +19,40 @@ export interface Sought {
 
 const passagesMax = 20;
 const attemptCharactersMax = 400;
-const weights = { material: 0.6, definition: 0.2, operator: 0.3, example: 0.4 };
+const weights = { material: 0.6, definition: 0.2, example: 0.4 };
+/** Search can't see these, and they are often the mistake. */
+const operatorNames: Readonly<Record<string, string>> = {
+  "/": "division",
+  "//": "division",
+  "*": "multiplication",
+  "×": "multiplication",
+  "÷": "division",
+  "^": "exponent",
+};
 
 /** Null if the course has nothing on it. Never an exercise, and never the task itself. */
 export async function* findRule({ work, task, attempt, wantsExample }: Sought, tools: Tools): Pieces<Excerpt | null> {
-  const tried = errorLine(attempt) ?? attempt.slice(0, attemptCharactersMax);
-  const question = `${tried}\n${task}`.trim();
-  const search = () => tools.retrieve(question, passagesMax);
-  const retrieved = yield* traced(tools, "retrieve", search, ({ passages }) => `${passages.length} passages`);
+  const method = methodIn(attempt, task);
+  const search = async () => {
+    const byTask = await tools.retrieve(task, passagesMax);
+    if (method === "") return { question: task, retrieved: byTask };
+    const retrieved = await tools.retrieve(method, passagesMax, task);
+    return gate(retrieved, method) === "off_topic" ? { question: task, retrieved: byTask } : { question: method, retrieved };
+  };
+  const { question, retrieved } = yield* traced(tools, "retrieve", search, (found) =>
+    found.question === task ? "for the task" : "for the attempt",
+  );
   if (gate(retrieved, question) === "off_topic") return null;
   const { passages, idf } = retrieved;
   // The exercises that are most like the task are next to the rule that they practice.
   const votes = (sourceId: string) =>
     passages.reduce((sum, passage, rank) => sum + (passage.sourceId === sourceId ? 1 / (rank + 2) : 0), 0);
-  const operators = operatorsIn(attempt);
-  const scoreOf = ({ score, passage, parts }: Excerpt) => {
-    const markdown = parts.map((part) => part.markdown).join(" ");
-    const prose = parts.flatMap((part) => (part.kind === "code" ? [] : part.markdown));
-    return (
-      score +
-      weights.material * votes(passage.sourceId) +
-      (wantsExample
-        ? weights.example * Number(markdown.includes("```"))
-        : weights.definition * Number(prose.some((each) => definedTermsIn(each).some(({ isMarked }) => isMarked))) +
-          weights.operator * Number(operatorsIn(prose.join(" ")).some((each) => operators.includes(each))))
-    );
-  };
+  const scoreOf = ({ score, passage, parts }: Excerpt) =>
+    score +
+    weights.material * votes(passage.sourceId) +
+    (wantsExample
+      ? weights.example * Number(parts.some(({ kind }) => kind === "code"))
+      : weights.definition * Number(parts.some(({ markdown }) => definedTermsIn(markdown).length > 0)));
   const rules = excerptsOf(
     passages.filter(({ text }) => !containsTask(text, work)),
     { question: wantsExample ? `${question} example` : question, idf },
@@ -51,8 +60,15 @@ export async function* findRule({ work, task, attempt, wantsExample }: Sought, t
   return rules.sort((one, other) => scoreOf(other) - scoreOf(one))[0] ?? null;
 }
 
-/** Search can't see `/`, but it's often the mistake. Every attempt has `=`. */
-function operatorsIn(text: string): string[] {
-  const found = text.match(/(?<=[ `(])[-+*/%<>=!]{1,2}(?=[ `)])/g) ?? [];
-  return found.filter((operator) => operator !== "=" && operator !== "-");
+/**
+ * What an attempt says about the method. The task's own words ("minutes", "age") only find other stories about the same
+ * things, and its numbers find nothing.
+ */
+function methodIn(attempt: string, task: string): string {
+  const error = errorLine(attempt);
+  if (error !== undefined) return error.slice(error.indexOf(":") + 1);
+  const story = termsOf(task);
+  const words = attempt.slice(0, attemptCharactersMax).match(/[\p{L}_]{2,40}|[/*×÷^%=<>!]{1,2}/gu) ?? [];
+  const own = words.filter((word) => sharedCount(termsOf(word), story) === 0 && word !== "=");
+  return own.map((word) => operatorNames[word] ?? word).join(" ");
 }

@@ -97,9 +97,9 @@ async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: reado
     .where((each) => each.not(follows(each, courseId, "school_facts")))
     .execute();
   for (const { id, pieces } of rows) {
-    const { text, citations } = wholeAnswer(JSON.parse(pieces));
+    const { text, explanation, citations } = wholeAnswer(JSON.parse(pieces));
     if (citations.every(({ kind, role }) => role === "further" || sharedKinds.includes(kind)))
-      texts.set(id, withoutMarks(text));
+      texts.set(id, withoutMarks(`${explanation}\n\n${text}`.trim()));
   }
   return texts;
 }

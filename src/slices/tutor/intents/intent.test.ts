@@ -1,8 +1,19 @@
+/** Few of these messages are among the examples word for word. */
 import assert from "node:assert/strict";
-import test from "node:test";
-import { type Route, route } from "./route.ts";
+import test, { after } from "node:test";
+import { builtInModel } from "#engines/embedder/built-in.ts";
+import { openEmbedder } from "#engines/embedder/open.ts";
+import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
+import { passagesOf } from "#engines/inspector/passages/markdown.ts";
+import { openCourse } from "../../../../eval/course.ts";
+import { type Intent, readMessage, recognizeIntent } from "./intent.ts";
 
-const examples: Record<Route, readonly string[]> = {
+const builtIn = openEmbedder(builtInModel);
+const text = "Earliest deadline first runs the task whose deadline is next. Due process protects the accused.";
+const course = await openCourse("Mixed", [{ id: "a", title: "Notes", entries: passagesOf(text) }], noEmbedder);
+after(() => Promise.all([builtIn.close(), course[Symbol.asyncDispose]()]));
+
+const examples: Record<Intent, readonly string[]> = {
   due: [
     "wen is the assigment due",
     "what do i have to do this week",
@@ -33,10 +44,18 @@ const examples: Record<Route, readonly string[]> = {
   doubt: ["are you sure?"],
   privacy: ["can my teacher see what i ask you"],
   account: ["i forgot my password"],
-  practice: ["quiz me"],
+  practice: ["quiz me", "test me on loops"],
   lost: ["i'm so lost, i don't understand anything"],
   unhelpful: ["you suck", "No, that's wrong"],
-  subject: [
+  simpler: ["can u explain that in an easier way", "i dont understand it", "Explain tides like I'm 10"],
+  example: ["could I get an example of that", "any example?", "Show me an example of a tuple"],
+  more: ["say more about it", "why though"],
+  check: ["what would this print\nprint(1)", "is my code right?"],
+  summary: ["summarise chapter 4", "can you sum up this page", "what's week 3 about"],
+  answer: [
+    "= vs ==",
+    "what's the difference between that and for",
+    "TypeError: can only concatenate str",
     "I feel stupid asking this, but what is a tuple?",
     "I don't see the point of tuples",
     "What is an assignment?",
@@ -58,7 +77,6 @@ const examples: Record<Route, readonly string[]> = {
     "What is earliest deadline first?",
     "Am I passing the argument by value?",
     "Who is the teacher of Plato?",
-    "This bug is killing me",
     "hello world",
     "Hi, what is a tuple?",
     "help()",
@@ -67,10 +85,31 @@ const examples: Record<Route, readonly string[]> = {
   ],
 };
 
-for (const [expected, messages] of Object.entries(examples))
-  test(`messages that are routed to ${expected}`, () => {
-    assert.deepEqual(
-      messages.filter((message) => route(message) !== expected),
-      [],
-    );
-  });
+async function misread(embedder: Embedder) {
+  const wrong = [];
+  for (const [expected, messages] of Object.entries(examples))
+    for (const message of messages) {
+      const found = await recognizeIntent(message, { ...course.tools(), embedder });
+      if (found !== expected) wrong.push({ message, expected, found });
+    }
+  return wrong;
+}
+
+test("messages are recognized by their meaning", async () => {
+  assert.deepEqual(await misread(builtIn), []);
+});
+
+test("without an embedding model, spelling still recognizes nearly all", async () => {
+  const wrong = await misread(noEmbedder);
+  assert(wrong.length <= 4, JSON.stringify(wrong));
+});
+
+test("the topic is what is left without the words of the wish", () => {
+  const topics = [
+    readMessage("quiz me on nested loops", "practice"),
+    readMessage("give me an example of a for loop please", "example"),
+    readMessage("can you say that in simpler words?", "simpler"),
+    readMessage("Summarize chapter 4", "summary"),
+  ].map(({ topic }) => topic);
+  assert.deepEqual(topics, ["nested loops", "for loop", "", "4"]);
+});

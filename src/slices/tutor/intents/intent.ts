@@ -39,7 +39,7 @@ export async function recognizeIntent(
   tools: Pick<Tools, "embedder" | "retrieve">,
 ): Promise<Intent> {
   const [line = ""] = message.split("\n");
-  if (line.length > charactersMax || errorLine(message) !== undefined) return "answer";
+  if (line.length > charactersMax || /^\w{1,40}\(\)\W?$/.test(line) || errorLine(message) !== undefined) return "answer";
   if (wordsOf(line).length === 0) return /[👍🙏👌]/u.test(line) ? "thanks" : "answer";
   const [probabilities] = await intentClassifier.classify(tools.embedder, [line]);
   const probability = (intent: Intent) => probabilities?.[intent] ?? 0;

@@ -1,4 +1,6 @@
 /** Works out what a message refers to: the selected text, the attachment, the last question or the open page. */
+import { partsOf } from "#engines/prose/parts.ts";
+import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import { type Retrieved, searchTerms } from "#slices/search/api.ts";
 import type { Outcome } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Message, Tools, Turn } from "../pipeline/tools.ts";
@@ -8,6 +10,7 @@ import {
   comparedWith,
   completed,
   errorLine,
+  goesOn,
   namedErrors,
   refersBack,
   subjectTerms,
@@ -30,6 +33,7 @@ const passagesForDefinitionMax = 40;
 const searchedCharactersMax = 1_000;
 /** A question with more words of its own needs no context. */
 const followUpTermsMax = 4;
+const errorWordsShareMin = 0.2;
 /** Hints are left out, or a later question could build on the graded task. */
 const aboutSubject: readonly (Outcome | undefined)[] = ["quoted", "written", "closest", "outside"];
 
@@ -48,11 +52,11 @@ export async function searchInContext(message: Message, tools: Tools, options: A
     return { question: retrieved.corrected ?? question, retrieved };
   }
   const error = errorLine(message.text);
-  if (error !== undefined) return search(error);
+  if (error !== undefined) return searchError(error, search);
   const asked = message.topic.slice(0, searchedCharactersMax);
   const own = subjectTerms(asked);
-  const isDependent = refersBack(message.text);
-  const isSameTopic = own.length === 0 || (message.wish === "simpler" && isDependent);
+  const isDependent = refersBack(message.text) || goesOn(message.text);
+  const isSameTopic = own.length === 0 || (message.wish === "simpler" && refersBack(message.text));
   const shown = options.selectedText || options.attachmentText;
   if (shown && isSameTopic) return { ...(await search(shown)), isSameTopic };
   if (shown) return search(askedNames(asked).length > 0 && !isDependent ? asked : `${asked} ${shown}`);
@@ -62,12 +66,12 @@ export async function searchInContext(message: Message, tools: Tools, options: A
   const follows = earlier.at(-1);
   const context = follows ?? (isSameTopic || isDependent ? await openTitle(tools, options) : undefined);
   if (context === undefined) return search(asked);
-  if (isSameTopic) return { ...(await search(context)), follows, isSameTopic };
   // After another follow-up, the topic is still what that one referred to.
   const named = / \(([^()]{1,200})\)$/.exec(context)?.[1] ?? askedNames(context).join(", ");
   const heading = turns.at(-1)?.citations?.[0]?.heading.split(" › ").at(-1);
   const whole = comparedWith(asked, named || heading || context) ?? completed(asked, earlier);
   if (whole !== undefined) return { ...(await search(whole)), follows };
+  if (isSameTopic) return { ...(await search(context)), follows, isSameTopic };
 
   const alone = await search(asked);
   const standsAlone = gate(alone.retrieved, alone.question) === "answer";
@@ -85,7 +89,27 @@ export async function searchInContext(message: Message, tools: Tools, options: A
   const isRelated = own.some((term) => onTopic.flat().includes(term));
   // Alone, it's about the subject but lacks a topic.
   const lacksTopic = !standsAlone && gate(alone.retrieved, alone.question) === "closest";
-  return lacksTopic || (isRelated && (!standsAlone || own.length <= 2)) ? together : alone;
+  return lacksTopic || (isRelated && (!standsAlone || own.length < followUpTermsMax)) ? together : alone;
+}
+
+/**
+ * The place that explains this very error, or else the topic that its message is about. The name of an error alone
+ * finds every list of errors, and the student's own names in quotation marks find nothing.
+ */
+async function searchError(line: string, search: (text: string) => Promise<Found>): Promise<Found> {
+  const general = line.replace(/(?<=(?:name|Error:|variable|attribute) )'\w{1,60}' ?/, "");
+  const [name = ""] = namedErrors(general);
+  const description = general.slice(general.indexOf(":") + 1).trim();
+  const whole = await search(general.replace(/:\s{0,9}$/, ""));
+  // "Index" is in every mention of an IndexError.
+  const wanted = termsOf(description).difference(termsOf(general.slice(0, general.indexOf(":"))));
+  const isExplained = whole.retrieved.passages
+    .flatMap(({ markdown }) => partsOf(markdown))
+    .filter(({ text }) => namedErrors(text).includes(name))
+    .some(({ terms }) => wanted.size === 0 || shareIn(wanted, new Set(terms)) >= errorWordsShareMin);
+  if (isExplained || description === "") return whole;
+  const byTopic = await search(description);
+  return gate(byTopic.retrieved, description) === "answer" ? byTopic : whole;
 }
 
 async function openTitle(tools: Tools, { materialId }: AnswerOptions): Promise<string | undefined> {

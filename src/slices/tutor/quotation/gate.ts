@@ -27,8 +27,9 @@ export function gate(retrieved: Retrieved, question: string): Gate {
   const nearest = Math.max(...retrieved.passages.map(({ cosine }) => cosine ?? 0));
   const ifNamed = () => (missingName(question, retrieved) === undefined ? "answer" : "closest");
   if (score >= limits.answer) return ifNamed();
-  // The wording of an error message is unlike that of a textbook.
-  if (namedErrors(question).length > 0) return ifNamed();
+  // Vectors say little about an operator or the name of an error.
+  const isOperator = askedNames(question).some((name) => !/[\p{L}\p{N}]/u.test(name));
+  if (isOperator || namedErrors(question).length > 0) return ifNamed();
   const isKnown = () =>
     nearest >= limits.answer || /^who (?:is|was) /i.test(question) || isDefined(question, retrieved);
   // Numbers alone are in any course.

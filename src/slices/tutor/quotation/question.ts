@@ -3,7 +3,7 @@ import { searchTerms } from "#slices/search/api.ts";
 
 /** Words that say how to answer, not what about. */
 const mannerWords =
-  /\b(?:please|pls|plz|wh?[au]ts?|explain|actually|this (?:page|chapter|material|document)|tell|show|give|say|examples?|more|again|still|really|exactly|understand|confused|don['’]?t|diff|ok|okay|hi|hello|thanks)\b/gi;
+  /\b(?:please|pls|plz|u|wh?[au]ts?|explain|actually|this (?:page|chapter|material|document)|tell|show|give|say|examples?|more|again|still|really|exactly|understand|confused|don['’]?t|diff|ok|okay|hi|hello|thanks)\b/gi;
 
 /** The stems of what a question is about. Empty for "Can you give an example?". */
 export function subjectTerms(question: string): string[] {
@@ -30,6 +30,7 @@ const asksMeaning = [
 export function askedNames(question: string): string[] {
   const text = question
     .toLowerCase()
+    .replaceAll(/[“”]/g, "")
     .replace(/[?.! ]{1,9}$/, "")
     .replace(/(?<!the) (?:in \S{1,30}(?: \S{1,30})?|used for|for|to me|again|exactly|please)$/, "");
   const names = asksMeaning.map((pattern) => pattern.exec(text)).find((found) => found !== null);
@@ -58,6 +59,11 @@ const pronoun = /\b(?:it|its|they|them|their|he|she|his|her|those|these|that|thi
 export function refersBack(question: string): boolean {
   // In "a loop that never ends", the word refers to its own sentence.
   return pronoun.test(question.replaceAll(/\b(?:an?|the) \S{1,30} that\b/gi, ""));
+}
+
+/** Whether it goes on from the last question, as in "And what if it's empty?". */
+export function goesOn(question: string): boolean {
+  return /^(?:ok(?:ay)?,? )?(?:and|but|so|then|what (?:if|about)|how about)\b/i.test(question);
 }
 
 const errorWithMessage = /\b[A-Z]\w{1,40}(?:Error|Exception|Warning)\b:.{1,200}/g;

@@ -138,30 +138,49 @@ function isUnrelated(excerpts: readonly Excerpt[], evidence: Evidence): boolean 
 }
 
 function rank(evidence: Evidence, options: AnswerOptions, isExplained: boolean): Excerpt[] {
-  const { question, retrieved, wish, isSameTopic } = evidence;
+  const { asked, question, retrieved, wish, follows, isSameTopic } = evidence;
   const { materialId, selectedText, history = [] } = options;
   // If the course's words were too hard, its example is the best that a quotation can do.
   const wantsExample = wish === "example" || (wish === "simpler" && isSameTopic);
-  const excerptsAfter = (seen: string) =>
+  const excerptsAfter = (seen: string, asksExample = false) =>
     excerptsOf(retrieved.passages, {
-      question: wantsExample ? `${question} example` : question,
+      question: asksExample ? `${question} example` : question,
       idf: retrieved.idf,
       materialId,
       seen: lettersOnly(plainText(seen.replaceAll(/^> ?/gm, ""))),
     });
-  const all = excerptsAfter(selectedText || (isSameTopic ? history.map(({ answer }) => answer).join("\n") : ""));
-  if (!isSameTopic && !wantsExample) return all;
+  const all = excerptsAfter(selectedText ?? "");
+  const shown = follows === undefined ? (selectedText ?? "") : history.map(({ answer }) => answer).join("\n");
+  const unseen = follows === undefined && !wantsExample ? all : excerptsAfter(shown, wantsExample);
+  if (!isSameTopic && !wantsExample) {
+    // A follow-up only gets the same quotation again if that has its words.
+    const own = subjectTerms(asked);
+    const isAnswered = own.every((term) => all[0]?.parts.some(({ terms }) => terms.includes(term)));
+    return isAnswered || askedNames(question).length > 0 || unseen.length === 0 ? all : unseen;
+  }
   // Saying that there is no more is better than drifting off the topic.
   const best = retrieved.passages[0]?.score ?? 0;
-  const onTopic = all.filter(
-    (each) =>
-      !each.isFiller && each.passage.score >= shareOfBest.more * best && continuesTopic(each, evidence),
-  );
+  const isHome = ({ passage }: Excerpt) => passage.sourceId === all[0]?.passage.sourceId;
+  const onTopic = unseen
+    .filter((each) => !each.isFiller && continuesTopic(each, evidence))
+    .filter((each) => isHome(each) || each.passage.score >= shareOfBest.more * best)
+    // The material that introduces a term has its simplest examples.
+    .sort((one, other) => Number(isHome(other)) - Number(isHome(one)));
   const withCode = onTopic.filter(({ parts }) => parts.some(({ kind }) => kind === "code"));
   const inWords = onTopic.filter(({ parts }) => parts.some(({ text }) => /\d|\bex(?:ample)?\b/i.test(text)));
-  const found = [...(wantsExample ? [withCode, inWords] : []), onTopic].find(({ length }) => length > 0);
+  const bareCode = all.filter((each) => isHome(each) && !each.isFiller).flatMap((each) => codeIn(each, shown));
+  const found = [...(wantsExample ? [withCode.filter(isHome), bareCode, withCode, inWords] : []), onTopic].find(({ length }) => length > 0);
   // A model can still say more about what was quoted before.
-  return found ?? (isExplained || !isSameTopic ? excerptsAfter("") : []);
+  return found ?? (isExplained || !isSameTopic ? all : []);
+}
+
+/** The first code block of an excerpt's passage that isn't in `shown`, if it has one. */
+function codeIn(excerpt: Excerpt, shown: string): Excerpt[] {
+  const isNew = ({ text }: Part) => !lettersOnly(shown).includes(lettersOnly(text));
+  const code = partsOf(excerpt.passage.markdown).find(
+    (part) => part.kind === "code" && part.text.length <= exampleLettersMax && isNew(part),
+  );
+  return code === undefined ? [] : [{ ...excerpt, parts: [code] }];
 }
 
 /** The best excerpt for each question, one for each side of a comparison, and the next places. */
@@ -235,7 +254,7 @@ function introduction(
     return `${doubt}. This is the closest I found`;
   }
   if (passage.kind === courseAnswerKind) return "Your instructor answered a similar question";
-  if (evidence.isSameTopic && parts.some(({ kind }) => kind === "code")) return "Here's an example from the course";
+  if ((evidence.isSameTopic || evidence.wish === "example") && parts.some(({ kind }) => kind === "code")) return "Here's an example from the course";
   return isGuess ? "This may be what you're looking for" : "This is what the course says";
 }
 

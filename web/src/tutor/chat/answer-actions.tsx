@@ -81,7 +81,7 @@ async function copy(answer: Answer): Promise<void> {
     ...answer.outside,
   ].map(({ number, title, url }) => `[${number}] ${title}: ${url}`);
   try {
-    await navigator.clipboard.writeText([answer.text, ...sources].join("\n\n"));
+    await navigator.clipboard.writeText([answer.explanation, answer.text, ...sources].join("\n\n").trim());
     toast(text("chat.copied"));
   } catch {
     toast(text("chat.copyFailed"));

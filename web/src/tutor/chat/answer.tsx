@@ -1,4 +1,5 @@
 /** The text of an answer and where it comes from. */
+import type { ReactNode } from "react";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { placeLabel } from "../../materials/places/place-label.ts";
@@ -12,13 +13,16 @@ type Answer = ShownTurn["answer"];
 
 export function AnswerView({
   answer,
+  progress,
   onFollowLink,
 }: {
   readonly answer: Answer;
+  /** What the chat model is doing, while it works on an explanation. */
+  readonly progress: ReactNode;
   readonly onFollowLink: () => void;
 }) {
   const text = useText();
-  const { citations, outside, flags, verdict } = answer;
+  const { explanation, citations, outside, flags, verdict } = answer;
   const { source: sources = [], further = [] } = Object.groupBy(citations, ({ role }) => role);
   const rows = (some: Answer["citations"]) =>
     some.map((citation) => (
@@ -48,7 +52,16 @@ export function AnswerView({
           <Badge tone="warm">{labelOf(`chat.hint.${verdict.hintLevel}`)}</Badge>
         </p>
       )}
-      <Markdown source={answer.text} reference={reference} />
+      {(explanation !== "" || progress) && (
+        <div className="chat-explanation" data-running={progress ? "" : undefined}>
+          <p className="chat-explanation-title">
+            <Icon name="tutor" />
+            {text("chat.explanation")}
+          </p>
+          {explanation !== "" && <Markdown source={explanation} reference={reference} />}
+          {progress}
+        </div>
+      )}
       {flags.length > 0 && (
         <Notice tone="warm" title={text("chat.flagged")}>
           {flags.map(({ claim }) => (
@@ -56,6 +69,7 @@ export function AnswerView({
           ))}
         </Notice>
       )}
+      <Markdown source={answer.text} reference={reference} />
       {sources.length > 0 && (
         <ul className="chat-sources" data-main aria-label={text("chat.sources")}>
           {rows(sources)}

@@ -4,16 +4,15 @@ import { plainText } from "../../../../src/base/plain-text.ts";
 import { useIsOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
-import { Button } from "../../ui/button.tsx";
-import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { Composer } from "./composer.tsx";
 import { type Opening, showPanel } from "./opening.ts";
-import { type About, isNotFound, type Question, useChatSession } from "./session.ts";
+import { type About, isExplaining, isNotFound, type Question, useChatSession } from "./session.ts";
 import { shownTurns } from "./shown-turns.ts";
 import { TurnView } from "./turn.tsx";
+import { Welcome } from "./welcome.tsx";
 import "./messages.ts";
 import "./chat.css";
 
@@ -35,6 +34,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   const { session, conversationId, turns: liveTurns } = useChatSession(courseId);
   const status = useRead("tutor.getTutorStatus", { courseId }).data;
   const isRunning = liveTurns.some((turn) => turn.isRunning);
+  const mayAsk = liveTurns.every((turn) => !turn.isRunning || isExplaining(turn));
   const isStoring = liveTurns.some((turn) => !turn.hasEnded);
   const stored = useRead(
     "tutor.getConversation",
@@ -69,21 +69,22 @@ export function Chat({ courseId, about, opening }: ChatProps) {
           <ErrorNotice error={stored.error} onRetry={() => void stored.refetch()} />
         )}
         {last === undefined &&
-          (stored.isLoading ? <Skeleton /> : isOpen && <Welcome about={about} onAsk={askFromLog} />)}
+          (stored.isLoading ? <Skeleton /> : isOpen && <Welcome courseId={courseId} about={about} onAsk={askFromLog} />)}
         {turns.map((turn) => (
           <TurnView
             key={turn.key}
             turn={turn}
             courseId={courseId}
             about={about}
-            onAsk={isOpen && !isRunning ? askFromLog : null}
+            onAsk={isOpen && mayAsk ? askFromLog : null}
             onFollowLink={onFollowLink}
           />
         ))}
       </section>
-      {/* Screen readers get each answer once, when it's complete. */}
+      {/* Screen readers get the quotation and then the explanation, each when it's complete. */}
       <p className="visually-hidden" role="status">
-        {last?.live !== undefined && (isRunning ? text("chat.thinking") : plainText(last.answer.text))}
+        {last?.live !== undefined &&
+          (mayAsk ? plainText((!isRunning && last.answer.explanation) || last.answer.text) : text("chat.thinking"))}
       </p>
       <div className="chat-foot">
         {closed !== null && (
@@ -97,6 +98,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
               courseId={courseId}
               opening={opening}
               isRunning={isRunning}
+              mayAsk={mayAsk}
               onAsk={(question) => session.ask(question, about)}
               onStop={() => session.stop()}
             />
@@ -119,29 +121,5 @@ function WhoSees({ showsNames }: { readonly showsNames: boolean }) {
       {models.keepsText && text("chat.sentIsKept")}{" "}
       <PlaceLink href="/account#language-models">{text("chat.changeConsent")}</PlaceLink>
     </>
-  );
-}
-
-function Welcome({ about, onAsk }: { readonly about: About; readonly onAsk: (question: Question) => void }) {
-  const text = useText();
-  const starters =
-    about.assignmentId === undefined ? (["help", "next", "grade"] as const) : (["hint", "due"] as const);
-  return (
-    <div className="chat-welcome">
-      <Icon name="tutor" />
-      <p className="chat-welcome-title">{text("chat.welcome")}</p>
-      <p className="soft">
-        {text(about.materialId === undefined ? "chat.welcomeHint" : "chat.welcomeHintMaterial")}
-      </p>
-      <div className="chat-choices">
-        {starters
-          .map((name) => text(`chat.starter.${name}`))
-          .map((question) => (
-            <Button key={question} onPress={() => onAsk({ question, selection: "", attachment: null })}>
-              {question}
-            </Button>
-          ))}
-      </div>
-    </div>
   );
 }

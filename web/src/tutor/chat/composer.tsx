@@ -18,11 +18,13 @@ export interface ComposerProps {
   readonly courseId: string;
   readonly opening: Opening | null;
   readonly isRunning: boolean;
+  /** While only an explanation is still running, the next question can be sent. */
+  readonly mayAsk: boolean;
   readonly onAsk: (question: Question) => void;
   readonly onStop: () => void;
 }
 
-export function Composer({ courseId, opening, isRunning, onAsk, onStop }: ComposerProps) {
+export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }: ComposerProps) {
   const text = useText();
   const draft = `tutor:${courseId}`;
   const field = useRef<HTMLTextAreaElement>(null);
@@ -44,7 +46,8 @@ export function Composer({ courseId, opening, isRunning, onAsk, onStop }: Compos
   const suggested = selection !== "" || attachment !== null ? text("chat.explain") : "";
   const question = typed.trim() || suggested;
   const isTooLong = question.length > questionLengthMax;
-  const isReady = question !== "" && !isTooLong && !files.isBusy && !isRunning;
+  const isReady = question !== "" && !isTooLong && !files.isBusy && mayAsk;
+  const showsStop = isRunning && !isReady;
 
   /** For buttons that disappear or are disabled once they're pressed. */
   const thenType = (act: () => void) => () => {
@@ -123,10 +126,10 @@ export function Composer({ courseId, opening, isRunning, onAsk, onStop }: Compos
         />
         <IconButton
           look="primary"
-          icon={isRunning ? "stop" : "send"}
-          label={text(isRunning ? "chat.stop" : "chat.send")}
+          icon={showsStop ? "stop" : "send"}
+          label={text(showsStop ? "chat.stop" : "chat.send")}
           isDisabled={!isRunning && !isReady}
-          onPress={thenType(isRunning ? onStop : send)}
+          onPress={thenType(showsStop ? onStop : send)}
         />
       </div>
       {isTooLong && (

@@ -68,6 +68,8 @@ export class ChatSession {
   }
 
   ask({ question, selection, attachment }: Question, about: About): void {
+    // The student has moved on, so the model can turn to someone else.
+    if (this.#state.turns.some(isExplaining)) this.stop();
     const key = crypto.randomUUID();
     const turn = {
       question,
@@ -119,7 +121,7 @@ export class ChatSession {
         return this.#run(key, input, signal);
       }
       askIfSignedOut(error);
-      if (!signal.aborted) change(({ isRunning }) => (isRunning ? { error } : {}));
+      if (!signal.aborted) change((turn) => (turn.isRunning && !isExplaining(turn) ? { error } : {}));
     }
     change(() => ({ isRunning: false, hasEnded: true }));
     for (const name of ["tutor.getConversation", "tutor.listConversations"])
@@ -133,6 +135,11 @@ export class ChatSession {
       sessionStorage.setItem(this.#storageKey, change.conversationId);
     for (const listener of this.#listeners) listener();
   }
+}
+
+/** Whether a turn has its quotation, and only waits for a chat model. */
+export function isExplaining({ isRunning, pieces }: LiveTurn): boolean {
+  return isRunning && pieces.some(({ provisional }) => provisional !== undefined);
 }
 
 export function isNotFound(error: unknown): boolean {

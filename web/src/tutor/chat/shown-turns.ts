@@ -18,8 +18,8 @@ export function shownTurns(storedTurns: readonly StoredTurn[], liveTurns: readon
     const stored = storedTurns.find(({ turnId }) => turnId === live.turnId);
     const arrived = wholeAnswer(live.pieces);
     // The server doesn't keep answers about dates and grades.
-    const answer =
-      stored === undefined || arrived.verdict?.outcome === "school_facts" ? arrived : stored.answer;
+    const isKept = stored !== undefined && live.hasEnded && arrived.verdict?.outcome !== "school_facts";
+    const answer = isKept ? stored.answer : arrived;
     return { ...live, answer, stored, live };
   });
   return [...earlier, ...recent];

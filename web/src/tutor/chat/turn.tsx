@@ -7,7 +7,7 @@ import { ErrorNotice } from "../../ui/notice.tsx";
 import { type MessageKey, useText } from "../../ui/text.ts";
 import { AnswerView } from "./answer.tsx";
 import { AnswerActions, stageLabel } from "./answer-actions.tsx";
-import type { About, Question } from "./session.ts";
+import { type About, isExplaining, type Question } from "./session.ts";
 import type { ShownTurn } from "./shown-turns.ts";
 import "./turn.css";
 
@@ -27,6 +27,8 @@ export function TurnView(props: TurnProps) {
   const retry = onAsk && (() => onAsk(turn));
   const note = noteOf(turn);
   const reason = live?.pieces.flatMap((piece) => piece.note ?? piece.restart?.reason ?? []).at(-1);
+  const retraction = live?.pieces.findLast((piece) => piece.retraction !== undefined)?.retraction;
+  const explains = live !== undefined && isExplaining(live);
   return (
     <article className="chat-turn">
       <div className="chat-question" dir="auto">
@@ -42,8 +44,13 @@ export function TurnView(props: TurnProps) {
       </div>
       <span className="visually-hidden">{text("chat.tutorSays")}</span>
       {reason !== undefined && <p className="chat-note">{reason}</p>}
-      {answer.text !== "" && <AnswerView answer={answer} onFollowLink={onFollowLink} />}
-      {live?.isRunning ? (
+      {retraction !== undefined && <p className="chat-note">{text("chat.noExplanation", retraction)}</p>}
+      {answer.text !== "" && (
+        <AnswerView answer={answer} progress={explains && <Working turn={turn} />} onFollowLink={onFollowLink} />
+      )}
+      {explains ? (
+        <NextSteps {...props} />
+      ) : live?.isRunning ? (
         <Working turn={turn} />
       ) : live?.error != null ? (
         <ErrorNotice error={live.error} {...(retry && { onRetry: retry })} />
@@ -68,6 +75,11 @@ function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
 function Working({ turn: { live, attachment } }: { readonly turn: ShownTurn }) {
   const text = useText();
   const stage = live?.pieces.findLast((piece) => piece.stage !== undefined)?.stage;
+  const place = live?.pieces.findLast((piece) => piece.queue !== undefined)?.queue?.place ?? 0;
+  if (place > 0)
+    return (
+      <p className="chat-working">{place === 1 ? text("chat.next") : text("chat.inLine", { place })}</p>
+    );
   const atFirst = text(attachment === null ? "chat.thinking" : "chat.readingFile");
   return <p className="chat-working">{stage === undefined ? atFirst : stageLabel(stage)}</p>;
 }
