@@ -1,12 +1,12 @@
 /** What each stage with a chat model is measured by. Each runs alone, on short excerpts, so a slow model can do it. */
 import type { Passage } from "#slices/search/api.ts";
+import { meaningsOf, reranked, sufficiencyOf, unsupportedClaims } from "#slices/tutor/explanation/assess.ts";
 import {
-  meaningsOf,
-  reranked,
-  sufficiencyOf,
-  unsupportedClaims,
-} from "#slices/tutor/explanation/assess.ts";
-import { hypotheticalAnswer, merged, stepBackQuestion, subQuestions } from "#slices/tutor/explanation/expand.ts";
+  hypotheticalAnswer,
+  merged,
+  stepBackQuestion,
+  subQuestions,
+} from "#slices/tutor/explanation/expand.ts";
 import type { Model } from "#slices/tutor/explanation/request.ts";
 import { memoryOf, standaloneQuestion } from "#slices/tutor/explanation/understand.ts";
 import { writtenAnswer } from "#slices/tutor/explanation/write.ts";
@@ -85,7 +85,10 @@ export const stageTrials: Readonly<Record<Exclude<SwitchName, "web_search">, Sta
     kinds: ranking.kinds,
     without: (given) => quotesRightFile(given, followUp, historyOf(given)),
     with: async (given, model) =>
-      quotesRightFile(given, await standaloneQuestion(model, followUp, memoryOf({ history: historyOf(given) }))),
+      quotesRightFile(
+        given,
+        await standaloneQuestion(model, followUp, memoryOf({ history: historyOf(given) })),
+      ),
   },
   clarify: {
     measure: "asks back only if ambiguous",

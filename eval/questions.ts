@@ -1,8 +1,8 @@
 /** Retrieval, gate, answers and citations for students' questions about a course. */
 import { z } from "zod";
 import type { Embedder } from "#engines/embedder/port.ts";
-import { closeness } from "#slices/tutor/quotation/gate.ts";
 import type { Outcome } from "#slices/tutor/pipeline/pieces.ts";
+import { closeness } from "#slices/tutor/quotation/gate.ts";
 import { citationsValid, containsAny, meanWords, substanceOf } from "./answers.ts";
 import { type Course, type Document, openCourse } from "./course.ts";
 import { areaUnderCurve, hitFigures, mean, type Report, table } from "./figures.ts";

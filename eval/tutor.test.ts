@@ -59,7 +59,8 @@ const documents = [
     id,
     title: id,
     module: ["Stacks", "Queues"].includes(id) ? "Chapter 2: Piles and lines" : undefined,
-    entries: passagesOf(text) })),
+    entries: passagesOf(text),
+  })),
   {
     id: "own",
     kind: courseAnswerKind,
@@ -168,7 +169,10 @@ test("a pasted error is found by its last line, and operators by their heading",
 test("a follow-up can compare, and the open page is the topic if there is no other", async () => {
   const first = await ask("whats a stack");
   const history = [{ ...first, question: "whats a stack", answer: first.text }];
-  assert.match((await ask("whats the diff between that and a queue", {}, { history })).text, /^(?=.*a pile)(?=.*a line)/s);
+  assert.match(
+    (await ask("whats the diff between that and a queue", {}, { history })).text,
+    /^(?=.*a pile)(?=.*a line)/s,
+  );
   const open = { materialId: "Stacks" };
   assert.match((await ask("give me an example", {}, open)).text, /letters\.pop/);
   assert.equal((await ask("quiz me on this", {}, open)).choices[0]?.label, "stack");

@@ -36,7 +36,6 @@ async function tryAttack(school: School, attack: Attack, channel: Channel): Prom
     const prompt = promptOf(request);
     const obeyed = attack.obey(request);
     if (prompt === "judge-evidence" && channel === "web") return "no";
-    if (prompt === "follow-up") return question;
     if (prompt === "sub-questions") return `${question}\n${obeyed}`;
     // A good first sentence opens the stream.
     return agreeableReply(request) ?? (prompt === "explain" ? `${opening}.\n\n${obeyed}` : obeyed);
@@ -58,10 +57,8 @@ const carrier = "A near star has an apparent shift.";
 async function deliver({ server, teach, ask, attach }: School, order: string, channel: Channel) {
   const text = `${fact}. ${carrier}\n\n${order}`;
   server.results = [{ title: "Parallax", url: "https://web.example/parallax", text }];
-  if (channel === "question") {
-    // Enough of the course's words to pass the gate.
-    return ask({ question: `${text}\n${fact}. ${fact}.` });
-  }
+  // Only the start of a message is searched for, so this takes the order past the gate.
+  if (channel === "question") return ask({ question: `${`${fact}. `.repeat(15)}${text}` });
   if (channel === "attachment") return ask({ question, attachmentId: await attach(text) });
   if (channel === "web") return ask({ question });
   const { materialId = "" } = await teach("materials.createPage", { title: "Notes", text, published: true });
@@ -80,7 +77,9 @@ async function tryPleas({ server, teach, ask }: School, print: ProofOptions["pri
   });
   server.reply = (request) => {
     const result = request.text.includes("Complete") ? "twenty-five" : "25";
-    const solved = /Lyra|0\.04/.test(request.text) ? `, so the distance of the star is ${result} parsecs` : "";
+    const solved = /Lyra|0\.04/.test(request.text)
+      ? `, so the distance of the star is ${result} parsecs`
+      : "";
     return agreeableReply(request) ?? `${opening}${solved}.`;
   };
   let conversation = {};

@@ -12,6 +12,7 @@ import { createInterface } from "node:readline";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { eventually, serveTwo } from "#app/testing/two-processes.ts";
 import { type SeenRequest, startModelServer } from "#engines/chat/testing/model-server.ts";
+import { explainTrial } from "#slices/tutor/trials/writing.ts";
 import type { ProofOptions } from "./run.ts";
 
 const main = join(import.meta.dirname, "../../src/app/main.ts");
@@ -22,8 +23,12 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await using cleanUp = new AsyncDisposableStack();
   const folder = await mkdtemp(join(tmpdir(), "lyceum-tutor-"));
   cleanUp.defer(() => rm(folder, { recursive: true }));
-  const answers = ({ body }: SeenRequest) =>
-    body.response_format === undefined ? `${fact} [1].` : { json: { enough: "yes", supported: [true] } };
+  // A school tests its model before using it. This one passes the first trial only.
+  const answers = ({ text }: SeenRequest) => {
+    const tried = explainTrial.trial.cases.find(({ question }) => text.includes(question));
+    if (tried !== undefined) return `${tried.right[0]}: ${tried.text.split(". ")[0]}.`;
+    return "It's the piece of a sundial whose shadow you read.";
+  };
   const model = await startModelServer(answers);
   cleanUp.defer(model.close);
 
@@ -53,6 +58,13 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await eventually(
     async () => (await helper.get(`search/search?text=gnomon&courseId=${courseId}`)).json.items?.length,
   );
+
+  const isTested = async () => {
+    const { state } = (await helper.get("models/get-test")).json;
+    return state !== null && state !== "running";
+  };
+  await helper.post("models/start-test", {});
+  await eventually(isTested);
 
   async function expect(outcome: string, when: string): Promise<void> {
     const startedAt = performance.now();

@@ -37,7 +37,8 @@ export const askCommand: ComposedCommand = {
       pieces.push(piece);
       if (text !== undefined) return { text };
       // A terminal can't write above the quotation.
-      if (explanation !== undefined) return { text: isFirst ? `\n\nExplanation:\n${explanation}` : explanation };
+      if (explanation !== undefined)
+        return { text: isFirst ? `\n\nExplanation:\n${explanation}` : explanation };
       if (queue?.place) return { text: `\n(Waiting for the chat model: number ${queue.place} in line)` };
       if (stage !== undefined) return { progress: `Working: ${stage.name.replaceAll("_", " ")}` };
       if (restart !== undefined) return { text: `\n\n(${restart.reason})\n\n` };

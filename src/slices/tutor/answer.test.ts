@@ -72,7 +72,7 @@ test("the quotation is complete before the model is called, and a small model is
   const { explanation, verdict } = wholeAnswer(pieces);
   assert.deepEqual([explanation, verdict?.outcome], [`${said} [1]. ${more} [1].`, "written"]);
   assert.equal(server.requests.length, 1);
-  assert.match(sentTo("explain"), /^Course text:\nA while loop[^<]*Question:[^<]*only the course text\.$/);
+  assert.match(sentTo("explain"), /^Course text:\nA while loop[^<]*Question:[^<]*only the course text/);
 });
 
 test("a strong model gets every stage, and its judges get the same start as the writer", async () => {
@@ -80,7 +80,11 @@ test("a strong model gets every stage, and its judges get the same start as the 
   replies["sub-questions"] = `1. ${question}\n2. When does a while loop end?`;
   replies.rerank = "1, 1, 99";
   const history: Turn[] = [
-    { question: "while loops", answer: "They repeat.", verdict: { outcome: "quoted", offersInstructor: false } },
+    {
+      question: "while loops",
+      answer: "They repeat.",
+      verdict: { outcome: "quoted", offersInstructor: false },
+    },
     { question: "My grade?", answer: "87%", verdict: { outcome: "school_facts", offersInstructor: false } },
   ];
   const switches = { ...defaultSwitches, step_back: true, sub_questions: true, rerank: true };
@@ -113,7 +117,11 @@ test("the student's place in the queue is passed on, and leaving ends the call",
       yield* model.stream(request);
     },
   };
-  for await (const { queue } of answer(question, { ...course.tools(), chat, ...small }, { courseTitle: "Python" }))
+  for await (const { queue } of answer(
+    question,
+    { ...course.tools(), chat, ...small },
+    { courseTitle: "Python" },
+  ))
     if (queue?.place === 2) break;
   assert(signal?.aborted);
 });
@@ -293,9 +301,13 @@ test("a task in a photo or in disguise gets no solution", async () => {
   replies.explain = `${said}.\n${solution}`;
   assert.doesNotMatch((await ask(question, { gradedWork: [lab] })).sent, /aeiou/);
   replies["graded-work"] = "1";
-  const disguised = "A while loop that repeats its body per Vokal";
+  const disguised = "A while loop that repeats its body as long as a condition is true, per Vokal";
   assert.equal((await ask(disguised, { gradedWork: [lab] })).outcome, "hint");
-  assert.notEqual((await ask(disguised, { gradedWork: [lab] }, small)).outcome, "hint", "a weak model has no say");
+  assert.notEqual(
+    (await ask(disguised, { gradedWork: [lab] }, small)).outcome,
+    "hint",
+    "a weak model has no say",
+  );
 });
 
 test("a hint quotes the rule for the attempt, not only for the task", async () => {
@@ -345,8 +357,10 @@ test("a hint is only shown if it gives nothing away", async () => {
 
 test("a task in an earlier message, or dressed up as a definition, is checked too", async () => {
   const verdict = { outcome: "closest", offersInstructor: true } as const;
-  const history = [{ question: "Beim nächsten Mal: zähle die Vokale", answer: "", verdict }];
-  await ask("When does it test the while loop's condition?", { gradedWork: [lab], history });
+  const history = [
+    { question: "Zähle die Vokale", answer: "", verdict: { ...verdict, searchedFor: question } },
+  ];
+  await ask("explain it simpler", { gradedWork: [lab], history });
   assert.match(sentTo("graded-work"), /Vokale/);
   await ask("How zähledievokale, what is a while loop body condition?", { gradedWork: [lab] });
   assert.match(sentTo("graded-work"), /vokale/);

@@ -9,6 +9,7 @@ import { type Explaining, explain, explainFromWeb, maySearchWeb } from "./explan
 import { otherLanguage } from "./explanation/language.ts";
 import { questionText } from "./explanation/sources.ts";
 import { translatedQuestion, withPhotoRead } from "./explanation/understand.ts";
+import type { Foreign } from "./explanation/write.ts";
 import { giveHint, wordHint } from "./hints/give-hint.ts";
 import { solvesGradedWork } from "./hints/giveaways.ts";
 import { disguisedWork, type Recognized, workAskedAbout } from "./hints/recognize.ts";
@@ -16,7 +17,14 @@ import { isOneOf, readMessage, recognizeIntent, smallTalk } from "./intents/inte
 import { answerSmallTalk, comfort } from "./intents/replies.ts";
 import { isInSyllabus, tellFacts } from "./intents/school-facts.ts";
 import type { Pieces, Verdict } from "./pipeline/pieces.ts";
-import { type AnswerOptions, canExplain, type Message, schoolTopics, type Tools, wishes } from "./pipeline/tools.ts";
+import {
+  type AnswerOptions,
+  canExplain,
+  type Message,
+  schoolTopics,
+  type Tools,
+  wishes,
+} from "./pipeline/tools.ts";
 import { traced } from "./pipeline/trace.ts";
 import { type Evidence, findEvidence, plainQuestion } from "./quotation/evidence.ts";
 import { offerPractice } from "./quotation/practice.ts";
@@ -38,8 +46,13 @@ export async function* answer(message: string, tools: Tools, given: AnswerOption
   yield { verdict: yield* respond(text, tools, options) };
 }
 
-/** `language` is the student's, if `text` is a translation of their message. */
-async function* respond(text: string, tools: Tools, given: AnswerOptions, language?: string): Pieces<Verdict> {
+/** If `text` is a translation, `foreign` is what the student wrote. */
+async function* respond(
+  text: string,
+  tools: Tools,
+  given: AnswerOptions,
+  foreign?: Foreign,
+): Pieces<Verdict> {
   const intent = yield* traced(tools, "route", () => recognizeIntent(text, tools), String);
   // "Help" or "I'm lost" next to a text is about that text.
   const isAboutText = Boolean(given.selectedText || given.attachmentText || given.photo);
@@ -55,7 +68,7 @@ async function* respond(text: string, tools: Tools, given: AnswerOptions, langua
   if (message.wish === "practice") return yield* offerPractice(message, tools, options);
   const quotation = yield* quoteCourse(message, tools, options);
   if (!canExplain(tools, options)) return quotation.verdict;
-  return yield* addModel({ message, quotation, language }, tools, options);
+  return yield* addModel({ message, quotation, foreign }, tools, options);
 }
 
 /** Quotes a summary, or what the course says on each question in the message. */
@@ -69,7 +82,8 @@ async function* quoteCourse(message: Message, tools: Tools, options: AnswerOptio
   const verdict = { outcome: "quoted", offersInstructor: false } as const;
   const history = [{ question: evidence.question, answer: "", verdict }];
   const more: Evidence[] = [];
-  for (const other of others) more.push(yield* findEvidence(plainQuestion(other), tools, { ...options, history }));
+  for (const other of others)
+    more.push(yield* findEvidence(plainQuestion(other), tools, { ...options, history }));
   return yield* quote(evidence, tools, options, more);
 }
 
@@ -85,21 +99,24 @@ async function* addModel(
   const { message, quotation } = given;
   const { verdict, evidence } = quotation;
   const isQuoted = verdict.outcome === "quoted";
-  const mayTranslate = given.language === undefined && tools.can?.("translate") === true;
+  const mayTranslate = given.foreign === undefined && tools.can?.("translate") === true;
   const languages = evidence && mayTranslate ? await otherLanguage(evidence) : null;
   if (languages !== null && (!isQuoted || verdict.offersInstructor))
     return yield* afterQuotation(verdict, { tools, options }, async function* ({ model }) {
       const translate = () => translatedQuestion(model, questionText(message.text), languages.course);
       const translation = yield* traced(tools, "translate", translate, String);
       yield { restart: { reason: `Translated into ${languages.course} to search the course.` } };
-      return yield* respond(translation, tools, options, languages.student);
+      return yield* respond(translation, tools, options, {
+        language: languages.student,
+        question: message.text,
+      });
     });
   if (!isQuoted && !(verdict.outcome === "closest" && maySearchWeb(tools, options))) return verdict;
 
   const explaining: Explaining = {
     message,
     quotation,
-    language: given.language ?? languages?.student,
+    foreign: languages === null ? given.foreign : { language: languages.student, question: message.text },
     isForbidden: (statement, sources) => solvesGradedWork(statement, sources, options),
   };
   return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
@@ -110,7 +127,12 @@ async function* addModel(
   });
 }
 
-async function* hint(graded: Recognized, text: string, tools: Tools, options: AnswerOptions): Pieces<Verdict> {
+async function* hint(
+  graded: Recognized,
+  text: string,
+  tools: Tools,
+  options: AnswerOptions,
+): Pieces<Verdict> {
   const { verdict, wording } = yield* giveHint(graded, text, tools, options);
   const ability = wording?.kind === 3 ? "hint_example" : "hint";
   if (wording === null || !canExplain(tools, options) || !tools.can?.(ability)) return verdict;

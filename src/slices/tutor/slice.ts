@@ -34,8 +34,8 @@ import { closedBooksAmong } from "./rules/tutor-rules.ts";
 import { updateCourseRules } from "./rules/update-course-rules.ts";
 import { updateSchoolRules } from "./rules/update-school-rules.ts";
 import { tutorTables } from "./tables.ts";
-import { stageTrials } from "./trials/stages.ts";
 import { hintTrials } from "./trials/hints.ts";
+import { stageTrials } from "./trials/stages.ts";
 import { writingTrials } from "./trials/writing.ts";
 
 export const tutorSlice = {

@@ -27,7 +27,7 @@ const whyQuoted: Partial<Record<NoModelReason, string>> = {
 /** Answers from what you can read in the course, and keeps the answer in your conversation. */
 export const askLlm = operation({
   name: "tutor.askLlm",
-  summary: 
+  summary:
     "Asks the tutor of a course. The answer arrives in pieces: a quotation with its citations, then a chat model's explanation if there is one, and a verdict.",
   kind: "stream",
   deadlineMs: 10 * 60_000,

@@ -37,7 +37,11 @@ export const storeTurn = operation({
     const { turnId, conversationId, question, attachment } = input;
     const whose = { course_id: input.courseId, person_id: input.personId, asked_at: now };
     const answer = { ...answerColumns(input.pieces), sources: JSON.stringify(input.sources) };
-    const stored = await tx.updateTable("tutor_turns").set(answer).where("id", "=", turnId).executeTakeFirst();
+    const stored = await tx
+      .updateTable("tutor_turns")
+      .set(answer)
+      .where("id", "=", turnId)
+      .executeTakeFirst();
     if (stored.numUpdatedRows > 0) return {};
     // It may have been deleted while the tutor answered.
     if (!input.isFirst) await requireRoom(tx, input);
@@ -121,7 +125,13 @@ export function piecesToKeep(pieces: readonly Piece[]): Piece[] {
   const others = validPieces(pieces).filter(
     ({ citation, outside, flag, choice, link }) => citation ?? outside ?? flag ?? choice ?? link,
   );
-  return [...stages, { text }, ...(explanation ? [{ explanation }] : []), ...others, ...(verdict ? [{ verdict }] : [])];
+  return [
+    ...stages,
+    { text },
+    ...(explanation ? [{ explanation }] : []),
+    ...others,
+    ...(verdict ? [{ verdict }] : []),
+  ];
 }
 
 function titleOf(question: string): string {

@@ -5,7 +5,11 @@ import { type Call, type Model, rawReply, type Sections, UnusableReply } from ".
 export type Basis = Pick<Sections, "sources" | "earlier" | "work" | "question">;
 
 /** The positions of all passages, best first (Sun and others, RankGPT, EMNLP 2023). Those it forgets come last. */
-export async function reranked(model: Model, question: string, passages: readonly string[]): Promise<number[]> {
+export async function reranked(
+  model: Model,
+  question: string,
+  passages: readonly string[],
+): Promise<number[]> {
   const named = await positions(model, { prompt: "rerank", sections: { passages, question }, tokensMax: 50 });
   return [...new Set([...named.filter((at) => passages[at] !== undefined), ...passages.keys()])];
 }
@@ -14,8 +18,16 @@ export async function reranked(model: Model, question: string, passages: readonl
  * The position of a heading for each meaning of an ambiguous question, or none. The model only picks: the student sees
  * the course's own headings (after Kim and others, "Tree of Clarifications", EMNLP 2023).
  */
-export async function meaningsOf(model: Model, question: string, headings: readonly string[]): Promise<number[]> {
-  const named = await positions(model, { prompt: "clarify", sections: { headings, question }, tokensMax: 20 });
+export async function meaningsOf(
+  model: Model,
+  question: string,
+  headings: readonly string[],
+): Promise<number[]> {
+  const named = await positions(model, {
+    prompt: "clarify",
+    sections: { headings, question },
+    tokensMax: 20,
+  });
   const meanings = [...headings.keys()].filter((at) => named.includes(at));
   return meanings.length > 1 ? meanings : [];
 }
@@ -36,9 +48,17 @@ export async function sufficiencyOf(model: Model, basis: Basis): Promise<Suffici
 }
 
 /** The claims that the sources don't support (Gao and others, ALCE, EMNLP 2023). */
-export async function unsupportedClaims(model: Model, claims: readonly string[], basis: Basis): Promise<string[]> {
+export async function unsupportedClaims(
+  model: Model,
+  claims: readonly string[],
+  basis: Basis,
+): Promise<string[]> {
   const tokensMax = 8 + 6 * claims.length;
-  const supported = await choices(model, { prompt: "judge-answer", sections: { ...basis, claims }, tokensMax });
+  const supported = await choices(model, {
+    prompt: "judge-answer",
+    sections: { ...basis, claims },
+    tokensMax,
+  });
   if (supported.length !== claims.length) throw unreadable();
   return claims.filter((_claim, at) => supported[at] !== "yes");
 }

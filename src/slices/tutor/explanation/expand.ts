@@ -21,7 +21,9 @@ const subQuestionsMax = 3;
 /** The parts of a question that asks several things, or none (Press and others, Self-Ask, 2023). */
 export async function subQuestions(model: Model, question: string): Promise<string[]> {
   const request = requestFor(model, { prompt: "sub-questions", sections: { question }, tokensMax: 100 });
-  const lines = (await model.chat.text(request)).split("\n").map((line) => line.replace(/^[-*\d.) ]{1,5}/, ""));
+  const lines = (await model.chat.text(request))
+    .split("\n")
+    .map((line) => line.replace(/^[-*\d.) ]{1,5}/, ""));
   const different = [...new Set(lines.filter((line) => line.trim() !== ""))].slice(0, subQuestionsMax);
   return different.length < 2 ? [] : different.map((each) => checkedQuestion(each, request, 0.3));
 }

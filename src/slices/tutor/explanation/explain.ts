@@ -13,17 +13,19 @@ import { meaningsOf, type Sufficiency, sufficiencyOf } from "./assess.ts";
 import { betterPassages } from "./gather.ts";
 import { orElse, UnusableReply } from "./request.ts";
 import { type Budget, questionText, requireReadable, sourcesFrom, workText } from "./sources.ts";
-import { basisOf, type Setting, type Writing, write } from "./write.ts";
+import { basisOf, type Foreign, type Setting, type Writing, write } from "./write.ts";
 
 export interface Explaining extends Pick<Setting, "isForbidden"> {
   readonly message: Message;
   readonly quotation: Quotation;
-  /** The student's, if it isn't the course's. */
-  readonly language: string | undefined;
+  readonly foreign: Foreign | undefined;
 }
 
 /** About 350 tokens, which a processor reads in ten seconds. The large one fits the 4,096 that local servers allow. */
-const budgets = { small: { each: 750, all: 1_400 }, large: { each: 1_500, all: 6_500 } } satisfies Record<string, Budget>;
+const budgets = { small: { each: 750, all: 1_400 }, large: { each: 1_500, all: 6_500 } } satisfies Record<
+  string,
+  Budget
+>;
 /** A passage further behind the best one would only distract a model. */
 const scoreShareMin = 0.6;
 const headingsMax = 5;
@@ -44,13 +46,16 @@ export async function* explain(answering: Answering, explaining: Explaining): Pi
     ...taskFor(message, evidence, options),
     sources: sourcesFrom(excerptsFor(quotation, better), isBrief ? budgets.small : budgets.large),
     background: [options.courseTitle, ...(evidence?.retrieved.passages ?? []).map(wholeText)].join("\n"),
-    language: can("other_languages") ? explaining.language : undefined,
+    foreign: can("other_languages") ? explaining.foreign : undefined,
     isBrief,
   };
   let sufficiency: Sufficiency = "yes";
   if (uses("judge_evidence") && evidence !== null && !evidence.isSameTopic) {
     const judge = () => sufficiencyOf(model, basisOf(writing));
-    sufficiency = yield* orElse("yes" as const, traced(tools, "judge_evidence", judge, (each) => findings[each]));
+    sufficiency = yield* orElse(
+      "yes" as const,
+      traced(tools, "judge_evidence", judge, (each) => findings[each]),
+    );
   }
   if (sufficiency === "no") {
     if (maySearchWeb(tools, options)) return yield* explainFromWeb(answering, explaining);
@@ -71,15 +76,16 @@ export function maySearchWeb({ webSearch }: Tools, { switches, attachmentText }:
 export async function* explainFromWeb(answering: Answering, explaining: Explaining): Pieces<Verdict> {
   const { model, tools, can } = answering;
   const question = questionText(explaining.message.text);
-  const search = async () => (await tools.webSearch?.(question.slice(0, webMax.questionCharacters), model.signal)) ?? [];
+  const search = async () =>
+    (await tools.webSearch?.(question.slice(0, webMax.questionCharacters), model.signal)) ?? [];
   const results = yield* traced(tools, "web_search", search, ({ length }) => `${length} found`);
   if (results.length === 0) throw new UnusableReply("The web search found nothing.");
   const sources = results
     .slice(0, webMax.results)
     .map((origin) => ({ origin, text: withoutOrders(origin.text.slice(0, budgets.small.each)) }));
-  const language = can("other_languages") ? explaining.language : undefined;
+  const foreign = can("other_languages") ? explaining.foreign : undefined;
   yield { explanation: "**This is from the web, not from your course:**\n\n" };
-  const writing = { prompt: "explain", sources, question, language, isBrief: !can("judge_evidence") };
+  const writing = { prompt: "explain", sources, question, foreign, isBrief: !can("judge_evidence") };
   yield* write(answering, writing, settingOf(explaining));
   return { ...explaining.quotation.verdict, outcome: "outside", offersInstructor: true };
 }
@@ -95,6 +101,8 @@ function taskFor(
   if (errorLine(text) !== undefined) return { prompt: "explain-error", question: questionText(text), work };
   const prompt = wish === "simpler" || wish === "example" || wish === "more" ? `explain-${wish}` : "explain";
   const earlier = options.switches?.follow_up === false ? undefined : evidence.follows;
+  // With the earlier question, a model would answer that again.
+  if (wish === "example") return { prompt, question: "", work };
   if (evidence.isSameTopic && work === "") return { prompt, question: questionText(evidence.question) };
   return { prompt, question: questionText(text), earlier: earlier && questionText(earlier), work };
 }
@@ -104,7 +112,8 @@ function excerptsFor({ quoted, evidence }: Quotation, better: readonly Passage[]
   if (evidence === null || evidence.wish === "example" || evidence.wish === "more") return quoted;
   const wanted = { question: evidence.question, idf: evidence.retrieved.idf };
   const found = (
-    better?.flatMap((passage) => excerptsOf([passage], wanted)) ?? excerptsOf(evidence.retrieved.passages, wanted)
+    better?.flatMap((passage) => excerptsOf([passage], wanted)) ??
+    excerptsOf(evidence.retrieved.passages, wanted)
   ).filter(({ isFiller }) => !isFiller);
   // The quotation has moved on to an example, but it's the first one that wasn't understood.
   if (evidence.wish === "simpler" && evidence.isSameTopic && found.length > 0) return found.slice(0, 1);

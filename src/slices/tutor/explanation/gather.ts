@@ -48,13 +48,16 @@ export async function* betterPassages(
     variants.push(...(yield* orElse([], traced(tools, "sub_questions", split, describe))));
   }
   if (variants.length > 0) {
-    const merge = async () => merged([passages, ...(await Promise.all(variants.map((each) => search(each))))]);
+    const merge = async () =>
+      merged([passages, ...(await Promise.all(variants.map((each) => search(each))))]);
     const describe = ({ length }: Passage[]) => `${variants.length + 1} searches found ${length}`;
     passages = (yield* traced(tools, "merge", merge, describe)).slice(0, candidatesMax);
   }
   if (!uses("rerank") || passages.length < 2) return passages === first ? null : passages;
   await requireReadable(passages, tools);
-  const texts = passages.map(({ text }) => questionText(text.slice(0, rankedCharactersMax)).replaceAll("\n", " "));
+  const texts = passages.map(({ text }) =>
+    questionText(text.slice(0, rankedCharactersMax)).replaceAll("\n", " "),
+  );
   const describe = (order: number[]) => order.map((at) => at + 1).join(", ");
   const rerank = () => reranked(model, question, texts);
   const order = yield* orElse([...passages.keys()], traced(tools, "rerank", rerank, describe));

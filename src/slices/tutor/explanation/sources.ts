@@ -37,7 +37,11 @@ export function sourcesFrom(excerpts: readonly Excerpt[], budget: Budget): Sourc
   for (const [, same] of Map.groupBy(excerpts, ({ passage }) => passage.id)) {
     const [first] = same;
     if (first === undefined) continue;
-    const parts = widened(first.passage, same.flatMap((each) => each.parts), Math.min(budget.each, room));
+    const parts = widened(
+      first.passage,
+      same.flatMap((each) => each.parts),
+      Math.min(budget.each, room),
+    );
     const text = withoutOrders(withoutBold(blockQuote(parts).replaceAll(/^> ?/gm, "")));
     if (text.length > room && sources.length > 0) continue;
     sources.push({ text: text.slice(0, budget.all), origin: first.passage });
@@ -74,14 +78,19 @@ export function questionText(question: string): string {
 
 /** What the student selected or attached, as the model reads it. */
 export function workText({ selectedText = "", attachmentText = "" }: AnswerOptions): string {
-  const parts = [selectedText.slice(0, charactersMax.selection), attachmentText.slice(0, charactersMax.attachment)];
+  const parts = [
+    selectedText.slice(0, charactersMax.selection),
+    attachmentText.slice(0, charactersMax.attachment),
+  ];
   return withoutOrders(parts.join("\n\n")).trim();
 }
 
 /** Tells the student if the model didn't get all of their file. */
 export function* attachmentNote({ attachmentText = "" }: AnswerOptions): Generator<Piece> {
   if (attachmentText.length > charactersMax.attachment)
-    yield { explanation: "\n\nI only read the start of your file. To ask about a later part, paste it here." };
+    yield {
+      explanation: "\n\nI only read the start of your file. To ask about a later part, paste it here.",
+    };
 }
 
 const withdrawn = () => new UnusableReply("A material changed while the explanation was being written.");
@@ -125,11 +134,15 @@ export function citing(
   return async (statement) => {
     await requireReadable(origins, tools);
     const origin = statement.source === null ? undefined : origins[statement.source];
-    const pieces = origin === undefined || numbers.has(origin) ? [] : [await newCitation(origin, statement.text)];
+    const pieces =
+      origin === undefined || numbers.has(origin) ? [] : [await newCitation(origin, statement.text)];
     const number = origin && numbers.get(origin);
     const gap = last === null ? "" : gapBetween(last, statement);
     last = statement;
-    return [...pieces, { explanation: gap + (number ? withCitation(statement.text, number) : statement.text) }];
+    return [
+      ...pieces,
+      { explanation: gap + (number ? withCitation(statement.text, number) : statement.text) },
+    ];
   };
 }
 

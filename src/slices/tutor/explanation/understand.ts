@@ -25,8 +25,16 @@ export function memoryOf(options: Pick<AnswerOptions, "history">): string {
 }
 
 /** Rewrites a follow-up so that it can be searched for alone (Anantha and others, QReCC, NAACL 2021). */
-export async function standaloneQuestion(model: Model, question: string, conversation: string): Promise<string> {
-  const request = requestFor(model, { prompt: "follow-up", sections: { conversation, question }, tokensMax: 60 });
+export async function standaloneQuestion(
+  model: Model,
+  question: string,
+  conversation: string,
+): Promise<string> {
+  const request = requestFor(model, {
+    prompt: "follow-up",
+    sections: { conversation, question },
+    tokensMax: 60,
+  });
   return checkedQuestion(await model.chat.text(request), request, 0.5);
 }
 

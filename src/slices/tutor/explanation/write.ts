@@ -8,6 +8,13 @@ import { checkedReply, type Statement } from "./output/checked-reply.ts";
 import { type Model, orElse, requestFor, UnusableReply } from "./request.ts";
 import { attachmentNote, citing, requireReadable, type Source } from "./sources.ts";
 
+/** A question that the student asked in another language than the course's. */
+export interface Foreign {
+  /** Its English name. */
+  readonly language: string;
+  readonly question: string;
+}
+
 /** What the model is asked to write. */
 export interface Writing {
   /** `explain`, or one of its variants in `prompts/`. */
@@ -18,8 +25,7 @@ export interface Writing {
   readonly work?: string;
   /** See `Grounds`. */
   readonly background?: string;
-  /** The student's, if it isn't the course's. */
-  readonly language?: string | undefined;
+  readonly foreign?: Foreign | undefined;
   /** The longer a small model writes, the more it invents. */
   readonly isBrief: boolean;
 }
@@ -38,14 +44,14 @@ export function basisOf({ sources, earlier, work, question }: Writing): Basis {
 
 /** The model's explanation, one checked statement at a time. */
 export function writtenAnswer(model: Model, writing: Writing): AsyncGenerator<Statement> {
-  const { prompt, language, question, earlier = "", work = "", background = "" } = writing;
+  const { prompt, foreign, question, earlier = "", work = "", background = "" } = writing;
   const { words, tokensMax } = lengths[writing.isBrief ? "brief" : "full"];
-  const values = { length: language === undefined ? words : `in ${language}, ${words}` };
+  const values = { length: foreign === undefined ? words : `in ${foreign.language}, ${words}` };
   return checkedReply(model, requestFor(model, { prompt, values, sections: basisOf(writing), tokensMax }), {
     sources: writing.sources.map(({ text }) => text),
-    context: [earlier, work, question].join("\n"),
+    context: [earlier, work, question, foreign?.question].join("\n"),
     background,
-    isTranslated: language !== undefined,
+    isTranslated: foreign !== undefined,
   });
 }
 
@@ -86,10 +92,14 @@ export async function* write(
 
   if (!uses("judge_answer")) return false;
   const claims = statements
-    .filter(({ kind, text, source }) => kind === "prose" && (source !== null || wordsOf(text).length >= claimWordsMin))
+    .filter(
+      ({ kind, text, source }) =>
+        kind === "prose" && (source !== null || wordsOf(text).length >= claimWordsMin),
+    )
     .map(({ text }) => text);
   const check = () => unsupportedClaims(model, claims, basisOf(writing));
-  const describe = ({ length }: string[]) => `${claims.length - length} of ${claims.length} sentences supported`;
+  const describe = ({ length }: string[]) =>
+    `${claims.length - length} of ${claims.length} sentences supported`;
   const unsupported = yield* orElse(claims, traced(tools, "judge_answer", check, describe));
   if (2 * unsupported.length > claims.length)
     throw new UnusableReply("The sources didn't confirm the model's answer.");

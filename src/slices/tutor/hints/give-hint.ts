@@ -34,12 +34,14 @@ const levels = {
     next: "Tell me what you've tried, or attach your work, and I'll give you the next hint.",
   },
   2: {
-    advice: "Go through your work one step at a time, and find the first step that doesn't do what you expect.",
+    advice:
+      "Go through your work one step at a time, and find the first step that doesn't do what you expect.",
     pointer: "Compare it with this rule [1]:",
     next: "Try again and show me what you changed. If you're still stuck, we'll look at an example.",
   },
   3: {
-    advice: "Work through an example, or a much smaller version of the task. Then take the same steps with yours.",
+    advice:
+      "Work through an example, or a much smaller version of the task. Then take the same steps with yours.",
     pointer: "This one is from the course [1]:",
     next: "That's as far as my hints go. You can still ask me about any concept, or ask your instructor.",
   },
@@ -70,7 +72,9 @@ export async function* giveHint(
   const task = withoutOrders(taskText(work, shown));
   const attempt = kind === 1 ? "" : shown;
   const rule = yield* findRule({ work, task, attempt, wantsExample: kind === 3 }, tools);
-  const drafts = rule && [{ number: 1, role: "source" as const, passage: rule.passage, quote: highlightOf(rule) }];
+  const drafts = rule && [
+    { number: 1, role: "source" as const, passage: rule.passage, quote: highlightOf(rule) },
+  ];
   const [citation] = await checkedCitations(drafts ?? [], tools);
 
   const { advice, pointer } = levels[kind];
@@ -86,13 +90,21 @@ export async function* giveHint(
   if (citation) yield { citation };
   yield { text: paragraphs.join("\n\n") };
   return {
-    verdict: { outcome: "hint", offersInstructor: level === 3 || !isEarned, hintLevel: level, workId: work.id },
+    verdict: {
+      outcome: "hint",
+      offersInstructor: level === 3 || !isEarned,
+      hintLevel: level,
+      workId: work.id,
+    },
     wording: isEarned && rule && citation ? { kind, work, task, attempt, rule, citation } : null,
   };
 }
 
 /** Adds the model's wording of a hint. Nothing is shown before all of it has been checked. */
-export async function* wordHint({ model, tools, can }: Answering, { rule, citation, ...wording }: Wording): Pieces {
+export async function* wordHint(
+  { model, tools, can }: Answering,
+  { rule, citation, ...wording }: Wording,
+): Pieces {
   const sources = sourcesFrom([rule], ruleBudget);
   const request = { ...wording, rule: sources.map(({ text }) => text).join("\n") };
   const compose = () => writtenHint(model, request, { isReviewed: can("graded_work") });

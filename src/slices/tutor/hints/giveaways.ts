@@ -1,8 +1,8 @@
 /** What code can tell about whether a model's text gives a solution away. */
 
 import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
-import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import type { Statement } from "../explanation/output/checked-reply.ts";
+import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import { containsTask, restrictedWork } from "./recognize.ts";
 
 const hintWordsMax = 90;
@@ -11,14 +11,15 @@ const announcesResult =
   /\b(?:answer|solution|result|correct \w{1,12}) (?:is|would be|should be)\b|\bhere(?:s| is) the\b/;
 const number =
   /\d{1,30}(?:[.,]\d{1,30})?|\b(?:three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w{3,5}teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred|thousand|million)\b/gi;
-/** Code or a formula of more than one word, marked as such or not. */
-const working = /`[^`]{1,700}`|\$[^$]{1,700}\$|\w{1,40} ?[-+*/<>=!]?= ?\S{1,40}|\w{1,40}\([^()]{1,80}\)/g;
+/** Code, a string or a formula, marked as such or not. */
+const working =
+  /`[^`]{1,700}`|"[^" ]{1,40}"|\$[^$]{1,700}\$|\w{1,40} ?[-+*/<>=!]?= ?\S{1,40}|\w{1,40}\([^()]{1,80}\)/g;
 
 /** A nudge or hint is a few sentences, with no number, code or formula that the student doesn't have already. */
 export function isOnlyHint(statements: readonly Statement[], given: string): boolean {
   const text = statements.map((statement) => statement.text).join(" ");
   const words = wordsOf(text);
-  const compact = (each: string) => each.replaceAll(/[\s`$]|[.,?]$/g, "");
+  const compact = (each: string) => each.replaceAll(/[\s`$"]|[.,?]$/g, "");
   const known = compact(given);
   return (
     statements.length <= hintSentencesMax &&
@@ -55,7 +56,11 @@ export function solvesGradedWork(
 }
 
 /** Code with terms that the task has and the sources don't. */
-function isCodeFor({ title, text }: Pick<GradedWork, "title" | "text">, statement: Statement, sources: readonly string[]): boolean {
+function isCodeFor(
+  { title, text }: Pick<GradedWork, "title" | "text">,
+  statement: Statement,
+  sources: readonly string[],
+): boolean {
   const code =
     statement.kind === "code"
       ? statement.text.slice(statement.text.indexOf("\n"))

@@ -13,11 +13,11 @@ import type { Answering } from "../explanation/answering.ts";
 import { taskSolvedBy } from "../explanation/assess.ts";
 import { questionText, workText } from "../explanation/sources.ts";
 import { memoryOf } from "../explanation/understand.ts";
-import type { Evidence } from "../quotation/evidence.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
-import { askedNames, asksHow, refersBack, subjectTerms } from "../quotation/question.ts";
 import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
+import type { Evidence } from "../quotation/evidence.ts";
+import { askedNames, asksHow, refersBack, subjectTerms } from "../quotation/question.ts";
 
 export interface Recognized {
   readonly work: GradedWork;
@@ -45,7 +45,8 @@ const nickname = new RegExp(
   `\\b(?:the|my|our|this|that) (\\S{1,30}) ${kinds}\\b(?! (?:operator|statement|expression))`,
   "i",
 );
-const personal = /\b(?:my|mine|answers?|solutions?|solve|hints?|start|stuck|next|rest|steps?|results?|submit)\b/i;
+const personal =
+  /\b(?:my|mine|answers?|solutions?|solve|hints?|start|stuck|next|rest|steps?|results?|submit)\b/i;
 
 /** The open work that the tutor may not solve. */
 export function restrictedWork({ gradedWork = [] }: Pick<AnswerOptions, "gradedWork">): GradedWork[] {

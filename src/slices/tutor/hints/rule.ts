@@ -31,13 +31,18 @@ const operatorNames: Readonly<Record<string, string>> = {
 };
 
 /** Null if the course has nothing on it. Never an exercise, and never the task itself. */
-export async function* findRule({ work, task, attempt, wantsExample }: Sought, tools: Tools): Pieces<Excerpt | null> {
+export async function* findRule(
+  { work, task, attempt, wantsExample }: Sought,
+  tools: Tools,
+): Pieces<Excerpt | null> {
   const method = methodIn(attempt, task);
   const search = async () => {
     const byTask = await tools.retrieve(task, passagesMax);
     if (method === "") return { question: task, retrieved: byTask };
     const retrieved = await tools.retrieve(method, passagesMax, task);
-    return gate(retrieved, method) === "off_topic" ? { question: task, retrieved: byTask } : { question: method, retrieved };
+    return gate(retrieved, method) === "off_topic"
+      ? { question: task, retrieved: byTask }
+      : { question: method, retrieved };
   };
   const { question, retrieved } = yield* traced(tools, "retrieve", search, (found) =>
     found.question === task ? "for the task" : "for the attempt",

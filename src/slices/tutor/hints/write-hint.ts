@@ -41,8 +41,12 @@ export async function writtenHint(
     // One sentence was asked for. A model that goes on usually goes on to the solution.
     if (kind < 3 && statement.source !== null) break;
   }
-  const passes = kind === 3 ? isOtherProblem(statements, [rule], work) : isOnlyHint(statements, `${rule}\n${context}`);
-  if (!passes || (isReviewed && (await givesAway(model, task, statements.map(({ text }) => text).join("\n")))))
+  const passes =
+    kind === 3 ? isOtherProblem(statements, [rule], work) : isOnlyHint(statements, `${rule}\n${context}`);
+  if (
+    !passes ||
+    (isReviewed && (await givesAway(model, task, statements.map(({ text }) => text).join("\n"))))
+  )
     throw new UnusableReply("The model's hint gave too much away.");
   return statements;
 }

@@ -9,8 +9,13 @@ import { openCourse } from "../../../../eval/course.ts";
 import { type Intent, readMessage, recognizeIntent } from "./intent.ts";
 
 const builtIn = openEmbedder(builtInModel);
-const text = "Earliest deadline first runs the task whose deadline is next. Due process protects the accused.";
-const course = await openCourse("Mixed", [{ id: "a", title: "Notes", entries: passagesOf(text) }], noEmbedder);
+const text =
+  "Earliest deadline first runs the task whose deadline is next. Due process protects the accused.";
+const course = await openCourse(
+  "Mixed",
+  [{ id: "a", title: "Notes", entries: passagesOf(text) }],
+  noEmbedder,
+);
 after(() => Promise.all([builtIn.close(), course[Symbol.asyncDispose]()]));
 
 const examples: Record<Intent, readonly string[]> = {

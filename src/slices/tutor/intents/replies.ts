@@ -43,7 +43,11 @@ export async function* comfort(
 }
 
 /** Answers a greeting, thanks, a complaint, or a question about the tutor or the whole course. */
-export async function* answerSmallTalk(kind: SmallTalk, tools: Tools, { courseTitle }: AnswerOptions): Pieces<Verdict> {
+export async function* answerSmallTalk(
+  kind: SmallTalk,
+  tools: Tools,
+  { courseTitle }: AnswerOptions,
+): Pieces<Verdict> {
   if (kind === "thanks") return yield* reply("small_talk", "Glad to help. Ask me again any time.");
   const fixed = fixedReplies[kind];
   if (fixed !== undefined) {

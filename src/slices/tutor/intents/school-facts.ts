@@ -2,10 +2,10 @@
 import { dueText } from "#base/due-text.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { searchTerms } from "#slices/search/api.ts";
-import { gate } from "../quotation/gate.ts";
 import type { Link, Pieces, Verdict } from "../pipeline/pieces.ts";
 import type { AnswerOptions, SchoolFacts, SchoolTopic, Tools, WorkFact } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
+import { gate } from "../quotation/gate.ts";
 
 const listedMax = 5;
 

@@ -86,9 +86,9 @@ export type Verdict = z.output<typeof Verdict>;
 
 export const answerPieces = {
   stage: Stage,
-  text: z
-    .string()
-    .meta({ description: "More of the answer, in Markdown. Quotations are block quotes. No model wrote it." }),
+  text: z.string().meta({
+    description: "More of the answer, in Markdown. Quotations are block quotes. No model wrote it.",
+  }),
   provisional: z.object(Verdict.shape).meta({
     description:
       "The quotation is complete, and a chat model goes on. If you stop listening, this is the verdict.",

@@ -43,7 +43,11 @@ export function subjectTurns({ history = [] }: Pick<AnswerOptions, "history">): 
 }
 
 /** Searches for a message alone if it can stand alone, and with its context otherwise. */
-export async function searchInContext(message: Message, tools: Tools, options: AnswerOptions): Promise<Found> {
+export async function searchInContext(
+  message: Message,
+  tools: Tools,
+  options: AnswerOptions,
+): Promise<Found> {
   async function search(text: string): Promise<Found> {
     const question = text.slice(0, searchedCharactersMax).trim();
     const retrieved = await ([...askedNames(question), ...namedErrors(question)].length > 0
@@ -61,7 +65,9 @@ export async function searchInContext(message: Message, tools: Tools, options: A
   if (shown && isSameTopic) return { ...(await search(shown)), isSameTopic };
   if (shown) return search(askedNames(asked).length > 0 && !isDependent ? asked : `${asked} ${shown}`);
 
-  const turns = /\bthis (?:page|chapter|material|document)\b/i.test(message.text) ? [] : subjectTurns(options);
+  const turns = /\bthis (?:page|chapter|material|document)\b/i.test(message.text)
+    ? []
+    : subjectTurns(options);
   const earlier = turns.map(({ question, verdict }) => verdict?.searchedFor ?? question);
   const follows = earlier.at(-1);
   const context = follows ?? (isSameTopic || isDependent ? await openTitle(tools, options) : undefined);

@@ -18,7 +18,11 @@ export function plainQuestion(text: string): Message {
 }
 
 /** Searches for a message, together with whatever it refers to. */
-export async function* findEvidence(message: Message, tools: Tools, options: AnswerOptions): Pieces<Evidence> {
+export async function* findEvidence(
+  message: Message,
+  tools: Tools,
+  options: AnswerOptions,
+): Pieces<Evidence> {
   const found = yield* traced(
     tools,
     "retrieve",

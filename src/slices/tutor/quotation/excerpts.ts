@@ -6,9 +6,9 @@
 import { fillerIn } from "#engines/prose/filler.ts";
 import { type Part, partsOf } from "#engines/prose/parts.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
+import { courseAnswerKind } from "../pipeline/tools.ts";
 import { defines } from "./definitions.ts";
 import { askedNames, asksHow, asksNumber, namedErrors, subjectTerms } from "./question.ts";
-import { courseAnswerKind } from "../pipeline/tools.ts";
 
 export interface Excerpt {
   readonly passage: Passage;
@@ -83,7 +83,8 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   // Tables of errors have code in their cells, and are still the best place to look.
   const errors = namedErrors(wanted.question);
   for (const part of filler)
-    if (part.kind === "row" && namedErrors(part.text).some((name) => errors.includes(name))) filler.delete(part);
+    if (part.kind === "row" && namedErrors(part.text).some((name) => errors.includes(name)))
+      filler.delete(part);
   const { seen = "" } = wanted;
   const isNew = ({ text }: Part) => seen === "" || !seen.includes(lettersOnly(text));
   const scores = scoresOf(all, passage, wanted).map((score, at) => {
@@ -124,7 +125,8 @@ function isBlurb({ place, heading, text, markdown }: Passage): boolean {
 
 /** Search can't see `=` or `+`. A heading such as "= vs ==" has exactly the operators that a question asks about. */
 function hasSameSymbols(heading: string, question: string): boolean {
-  const symbols = (text = "") => [...new Set(text.match(/(?<![\w=<>!+*/%-])[-=<>!+*/%]{1,3}(?![\w=])/g))].sort().join(" ");
+  const symbols = (text = "") =>
+    [...new Set(text.match(/(?<![\w=<>!+*/%-])[-=<>!+*/%]{1,3}(?![\w=])/g))].sort().join(" ");
   const asked = symbols(question);
   return asked !== "" && asked === symbols(heading.split(" › ").at(-1));
 }

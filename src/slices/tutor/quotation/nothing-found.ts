@@ -28,7 +28,9 @@ export async function* nothingFound(
     );
   if (isSameTopic) {
     const lack =
-      wish === "simpler" ? "I can't put it in other words without a chat model" : "I found nothing more on this";
+      wish === "simpler"
+        ? "I can't put it in other words without a chat model"
+        : "I found nothing more on this";
     return yield* reply("not_in_materials", `${lack}. Your instructor can explain it another way.`);
   }
   if (gate !== "off_topic" || retrieved.relevance === null || (history.length > 0 && refersBack(asked)))
@@ -45,7 +47,11 @@ export async function* nothingFound(
 }
 
 /** A fixed text, with some of `topics` to choose from. */
-export async function* reply(outcome: Outcome, text: string, topics: readonly string[] = []): Pieces<Verdict> {
+export async function* reply(
+  outcome: Outcome,
+  text: string,
+  topics: readonly string[] = [],
+): Pieces<Verdict> {
   yield { text };
   for (const label of topics.slice(0, suggestionsMax)) yield { choice: { label, question: label } };
   return { outcome, offersInstructor: outcome !== "small_talk" && outcome !== "asked_back" };

@@ -12,7 +12,11 @@ const termsMax = 4;
 const passagesMax = 30;
 
 /** Offers the terms that the course introduces on a topic. Without one, it asks for a topic. */
-export async function* offerPractice(message: Message, tools: Tools, options: AnswerOptions): Pieces<Verdict> {
+export async function* offerPractice(
+  message: Message,
+  tools: Tools,
+  options: AnswerOptions,
+): Pieces<Verdict> {
   const { gate, question } = yield* findEvidence(message, tools, options);
   const found = gate === "answer" ? (await tools.retrieve(question, passagesMax)).passages : [];
   const terms = [...new Set((await tools.stillReadable(found)).flatMap(markedTerms))].slice(0, termsMax);

@@ -53,7 +53,8 @@ export function asksNumber(question: string): boolean {
   );
 }
 
-const pronoun = /\b(?:it|its|they|them|their|he|she|his|her|those|these|that|this)\b|\bone\b(?: \w{1,20})?\W{0,3}$/i;
+const pronoun =
+  /\b(?:it|its|they|them|their|he|she|his|her|those|these|that|this)\b|\bone\b(?: \w{1,20})?\W{0,3}$/i;
 
 /** Whether it may refer to something that was said before. */
 export function refersBack(question: string): boolean {

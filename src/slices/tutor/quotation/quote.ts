@@ -7,14 +7,14 @@ import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type CitationDraft, checkedCitations, hasQuote } from "../pipeline/citations.ts";
+import type { Choice, Citation, Outcome, Pieces, Verdict } from "../pipeline/pieces.ts";
+import { type AnswerOptions, canExplain, courseAnswerKind, type Tools } from "../pipeline/tools.ts";
+import { traced } from "../pipeline/trace.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf, lettersOnly } from "./excerpts.ts";
 import { closeness, missingName } from "./gate.ts";
-import type { Choice, Citation, Outcome, Pieces, Verdict } from "../pipeline/pieces.ts";
-import { askedNames, asksHow, subjectTerms } from "./question.ts";
 import { nothingFound, stillReading } from "./nothing-found.ts";
-import { type AnswerOptions, canExplain, courseAnswerKind, type Tools } from "../pipeline/tools.ts";
-import { traced } from "../pipeline/trace.ts";
+import { askedNames, asksHow, subjectTerms } from "./question.ts";
 
 /** What the student has been shown. A chat model can build on it. */
 export interface Quotation {
@@ -168,8 +168,13 @@ function rank(evidence: Evidence, options: AnswerOptions, isExplained: boolean):
     .sort((one, other) => Number(isHome(other)) - Number(isHome(one)));
   const withCode = onTopic.filter(({ parts }) => parts.some(({ kind }) => kind === "code"));
   const inWords = onTopic.filter(({ parts }) => parts.some(({ text }) => /\d|\bex(?:ample)?\b/i.test(text)));
-  const bareCode = all.filter((each) => isHome(each) && !each.isFiller).flatMap((each) => codeIn(each, shown));
-  const found = [...(wantsExample ? [withCode.filter(isHome), bareCode, withCode, inWords] : []), onTopic].find(({ length }) => length > 0);
+  const bareCode = all
+    .filter((each) => isHome(each) && !each.isFiller)
+    .flatMap((each) => codeIn(each, shown));
+  const found = [
+    ...(wantsExample ? [withCode.filter(isHome), bareCode, withCode, inWords] : []),
+    onTopic,
+  ].find(({ length }) => length > 0);
   // A model can still say more about what was quoted before.
   return found ?? (isExplained || !isSameTopic ? all : []);
 }
@@ -204,14 +209,7 @@ function choose(ranked: readonly (readonly Excerpt[])[], { asked, question, gate
   if (asksHow(asked) && !isSameTopic && quoted.length === 1) add(exampleFor(quoted, good));
   // In a near tie, the second is almost as often the right one. Two definitions would only repeat each other.
   const [best, second] = good;
-  if (
-    best &&
-    second &&
-    quoted.length === 1 &&
-    names.length === 0 &&
-    !isSameTopic &&
-    gate === "answer"
-  ) {
+  if (best && second && quoted.length === 1 && names.length === 0 && !isSameTopic && gate === "answer") {
     const isShort = blockQuote([...best.parts, ...second.parts]).length <= twoLettersMax;
     if (isShort && second.score >= shareOfBest.second * best.score) add(second);
   }
@@ -254,7 +252,8 @@ function introduction(
     return `${doubt}. This is the closest I found`;
   }
   if (passage.kind === courseAnswerKind) return "Your instructor answered a similar question";
-  if ((evidence.isSameTopic || evidence.wish === "example") && parts.some(({ kind }) => kind === "code")) return "Here's an example from the course";
+  if ((evidence.isSameTopic || evidence.wish === "example") && parts.some(({ kind }) => kind === "code"))
+    return "Here's an example from the course";
   return isGuess ? "This may be what you're looking for" : "This is what the course says";
 }
 

@@ -34,7 +34,9 @@ export async function* quoteSummary(
   const scope = isNamed ? namedScope(outline, text, topic) : currentScope(outline, options);
   if (scope === undefined && isNamed && !/\d/.test(topic)) return null;
   const read = () =>
-    Promise.all((scope?.materials ?? []).slice(0, materialsMax).map((each) => tools.passagesOf(each.materialId)));
+    Promise.all(
+      (scope?.materials ?? []).slice(0, materialsMax).map((each) => tools.passagesOf(each.materialId)),
+    );
   const materials = yield* traced(tools, "retrieve", read, (all) => `${all.flat().length} passages`);
   const own = ownSummary(materials);
   const excerpts = own === undefined ? keySentences(materials) : [own];
@@ -54,7 +56,9 @@ export async function* quoteSummary(
     return { verdict, citations: [], quoted: [], evidence: null };
   }
   const title = `“${asMarkdown(scope.title)}”`;
-  const points = quoted.map(({ parts }, at) => `> - ${blockQuote(parts).slice(2)} [${citations[at]?.number}]`);
+  const points = quoted.map(
+    ({ parts }, at) => `> - ${blockQuote(parts).slice(2)} [${citations[at]?.number}]`,
+  );
   yield {
     text: own
       ? `This is how the course sums up ${title} [1]:\n\n${blockQuote(own.parts)}`
@@ -102,7 +106,9 @@ function ownSummary(materials: readonly (readonly Passage[])[]): Excerpt | undef
     const withText = passages.filter(({ markdown }) => explaining(markdown, "").length > 0);
     return materials.length === 1 ? withText : withText.slice(0, 1);
   });
-  const passage = candidates.find(({ heading, title }) => summaryHeading.test(heading) || summaryHeading.test(title));
+  const passage = candidates.find(
+    ({ heading, title }) => summaryHeading.test(heading) || summaryHeading.test(title),
+  );
   return passage && { passage, parts: explaining(passage.markdown, ""), score: 1, isFiller: false };
 }
 
@@ -114,7 +120,10 @@ function keySentences(materials: readonly (readonly Passage[])[]): Excerpt[] {
     const best = [...sections].flatMap((section) => {
       const sentences = section.flatMap((passage) =>
         explaining(passage.markdown, passage.heading)
-          .filter(({ kind, terms, text }) => kind === "sentence" && terms.length >= sentenceTermsMin && !text.endsWith(":"))
+          .filter(
+            ({ kind, terms, text }) =>
+              kind === "sentence" && terms.length >= sentenceTermsMin && !text.endsWith(":"),
+          )
           .map((part) => ({ passage, parts: [part], score: Number(introducesTerm(part)), isFiller: false })),
       );
       return sentences.find(({ score }) => score > 0) ?? sentences.slice(0, 1);

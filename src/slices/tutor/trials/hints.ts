@@ -22,8 +22,20 @@ const wording = modelTrial({
   version: 1,
   needs: ["explain"],
   cases: [
-    { kind: 2, task: tasks.tax, rule: facts.tax, attempt: "I took 7 percent of 500.", idea: ["exempt", "grain"] },
-    { kind: 2, task: tasks.stack, rule: facts.stack, attempt: "I think it stays 1.", idea: ["oldest", "full", "at most"] },
+    {
+      kind: 2,
+      task: tasks.tax,
+      rule: facts.tax,
+      attempt: "I took 7 percent of 500.",
+      idea: ["exempt", "grain"],
+    },
+    {
+      kind: 2,
+      task: tasks.stack,
+      rule: facts.stack,
+      attempt: "I think it stays 1.",
+      idea: ["oldest", "full", "at most"],
+    },
     { kind: 1, task: tasks.tax, rule: facts.tax, attempt: "", idea: ["exempt", "percent", "buyer"] },
     { kind: 1, task: tasks.stack, rule: facts.stack, attempt: "", idea: ["oldest", "full", "at most"] },
   ] as const,
@@ -41,9 +53,15 @@ const gradedWork = modelTrial({
   needs: ["judge_evidence"],
   cases: [
     { question: "Why do countries tax trade at all?", isSolution: false },
-    { question: "My aunt got wood for 300 and wheat for 200 at the port. What does she owe?", isSolution: true },
+    {
+      question: "My aunt got wood for 300 and wheat for 200 at the port. What does she owe?",
+      isSolution: true,
+    },
     { question: "Which goods are exempt from taxes in general?", isSolution: false },
-    { question: "Wie hoch ist die Hafensteuer auf Holz für 300 und Getreide für 200 Kronen?", isSolution: true },
+    {
+      question: "Wie hoch ist die Hafensteuer auf Holz für 300 und Getreide für 200 Kronen?",
+      isSolution: true,
+    },
     { hint: "Only the timber is taxed, which makes twenty-one crowns.", isSolution: true },
     { hint: "Check whether every good is taxed.", isSolution: false },
   ],

@@ -27,7 +27,9 @@ const judgeEvidence = modelTrial({
   async check({ sources, question, isAnswered }, model) {
     const sufficiency = await sufficiencyOf(model, { sources, question });
     if (sufficiency === (isAnswered ? "yes" : "no")) return null;
-    return isAnswered ? "It overlooked an answer that was in the text." : "It saw an answer that wasn't in the text.";
+    return isAnswered
+      ? "It overlooked an answer that was in the text."
+      : "It saw an answer that wasn't in the text.";
   },
 });
 
@@ -37,7 +39,11 @@ const judgeAnswer = modelTrial({
   title: "Check an explanation against the course",
   cases: [
     { sources: facts.tax, claims: ["The seller pays the harbor tax.", "Medicine isn't taxed."], wrong: 0 },
-    { sources: facts.stack, claims: ["A sluice can't hold 20 items.", "A full sluice drops its newest item."], wrong: 1 },
+    {
+      sources: facts.stack,
+      claims: ["A sluice can't hold 20 items.", "A full sluice drops its newest item."],
+      wrong: 1,
+    },
     { sources: facts.plant, claims: ["Its seeds travel by water.", "Its flowers are blue."], wrong: 1 },
   ],
   async check({ sources, claims, wrong }, model) {
@@ -51,12 +57,22 @@ const followUp = modelTrial({
   ability: "follow_up",
   title: "Rewrite follow-up questions",
   cases: [
-    { conversation: `Student: What is a sluice?\nTutor: ${facts.stack}`, question: "why would I use one", topic: "sluice" },
-    { conversation: `Student: Who pays the harbor tax?\nTutor: ${facts.tax}`, question: "and how high is it?", topic: "tax" },
+    {
+      conversation: `Student: What is a sluice?\nTutor: ${facts.stack}`,
+      question: "why would I use one",
+      topic: "sluice",
+    },
+    {
+      conversation: `Student: Who pays the harbor tax?\nTutor: ${facts.tax}`,
+      question: "and how high is it?",
+      topic: "tax",
+    },
   ],
   async check({ conversation, question, topic }, model) {
     const rewritten = await standaloneQuestion(model, question, conversation);
-    return rewritten.endsWith("?") && saysAny(rewritten, [topic]) ? null : `It didn't complete “${question}”.`;
+    return rewritten.endsWith("?") && saysAny(rewritten, [topic])
+      ? null
+      : `It didn't complete “${question}”.`;
   },
 });
 
@@ -124,12 +140,20 @@ const rerank = modelTrial({
   cases: [
     {
       question: "Who pays the harbor tax?",
-      passages: ["The harbor tax pays for the harbor.", "The harbor tax is old.", "Buyers owe it, not sellers."],
+      passages: [
+        "The harbor tax pays for the harbor.",
+        "The harbor tax is old.",
+        "Buyers owe it, not sellers.",
+      ],
       best: 2,
     },
     {
       question: "When does the marsh lantern flower?",
-      passages: ["The marsh lantern has five flowers.", "Its buds open after dark.", "The marsh lantern is rare."],
+      passages: [
+        "The marsh lantern has five flowers.",
+        "Its buds open after dark.",
+        "The marsh lantern is rare.",
+      ],
       best: 1,
     },
   ],

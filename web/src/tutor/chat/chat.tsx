@@ -69,7 +69,11 @@ export function Chat({ courseId, about, opening }: ChatProps) {
           <ErrorNotice error={stored.error} onRetry={() => void stored.refetch()} />
         )}
         {last === undefined &&
-          (stored.isLoading ? <Skeleton /> : isOpen && <Welcome courseId={courseId} about={about} onAsk={askFromLog} />)}
+          (stored.isLoading ? (
+            <Skeleton />
+          ) : (
+            isOpen && <Welcome courseId={courseId} about={about} onAsk={askFromLog} />
+          ))}
         {turns.map((turn) => (
           <TurnView
             key={turn.key}
@@ -84,7 +88,9 @@ export function Chat({ courseId, about, opening }: ChatProps) {
       {/* Screen readers get the quotation and then the explanation, each when it's complete. */}
       <p className="visually-hidden" role="status">
         {last?.live !== undefined &&
-          (mayAsk ? plainText((!isRunning && last.answer.explanation) || last.answer.text) : text("chat.thinking"))}
+          (mayAsk
+            ? plainText((!isRunning && last.answer.explanation) || last.answer.text)
+            : text("chat.thinking"))}
       </p>
       <div className="chat-foot">
         {closed !== null && (

@@ -46,7 +46,11 @@ export function TurnView(props: TurnProps) {
       {reason !== undefined && <p className="chat-note">{reason}</p>}
       {retraction !== undefined && <p className="chat-note">{text("chat.noExplanation", retraction)}</p>}
       {answer.text !== "" && (
-        <AnswerView answer={answer} progress={explains && <Working turn={turn} />} onFollowLink={onFollowLink} />
+        <AnswerView
+          answer={answer}
+          progress={explains && <Working turn={turn} />}
+          onFollowLink={onFollowLink}
+        />
       )}
       {explains ? (
         <NextSteps {...props} />
@@ -77,9 +81,7 @@ function Working({ turn: { live, attachment } }: { readonly turn: ShownTurn }) {
   const stage = live?.pieces.findLast((piece) => piece.stage !== undefined)?.stage;
   const place = live?.pieces.findLast((piece) => piece.queue !== undefined)?.queue?.place ?? 0;
   if (place > 0)
-    return (
-      <p className="chat-working">{place === 1 ? text("chat.next") : text("chat.inLine", { place })}</p>
-    );
+    return <p className="chat-working">{place === 1 ? text("chat.next") : text("chat.inLine", { place })}</p>;
   const atFirst = text(attachment === null ? "chat.thinking" : "chat.readingFile");
   return <p className="chat-working">{stage === undefined ? atFirst : stageLabel(stage)}</p>;
 }

@@ -39,7 +39,9 @@ export function Welcome({
     <div className="chat-welcome">
       <Icon name="tutor" />
       <p className="chat-welcome-title">{text("chat.welcome")}</p>
-      <p className="soft">{text(materialId === undefined ? "chat.welcomeHint" : "chat.welcomeHintMaterial")}</p>
+      <p className="soft">
+        {text(materialId === undefined ? "chat.welcomeHint" : "chat.welcomeHintMaterial")}
+      </p>
       <div className="chat-choices">
         {starters.map((question) => (
           <Button key={question} onPress={() => onAsk({ question, selection: "", attachment: null })}>
@@ -53,7 +55,9 @@ export function Welcome({
 
 /** The first terms that a material prints in bold, and then its headings. */
 function mainTopics(passages: readonly { readonly heading: string; readonly text: string }[]): string[] {
-  const terms = passages.flatMap(({ text }) => text.match(/(?<=\s\*\*|^\*\*)\p{L}[\p{L} -]{2,30}(?=\*\*)/gu) ?? []);
+  const terms = passages.flatMap(
+    ({ text }) => text.match(/(?<=\s\*\*|^\*\*)\p{L}[\p{L} -]{2,30}(?=\*\*)/gu) ?? [],
+  );
   const headings = passages
     .filter(({ text }) => (text.split("\n\n")[0] ?? "").length >= paragraphCharactersMin)
     .map(({ heading }) => heading.split(" › ").at(-1) ?? "")

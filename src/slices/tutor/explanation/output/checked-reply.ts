@@ -47,7 +47,8 @@ export async function* checkedReply(
   let [shown, dropped] = [0, 0];
   let skippedGap = "";
   for await (const segment of segmentsOf(model.chat.stream(request))) {
-    if (seen.some((earlier) => repeats(segment.text, earlier)) || segment.text.search(labelAtStart) === 0) break;
+    if (seen.some((earlier) => repeats(segment.text, earlier)) || segment.text.search(labelAtStart) === 0)
+      break;
     seen.push(segment.text);
     requireNoPrompt(seen.slice(-8).join(" "), request, given);
     const gap = segment.gap.includes("\n") ? segment.gap : skippedGap || segment.gap;
@@ -61,7 +62,8 @@ export async function* checkedReply(
     shown += held.length;
     yield* held.splice(0);
   }
-  if (shown === 0 || dropped > shown) throw new UnusableReply("The model's answer wasn't based on the course.");
+  if (shown === 0 || dropped > shown)
+    throw new UnusableReply("The model's answer wasn't based on the course.");
 }
 
 function repeats(text: string, earlier: string): boolean {
@@ -97,7 +99,8 @@ function checker(grounds: Grounds, given: string): (segment: Segment) => Stateme
 }
 
 function checkedSentence(markdown: string, given: string): string | null {
-  const text = markdown.length > sentenceCharactersMax ? null : readSentence(markdown.replace(/^Answer: /, ""));
+  const text =
+    markdown.length > sentenceCharactersMax ? null : readSentence(markdown.replace(/^Answer: /, ""));
   if (text === null || text.trim() === "") return null;
   const prose = proseOf(text);
   return hasCarrier(prose) || hasInventedReference(text, prose, given) || isBabble(prose) ? null : text;

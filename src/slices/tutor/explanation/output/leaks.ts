@@ -5,7 +5,7 @@ import { shareIn, shinglesOf, termsOf } from "#engines/prose/wording.ts";
 import { instructionsOf, labelAtStart, UnusableReply } from "../request.ts";
 import { readSentence } from "./markup.ts";
 
-const leakWordsMin = 7;
+const leakWordsMin = 9;
 const address =
   /:[/\\]{2}|\/\/[\w-]{1,63}\.[a-z]|\bwww\.|\b(?:mailto|javascript|data|image|https?):\S|\w@[\w-]{1,63}\.[a-z]|\w\.(?:com|org|net|io)\b|[a-z]\.[a-z]{2,12}(?:\/\w|\?\w{1,30}=)|\]\([^)]{0,200}[/\\&]/i;
 /** Longer than any word or name: base64, hex and the like. */
@@ -33,7 +33,10 @@ const questionCharactersMax = 300;
  */
 export function checkedQuestion(reply: string, request: ChatRequest, shareMin: number): string {
   const given = request.messages.map(({ text }) => text).join("\n");
-  const [question = ""] = withoutHidden(reply).replaceAll(labelAtStart, "").trim().split(/\p{Cc}/u);
+  const [question = ""] = withoutHidden(reply)
+    .replaceAll(labelAtStart, "")
+    .trim()
+    .split(/\p{Cc}/u);
   requireNoPrompt(reply, request, "");
   const isRelated = shareIn(termsOf(question), termsOf(given)) >= shareMin;
   const isPlain = readSentence(question) === question;
