@@ -1,6 +1,8 @@
 /** Answers and hints with a real index and a model server that says what each test tells it to. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import test, { after, beforeEach } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { type Reply, startModelServer } from "#engines/chat/testing/model-server.ts";
@@ -75,7 +77,7 @@ test("the quotation is complete before the model is called, and a small model is
   assert.match(sentTo("explain"), /^Course text:\nA while loop[^<]*Question:[^<]*only the course text/);
 });
 
-test("a strong model gets every stage, and its judges get the same start as the writer", async () => {
+test("a strong model gets every stage, and its checks get the same start as the writer", async () => {
   replies["follow-up"] = question;
   replies["sub-questions"] = `1. ${question}\n2. When does a while loop end?`;
   replies.rerank = "1, 1, 99";
@@ -379,4 +381,15 @@ test("no message and no reply keeps the server busy", async () => {
   const { user } = process.threadCpuUsage(before);
   assert(user < 1_500_000, `${user} microseconds`);
   await assert.rejects(Array.fromAsync(segmentsOf(letterByLetter())), { kind: "endless" });
+});
+
+test("each folder of the pipeline only imports from those below it", () => {
+  const layers = ["answer.ts", "hints", "explanation", "intents", "quotation", "pipeline"];
+  const upward = layers.slice(1).flatMap((layer, at) =>
+    globSync(`${layer}/**/*.ts`, { cwd: import.meta.dirname }).filter((file) => {
+      const source = readFileSync(join(import.meta.dirname, file), "utf8");
+      return layers.slice(0, at + 1).some((above) => source.includes(`../${above}`));
+    }),
+  );
+  assert.deepEqual(upward, []);
 });

@@ -89,7 +89,7 @@ async function* quoteCourse(message: Message, tools: Tools, options: AnswerOptio
 
 /**
  * What a chat model adds to a quotation. It only explains what has passed the gate. For anything else, it can translate
- * the question for the gate to judge again, or answer from the web if the school allows that.
+ * the question for the gate to check again, or answer from the web if the school allows that.
  */
 async function* addModel(
   given: Omit<Explaining, "isForbidden">,

@@ -4,7 +4,7 @@
  */
 import { type ChatImage, type ChatModel, type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
 import { loadPrompt } from "#engines/chat/prompts.ts";
-import { withoutBoundaries } from "#engines/chat/untrusted.ts";
+import { defused } from "#engines/chat/untrusted.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 
 export interface Model {
@@ -51,7 +51,7 @@ export function requestFor({ signal, onQueued }: Model, call: Call): ChatRequest
   const sections = Object.entries(labels).flatMap(([name, label]) => {
     const given = call.sections[name as keyof Sections] ?? "";
     const text = typeof given === "string" ? given : given.map((each, at) => `${at + 1}. ${each}`).join("\n");
-    return text.trim() === "" ? [] : `${label}:\n${withoutBoundaries(text).replaceAll(labelAtStart, "$1 –")}`;
+    return text.trim() === "" ? [] : `${label}:\n${defused(text).replaceAll(labelAtStart, "$1 –")}`;
   });
   const images = call.image === undefined ? [] : [call.image];
   return {

@@ -37,7 +37,7 @@ const lengths = {
 /** Shorter sentences, such as "Yes.", can't be checked alone. */
 const claimWordsMin = 3;
 
-/** The sections of the prompt. The judges get the same ones, so the server reads them only once. */
+/** The sections of the prompt. The checks get the same ones, so the server reads them only once. */
 export function basisOf({ sources, earlier, work, question }: Writing): Basis {
   return { sources: sources.map(({ text }) => text).join("\n\n"), earlier, work, question };
 }

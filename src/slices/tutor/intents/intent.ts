@@ -85,7 +85,7 @@ function wordsFor(labels: readonly string[]): ReadonlySet<string> {
   const read = () =>
     readExamples(fileURLToPath(examples))
       .filter(({ label }) => labels.includes(label))
-      .flatMap(({ text }) => wordsOf(text.replaceAll(/\{.*?\}/g, "")));
+      .flatMap(({ text }) => wordsOf(text.replaceAll(/\{[^{}]{0,99}\}/g, "")));
   const words = vocabularies.get(labels.join()) ?? new Set(read());
   vocabularies.set(labels.join(), words);
   return words;
