@@ -6,6 +6,7 @@
 import { fieldsOfType, type ItemContent, tidied } from "../item/content.ts";
 import { imageIdsIn } from "../item/image-ids.ts";
 import type { AcceptedNumber } from "../item/parts.ts";
+import { itemWarnings } from "../item/warnings.ts";
 import type { NewItem } from "../schema.ts";
 import { boundsOf } from "./answers.ts";
 import { type ItemFidelity, type ItemFormat, Refused } from "./format.ts";
@@ -94,7 +95,11 @@ export function checkExport(format: ItemFormat, item: NewItem): ExportCheck {
       format === "qti_2" || format === "qti_3" ? readMetadata(parseXml(writeMetadata(item))) : undefined;
     const [read] = readText(text, { images: imageByName, filing, ignore: () => {} })?.items ?? [];
     const notes = read?.item
-      ? [...changesOf(item, read.item), ...receiverNotes(format, read.item.content)]
+      ? [
+          ...changesOf(item, read.item),
+          ...receiverNotes(format, read.item.content),
+          ...itemWarnings(read.item.content),
+        ]
       : ["Other programs may not be able to read this question. Try another format."];
     return { fidelity: notes.length > 0 ? "degraded" : "exact", notes };
   } catch (error) {

@@ -216,6 +216,22 @@ test("code, formulas and emphasis in options survive the formats that have them"
     assert.equal(/text of options/.test(String(checkExport(format, item).notes)), format === "aiken", format);
 });
 
+test("if ticking every box earns full points, the import says so, and so does an export that keeps it", async () => {
+  const found = await read("Pick two {~%50%a ~%50%b ~c ~d}");
+  const warns = (notes: readonly string[] = []) => String(notes).includes("Selecting every option");
+  assert(found?.item && warns(found.notes));
+  for (const format of ItemFormat.exclude(["aiken"]).options) {
+    // Canvas and our CSV always take points off for wrong options.
+    const isKept = format !== "qti_1" && format !== "csv";
+    const back = await read(write(format, found.item));
+    assert.deepEqual(
+      [warns(checkExport(format, found.item).notes), warns(back?.notes)],
+      [isKept, isKept],
+      format,
+    );
+  }
+});
+
 test("an export says what the receiving program will refuse", () => {
   const item = (content: object) => NewItem.parse({ content: { text: "Which?", ...content } });
   const choice = (credit: number) =>
@@ -233,7 +249,8 @@ test("an export says what the receiving program will refuse", () => {
     assert.match(String(checkExport(format, choice(-0.15)).notes), /Moodle refuses a credit of -15%/);
     assert.match(String(checkExport(format, typed("elm", 0.33)).notes), /Moodle refuses a credit of 33%/);
     assert.deepEqual(checkExport(format, choice(-1 / 3)).notes, []);
-    assert.match(String(checkExport(format, number("18446744073709551615")).notes), /15 digits/);
+    assert.match(String(checkExport(format, number("2^64 - 1")).notes), /15 digits/);
+    assert.match(write(format, number("2^64 - 1")), /18446744073709551615/);
   }
   assert.equal(checkExport("gift", typed("p->next", 1)).fidelity, "refused");
   assert.match(String(checkExport("qti_1", number("2e-6")).notes), /Canvas rounds/);

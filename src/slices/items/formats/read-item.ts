@@ -3,6 +3,7 @@ import { plainText } from "#base/plain-text.ts";
 import type { Problem } from "#kernel/declare/errors.ts";
 import { ItemContent, type ItemContentInput, tidied } from "../item/content.ts";
 import { problemsOf } from "../item/problems.ts";
+import { itemWarnings } from "../item/warnings.ts";
 import { itemTitleLengthMax, NewItem, type NewItemInput } from "../schema.ts";
 import { excerpt, type ItemFidelity, Refused } from "./format.ts";
 import { withShortOptions } from "./markup/short-texts.ts";
@@ -88,6 +89,7 @@ function validItem({ content: found, hasShortTexts, ...details }: Draft, reading
       reading.note(`In the answer "${excerpt(text)}", * matches any text. For a star, write \\*.`);
   const problems = new Set(problemsOf(content).map((problem) => reasonFor(problem, content)));
   if (problems.size > 0) throw new Refused([...problems].join(" "));
+  for (const warning of itemWarnings(content)) reading.note(warning);
   const fitting = Object.entries({ title, ...details }).filter(([name, value]) => {
     const fits = NewItem.shape[name as keyof NewItem].safeParse(value).success;
     if (!fits) reading.note(`Lyceum can't store the ${name} "${excerpt(String(value))}".`);

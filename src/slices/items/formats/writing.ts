@@ -3,8 +3,8 @@ import type { ItemContent } from "../item/content.ts";
 import { calculate } from "../item/formula.ts";
 import type { ItemOption } from "../item/parts.ts";
 import { variantOf } from "../item/variant.ts";
+import { numberText } from "../item/whole-numbers.ts";
 import { Refused } from "./format.ts";
-import { hasTooManyDigits } from "./reading.ts";
 
 /** An image in an export. Without `base64`, it's only named. */
 export type ExportedImages = (imageId: string) => { readonly fileName: string; readonly base64?: string };
@@ -14,8 +14,7 @@ export const noSuchType = () => new Refused("This type of question isn't exporte
 /** One variant, for formats without parameters. */
 export function fixed(content: ItemContent): ItemContent {
   const { values, seed: _, ...variant } = variantOf(content, 1);
-  const result = (formula: string) =>
-    formula === "" || hasTooManyDigits(formula) ? formula : String(calculate(formula, values).value);
+  const result = (formula: string) => formula && numberText(calculate(formula, values).exact);
   const calculated = <Key extends Pick<ItemContent, "numbers">>(key: Key): Key => ({
     ...key,
     numbers: key.numbers.map((each) => ({ ...each, value: result(each.value), upTo: result(each.upTo) })),
