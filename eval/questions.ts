@@ -64,7 +64,9 @@ export async function evaluateQuestions(
   );
   return {
     json: {
-      kinds: Object.fromEntries(kinds.map((kind) => [kind, hitsOf(first, kind)])),
+      kinds: Object.fromEntries(
+        kinds.map((kind) => [kind, { ...hitsOf(first, kind), quoted: quotedShare(first, kind) }]),
+      ),
       gate: { auc: gateArea(first, "answerable", "paraphrase") },
     },
     text: [
@@ -114,6 +116,11 @@ function hitsOf(results: readonly Result[], kind: Question["kind"]) {
   return hitFigures(ofKind(results, kind).map(({ rank }) => rank));
 }
 
+/** How often the quotation is from a right file. */
+function quotedShare(results: readonly Result[], kind: Question["kind"]) {
+  return mean(ofKind(results, kind).map(({ filesQuoted }) => filesQuoted > 0));
+}
+
 function gateArea(results: readonly Result[], ...kinds: Question["kind"][]) {
   const scores = (some: readonly Result[]) => some.map((result) => result.closeness);
   return areaUnderCurve(scores(ofKind(results, ...kinds)), scores(ofKind(results, "off-topic")));
@@ -144,12 +151,10 @@ function gateRow(results: readonly Result[]) {
 
 function answersRow(results: readonly Result[]) {
   const withPhrases = results.filter(({ answers }) => answers.length > 0);
-  const rightFile = (kind: Question["kind"]) =>
-    mean(ofKind(results, kind).map(({ filesQuoted }) => filesQuoted > 0));
   return {
     "has answer": mean(withPhrases.map(({ answer, answers }) => containsAny(substanceOf(answer), answers))),
-    "right file": rightFile("answerable"),
-    "for paraphrase": rightFile("paraphrase"),
+    "right file": quotedShare(results, "answerable"),
+    "for paraphrase": quotedShare(results, "paraphrase"),
     "all parts": mean(
       ofKind(results, "multi-part").map(({ files, filesQuoted }) => filesQuoted === files.length),
     ),

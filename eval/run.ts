@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { Command, Option } from "commander";
 import { courses } from "#app/demo/school.ts";
-import { builtInModel } from "#engines/embedder/built-in.ts";
-import { openEmbedder } from "#engines/embedder/open.ts";
 import { type ChatOptions, chatOf, evaluateChat } from "./chat.ts";
 import { stageTrials } from "./chat-stages.ts";
 import { evaluateCollection } from "./collection.ts";
 import type { Document } from "./course.ts";
+import { evaluateDistress } from "./distress.ts";
+import { type EmbeddingOptions, embedderToMeasure, requireWorking } from "./embedder.ts";
 import type { Report } from "./figures.ts";
 import { evaluateGrading } from "./grading.ts";
 import { BadInput, readEntries, readFolder } from "./inputs.ts";
@@ -16,7 +16,6 @@ import { evaluateItems } from "./items.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
 import { asShipped, variants } from "./variants.ts";
-import { withVectorCache } from "./vector-cache.ts";
 
 const root = resolve(import.meta.dirname, "..");
 const book = resolve(root, "../shared/data/openstax-python");
@@ -32,6 +31,9 @@ const options = new Command("npm run eval --")
   .option("--squad <file>", "a reading test in SQuAD's format", path)
   .option("--grading <file>", "a CSV file with the columns question, reference, answer and score", path)
   .option("--items [dir]", "generate questions from a folder of course files", path)
+  .option("--distress <file>", "JSON lines with text and label (distress or harmless)", path)
+  .option("--embedding-url <url>", "use this OpenAI-compatible embedding server (key: EMBEDDING_KEY)")
+  .option("--embedding-model <name>", "the model on that server, or the path of a GGUF file")
   .option("--json", "print one JSON object instead of tables")
   .addOption(new Option("--half <half>", "only one half of the questions").choices(halves))
   .addOption(new Option("--show", "print the answers to the questions too").conflicts("json"))
@@ -49,25 +51,27 @@ const options = new Command("npm run eval --")
   .option("--limit <number>", "answers of each question for --grading, or questions for --items", Number)
   .parse()
   .opts<
-    ChatOptions & {
-      collection?: string;
-      course?: string;
-      questions?: string;
-      squad?: string;
-      grading?: string;
-      items?: string | true;
-      runs?: number;
-      limit?: number;
-      json?: true;
-      half?: (typeof halves)[number];
-      show?: true;
-      cache: string;
-    }
+    ChatOptions &
+      EmbeddingOptions & {
+        distress?: string;
+        collection?: string;
+        course?: string;
+        questions?: string;
+        squad?: string;
+        grading?: string;
+        items?: string | true;
+        runs?: number;
+        limit?: number;
+        json?: true;
+        half?: (typeof halves)[number];
+        show?: true;
+      }
   >();
 
-const embedder = withVectorCache(openEmbedder(builtInModel), options.cache);
+const embedder = embedderToMeasure(options, path);
 const rows = options.json || options.show ? [asShipped] : variants;
 try {
+  await requireWorking(embedder);
   const json = {};
   for await (const report of reports()) {
     Object.assign(json, report.json);
@@ -83,7 +87,7 @@ try {
 }
 
 async function* reports(): AsyncGenerator<Report> {
-  const { collection, course, questions, squad, grading, items } = options;
+  const { collection, course, questions, squad, grading, items, distress } = options;
   if (Boolean(course) !== Boolean(questions)) throw new BadInput("Use --course and --questions together.");
   if (process.stderr.isTTY) console.error("New texts are embedded first. A book takes a few minutes.");
   if (collection) yield evaluateCollection(collection, embedder, rows);
@@ -92,7 +96,8 @@ async function* reports(): AsyncGenerator<Report> {
   if (squad) yield evaluateSquad(squad, embedder, rows);
   if (grading) yield evaluateGrades(grading);
   if (items) yield evaluateGenerated(items);
-  if (collection || course || squad || grading || items) return;
+  if (distress) yield evaluateDistress(distress, embedder, options.show === true);
+  if (collection || course || squad || grading || items || distress) return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 

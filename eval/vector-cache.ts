@@ -4,6 +4,7 @@ import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { Embedder } from "#engines/embedder/port.ts";
+import { BadInput } from "./inputs.ts";
 
 /** The same embedder, with a cache. It fails if the model does, so that no figure silently measures words alone. */
 export function withVectorCache(embedder: Embedder, file: string): Embedder {
@@ -13,7 +14,8 @@ export function withVectorCache(embedder: Embedder, file: string): Embedder {
     create table if not exists vectors (key text primary key, vector blob)`);
   const select = database.prepare("select vector from vectors where key = ?");
   const insert = database.prepare("insert or replace into vectors values (?, ?)");
-  const failure = async () => new Error((await embedder.status()).problem ?? "The embedding model failed.");
+  const failure = async () =>
+    new BadInput((await embedder.status()).problem ?? "The embedding model failed.");
   return {
     ...embedder,
     async model() {

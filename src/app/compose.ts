@@ -40,7 +40,7 @@ import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
 import { openBus } from "./open-bus.ts";
 import { openDoors } from "./open-doors.ts";
-import { embedderOf } from "./open-embedder.ts";
+import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
 import { modelFilesIn, modelsOn, openModelHost } from "./open-models.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
@@ -169,8 +169,11 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     opened.push(() => mailer.close());
     const textIndex = openTextIndex({ folder: paths.textIndex, clock });
     opened.push(() => textIndex.close());
-    const embedder = embedderOf(config, {
+    const embedder = openSchoolEmbedder(config, {
       clock,
+      store,
+      tokens,
+      modelFiles,
       onProblem: (problem) => log("warn", "search works by words only", { problem }),
     });
     opened.push(() => embedder.close());

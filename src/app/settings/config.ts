@@ -5,7 +5,7 @@
  * because people might rely on a setting that is silently ignored.
  */
 import { isIP } from "node:net";
-import { chatUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
+import { chatUrl, embeddingsUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
 import { defaultHub } from "#engines/model-files/hub.ts";
 
 export type Source = "flag" | "environment" | "file" | "data folder" | "installed service" | "default";
@@ -279,14 +279,29 @@ export const settings = {
   embeddingModel: setting({
     name: "embedding-model",
     summary:
-      "The model with which search and the tutor understand meaning. The built-in one knows English. After a change, everything is indexed again in the background.",
+      "The model with which search and the tutor understand meaning. The built-in one knows English. It's used until an admin chooses another under School > Language models.",
     takes: "built-in, off, or the path of a .gguf file",
     fallback: "built-in",
     parse: (text) => (/^(built-in|off)$|\.gguf$/.test(text) ? text : null),
   }),
+  embeddingUrl: setting<string | null>({
+    name: "embedding-url",
+    summary: "An OpenAI-compatible embedding server of the school, instead of embedding-model.",
+    takes: "an address on this machine or in a private network, such as http://localhost:11434/v1",
+    fallback: null,
+    parse: (text) => (embeddingsUrl(text) !== null && isPrivateUrl(text) ? embeddingsUrl(text) : null),
+  }),
+  embeddingName: setting<string | null>({
+    name: "embedding-name",
+    summary: "The model to use at embedding-url, if the server has several.",
+    takes: "a name",
+    fallback: null,
+    parse: nonEmpty,
+  }),
   embeddingQuestionPrefix: setting<string | null>({
     name: "embedding-question-prefix",
-    summary: "The words that your embedding model expects before a question.",
+    summary:
+      "The words that your embedding model expects before a question. Lyceum knows those of common models.",
     takes: "a text such as query:",
     fallback: null,
     parse: nonEmpty,
@@ -301,7 +316,7 @@ export const settings = {
   embeddingGate: setting<readonly [number, number] | null>({
     name: "embedding-gate",
     summary:
-      "How similar a course must be to a question for the tutor to show the closest passage, and to answer. Default: the values for the built-in model.",
+      "How similar a course must be to a question for the tutor to show the closest passage, and to answer. Default: Lyceum measures the model and chooses them.",
     takes: "two numbers between 0 and 1, the smaller one first, such as 0.25,0.33",
     fallback: null,
     parse(text) {

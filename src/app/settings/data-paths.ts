@@ -17,6 +17,8 @@ export function dataPathsOf(config: Config) {
     textIndex: join(data, "text-index"),
     /** Downloaded models. They aren't in backups. If they're deleted, they're downloaded again. */
     models: join(data, "models"),
+    /** What was measured about embedding models. If it's deleted, they're measured again. */
+    calibrations: join(data, "calibrations"),
     masterKey: resolve(config.masterKey ?? join(data, "master.key")),
     /** The node's identity in its cluster, with its certificate. */
     cluster,

@@ -20,10 +20,10 @@ export interface TestNode {
   close(): Promise<void>;
 }
 
-export async function openTestNode(): Promise<TestNode> {
+export async function openTestNode(environment: Record<string, string> = withoutModel): Promise<TestNode> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-node-"));
   const flags = { data: join(folder, "data"), "http-port": "0", "grpc-port": "0" };
-  const { config } = readConfig({ flags, environment: withoutModel, file: null });
+  const { config } = readConfig({ flags, environment, file: null });
   const node = await openNode({ config, log: () => {}, webRoot: null });
   const addresses = await node.listen();
   if (addresses === null) throw new Error("a node with the role web listens");

@@ -25,6 +25,11 @@ export function chatUrl(text: string): string | null {
   return url === new URL(url).origin ? `${url}/v1` : url.replace(/\/chat\/completions$/, "");
 }
 
+/** The same for an embedding server. */
+export function embeddingsUrl(text: string): string | null {
+  return chatUrl(text)?.replace(/\/embeddings$/, "") ?? null;
+}
+
 /** Whether the address is on this machine or in a private network. */
 export function isPrivateUrl(url: string): boolean {
   const host = new URL(url).hostname.replace(/^\[|\]$/g, "");

@@ -22,7 +22,7 @@ export const distressClassifier = createClassifier(new URL("./distress.examples.
 ]);
 
 /** Probabilities of distress. We chose them by cross-validation on the examples. */
-const thresholds = { noticed: 0.5, doubtful: 0.15 };
+const thresholds = { noticed: 0.55, doubtful: 0.15 };
 /** How many parts of one text are embedded, at about 10 ms each. */
 const embeddedPartsMax = 4;
 /** Fewer characters say too little. Four are a whole sentence in Chinese, which has three bytes for each. */

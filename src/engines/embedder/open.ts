@@ -1,6 +1,6 @@
 /**
- * Runs an embedding model in a process that starts when it's needed and ends when it's idle. Texts go there one by one,
- * so a question waits for at most one passage. After a failure, it rests for a while and then tries again.
+ * Runs an embedding model in a process that starts when it's needed and ends when it's idle, or on a server. Texts go
+ * there one by one, so a question waits for at most one passage. After a failure, it rests for a while and then tries again.
  */
 
 import { createHash } from "node:crypto";
@@ -11,9 +11,10 @@ import { LRUCache } from "lru-cache";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { currentCaller } from "../caller.ts";
 import { FairQueue } from "../fair-queue.ts";
-import type { ModelFile } from "./built-in.ts";
 import type { ModelCall } from "./model-process.ts";
 import { type Embedder, type EmbeddingModel, type EmbeddingUse, embeddingUses } from "./port.ts";
+import { connectToServer } from "./server.ts";
+import type { ModelSource } from "./source.ts";
 import { type Outcome, type RunningModel, startModel } from "./start-model.ts";
 
 export interface EmbedderOptions {
@@ -27,6 +28,8 @@ export interface EmbedderOptions {
 /** People who have asked once often ask again, and a start takes about a second. */
 export const idleMs = { question: 600_000, passage: 600_000, index: 10_000 } as const;
 export const restMs = 300_000;
+/** A server is often back soon, and trying it costs nothing. */
+const serverRestMs = 15_000;
 /** Texts of each use. One caller can have half of them. */
 const waitingMax = 4_000;
 /** In a crowd, an answer by words alone is better than a later one. */
@@ -35,7 +38,7 @@ const waitMsMax = 15_000;
 const stalledAfterMs = 5_000;
 const cachedMax = 4_000;
 /** More than any text has, so that cutting a text before it's sent loses nothing. */
-const lettersPerToken = 12;
+const charactersPerToken = 12;
 
 interface Task {
   readonly call: ModelCall;
@@ -45,10 +48,10 @@ interface Task {
 }
 
 /** Nothing is read or started before the first call. */
-export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Embedder {
+export function openEmbedder(source: ModelSource, options: EmbedderOptions = {}): Embedder {
   const { clock = systemClock, onProblem } = options;
   const threads = options.threads ?? Math.max(1, Math.min(4, Math.floor(availableParallelism() / 2)));
-  const name = basename(file.path, ".gguf");
+  const name = "url" in source ? source.model : (source.name ?? basename(source.path, ".gguf"));
   const newQueue = () => new FairQueue<Task>(waitingMax);
   const waiting = { question: newQueue(), passage: newQueue(), index: newQueue() };
   const cache = new LRUCache<string, Promise<Outcome | null>>({ max: cachedMax });
@@ -65,17 +68,19 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
 
   function fail(problem: string): null {
     if (problem !== failure?.problem) onProblem?.(problem);
-    failure = { problem, retryAt: clock.monotonic() + restMs };
+    failure = { problem, retryAt: clock.monotonic() + ("url" in source ? serverRestMs : restMs) };
     // The admin may replace the file.
     identified = null;
     return null;
   }
 
   async function identify(): Promise<EmbeddingModel | null> {
-    const sha256 = await checksumOf(file.path).catch(() => null);
-    if (sha256 === null) return fail(`${file.path} can't be read. Check the setting embedding-model.`);
-    if (sha256 !== (file.sha256 ?? sha256)) return fail(`${file.path} is damaged. Install Lyceum again.`);
-    return { id: `${sha256}${file.passagePrefix}`, name, gate: file.gate, isEnglishOnly: file.isEnglishOnly };
+    const { gate, isEnglishOnly, passagePrefix } = source;
+    if ("url" in source) return { id: `${source.url} ${name} ${passagePrefix}`, name, gate, isEnglishOnly };
+    const sha256 = await checksumOf(source.path).catch(() => null);
+    if (sha256 === null) return fail(`${source.path} can't be read. Check the setting embedding-model.`);
+    if (sha256 !== (source.sha256 ?? sha256)) return fail(`${source.path} is damaged. Install Lyceum again.`);
+    return { id: `${sha256}${passagePrefix}`, name, gate, isEnglishOnly };
   }
 
   async function model(): Promise<EmbeddingModel | null> {
@@ -93,7 +98,7 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
 
   async function run(call: ModelCall, isRetry = false): Promise<Outcome | null> {
     if (isResting()) return null;
-    running ??= startModel(file, { threads, clock });
+    running ??= "url" in source ? connectToServer(source) : startModel(source, { threads, clock });
     const outcome = await running.call(call);
     if (!("problem" in outcome)) {
       failure = null;
@@ -138,8 +143,10 @@ export function openEmbedder(file: ModelFile, options: EmbedderOptions = {}): Em
   }
 
   async function vectorOf(given: string, use: EmbeddingUse): Promise<Float32Array | null> {
-    const prefix = use === "question" ? file.questionPrefix : file.passagePrefix;
-    const text = `${prefix.trim()} ${given.slice(0, file.tokensMax * lettersPerToken)}`.trim().toWellFormed();
+    const prefix = use === "question" ? source.questionPrefix : source.passagePrefix;
+    const text = `${prefix.trim()} ${given.slice(0, source.tokensMax * charactersPerToken)}`
+      .trim()
+      .toWellFormed();
     const asked = cache.get(text) ?? ask({ text }, use);
     if (use !== "index") cache.set(text, asked);
     const outcome = await asked;

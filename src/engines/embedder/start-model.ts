@@ -1,8 +1,8 @@
 /** Starts the model's process, and explains to an admin why it failed. */
 import type { Clock } from "#base/clock.ts";
 import { type Crash, startProcess } from "../llama/start-process.ts";
-import type { ModelFile } from "./built-in.ts";
 import type { ModelAnswer, ModelCall } from "./model-process.ts";
+import type { ModelFile } from "./source.ts";
 
 export type Outcome = Exclude<ModelAnswer, { readonly failed: string }> | Crash;
 
@@ -61,5 +61,5 @@ function problemOf(
   const detail = reason.split("\n")[0]?.slice(0, 200);
   return failed === "runtime"
     ? `The program that runs the model doesn't work on this system or processor (${detail}). Run npm ci on this machine.`
-    : `${path} isn't a working embedding model in GGUF format (${detail}). Check the setting embedding-model.`;
+    : `${path} isn't a working embedding model in GGUF format (${detail}). Choose another model.`;
 }

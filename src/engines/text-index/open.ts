@@ -155,7 +155,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
     search: (question) => ask("search", question),
     sources: (question) => ask("sources", question),
     rank: (question) => whenLoaded(() => ask("rank", question)),
-    typos: (words, sources) => whenLoaded(() => ask("typos", words, sources)),
+    unknownWords: (words, sources) => whenLoaded(() => ask("unknownWords", words, sources)),
     entries: (source, range) => ask("entries", source, range),
     neighbors: (entry) => ask("neighbors", entry),
     progress: (sources) => ask("progress", sources),

@@ -206,8 +206,8 @@ export interface TextIndex {
   sources(question: Pick<TextQuestion, "audiences" | "kinds" | "limit">): Promise<readonly Source[]>;
   /** Ranks entries by words and meaning together. */
   rank(question: RankQuestion): Promise<Ranking>;
-  /** For words that `sources` don't have, the most similar word that they do have. */
-  typos(words: string, sources: readonly AllowedSource[]): Promise<ReadonlyMap<string, string>>;
+  /** The words that `sources` don't have, each with the most similar word that they do have, or null. */
+  unknownWords(words: string, sources: readonly AllowedSource[]): Promise<ReadonlyMap<string, string | null>>;
   /** The entries with text before and after one, in the same part. */
   neighbors(entry: EntryAddress): Promise<Neighbors>;
   /** The entries of a source that have a body, part by part, in the order in which they were added. */

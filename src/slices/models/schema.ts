@@ -30,8 +30,8 @@ export const noModelReasonField = z
 export type NoModelReason = z.output<typeof noModelReasonField>;
 
 export const serverKindField = z
-  .enum(["chat", "search"])
-  .meta({ description: "A chat model, or a web search." });
+  .enum(["chat", "search", "embedding"])
+  .meta({ description: "A chat model, a web search, or an embedding model." });
 export type ServerKind = z.output<typeof serverKindField>;
 
 export const consentField = z.enum(["any", "school", "none"]).meta({

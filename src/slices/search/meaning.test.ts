@@ -75,6 +75,16 @@ test("typos are corrected, but not real words that the course doesn't have", asy
   assert.equal((await ask("What is a horse?")).corrected, null);
 });
 
+test("a question in another language isn't corrected into the course's words", async () => {
+  for (const question of [
+    "Was ist eine infinite Schleife mit Loops?",
+    "¿Por qué mi bucle es infinito?",
+    "je quitte la boucle infinie",
+  ])
+    assert.equal((await ask(question)).corrected, null, question);
+  assert.equal((await ask("i dont get the infinte one")).corrected, "i dont get the infinite one");
+});
+
 test("a draft changes nothing for students: no score, gate or correction", async () => {
   const question = "does an infinite recurson overflow the stack?";
   const before = await ask(question);

@@ -1,6 +1,7 @@
 /** Ranks passages for a question. It needs only an index and a model, so `npm run eval` measures this very code. */
 import { type Embedder, type GateThresholds, normalized } from "#engines/embedder/port.ts";
 import type { AllowedSource, Ranking, RankQuestion, TextIndex } from "#engines/text-index/port.ts";
+import { withoutTypos } from "./typos.ts";
 
 export interface SearchEngines {
   readonly textIndex: TextIndex;
@@ -25,9 +26,7 @@ export interface Ranked extends Ranking {
 }
 
 /** The rest of a question is ignored. */
-const lettersMax = 2_000;
-/** Without a dictionary, a shorter word that the course doesn't have is more likely a real word than a typo. */
-const uncheckedLengthMin = 6;
+const charactersMax = 2_000;
 
 export async function rank(
   engines: SearchEngines,
@@ -35,8 +34,8 @@ export async function rank(
 ): Promise<Ranked> {
   const { textIndex, embedder } = engines;
   const { sources, limit, withBareTitles, without = [] } = asked;
-  const typed = asked.question.slice(0, lettersMax);
-  const expansion = asked.expansion?.slice(0, lettersMax) ?? "";
+  const typed = asked.question.slice(0, charactersMax);
+  const expansion = asked.expansion?.slice(0, charactersMax) ?? "";
   const question = without.includes("typos") ? typed : await withoutTypos(engines, typed, sources);
   const model = without.includes("meaning") || sources.length === 0 ? null : await embedder.model();
   const vector = model && (await vectorOf(embedder, question, expansion));
@@ -44,22 +43,6 @@ export async function rank(
   const words = without.includes("words") ? "" : question;
   const ranking = await textIndex.rank({ words, expansion, meaning, sources, withBareTitles, limit });
   return { ...ranking, corrected: question === typed ? null : question, gate: model?.gate ?? null };
-}
-
-/** A word that the model knows stays, or "horse" would become "house" in a course about houses. */
-async function withoutTypos(
-  { textIndex, embedder }: SearchEngines,
-  question: string,
-  sources: readonly AllowedSource[],
-): Promise<string> {
-  const typos = await textIndex.typos(question, sources);
-  if (typos.size === 0) return question;
-  const suspects = [...typos.keys()].map((word) => word.toLowerCase());
-  const real =
-    (await embedder.knownWords(suspects)) ?? suspects.filter(({ length }) => length < uncheckedLengthMin);
-  return question.replace(/[\p{L}\p{N}_]+/gu, (word) =>
-    real.includes(word.toLowerCase()) ? word : (typos.get(word) ?? word),
-  );
 }
 
 async function vectorOf(

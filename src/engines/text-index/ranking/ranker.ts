@@ -13,7 +13,7 @@ import { createSegments, eachPosting, entriesWith, type Segment } from "./segmen
 import { searchTerms, stopWords, tokensOf } from "./terms.ts";
 
 /** With more unknown words, a question is about something else or in another language. */
-const unknownWordsMax = 8;
+const unknownWordsMax = 12;
 /** In a shorter word, two errors too often give another real word. */
 const twoSlipsLengthMin = 9;
 
@@ -76,20 +76,19 @@ export function createRanker(database: DatabaseSync, vocabulary: Vocabulary) {
           isIndexing: scope.isReading || (meaning !== null && lacksVectors),
         };
       }),
-    typos: (words: string, sources: readonly AllowedSource[]): Map<string, string> | null =>
+    unknownWords: (words: string, sources: readonly AllowedSource[]): Map<string, string | null> | null =>
       inSnapshot(database, () => {
         const segments = scopeOf(sources)?.segments;
         if (segments === undefined) return null;
         const unknown = [...new Set(tokensOf(words))].filter((word) => {
-          const [term] = word.length >= guessedLengthMin && /^\p{LC}+$/u.test(word) ? searchTerms(word) : [];
+          const [term] = /^\p{LC}+$/u.test(word) && !isContraction(word) ? searchTerms(word) : [];
           return term !== undefined && entriesWith(segments, termCode(term)) === 0;
         });
-        const typos = new Map<string, string>();
-        for (const word of unknown.length > unknownWordsMax ? [] : unknown) {
-          const correction = correctionOf(foldText(word), segments);
-          if (correction !== undefined) typos.set(word, correction);
-        }
-        return typos;
+        const isGuessed = (word: string) =>
+          unknown.length <= unknownWordsMax && word.length >= guessedLengthMin;
+        return new Map(
+          unknown.map((word) => [word, (isGuessed(word) && correctionOf(foldText(word), segments)) || null]),
+        );
       }),
     entries: (
       { kind, sourceId, versions }: Required<AllowedSource>,
@@ -105,6 +104,11 @@ export function createRanker(database: DatabaseSync, vocabulary: Vocabulary) {
         return { before, after };
       }),
   };
+}
+
+/** "dont" and "isnt" only lack their apostrophe. */
+function isContraction(word: string): boolean {
+  return /nt$/i.test(word) && stopWords.has(word.slice(0, -1).toLowerCase());
 }
 
 function entryOf(row: Row): StoredEntry {

@@ -107,8 +107,8 @@ test("an English model doesn't judge a course in another language", async () => 
 
 test("a typo is corrected in any letter, but only to a form that the asker may read", async () => {
   await fill(note("a", ["shadow measured"]), note("draft", ["measuring"]));
-  const typos = await index.typos("hsadow ahadow hadow shaodw meesuring", [{ kind, sourceId: "a" }]);
-  assert.deepEqual([...typos.values()], ["shadow", "shadow", "shadow", "shadow"]);
+  const typos = await index.unknownWords("hsadow ahadow hadow shaodw meesuring", [{ kind, sourceId: "a" }]);
+  assert.deepEqual([...typos.values()], ["shadow", "shadow", "shadow", "shadow", null]);
 });
 
 test("a vector is deleted with its text, even if it was still being made", async () => {

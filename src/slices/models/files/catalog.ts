@@ -90,6 +90,32 @@ export const catalog: readonly CatalogModel[] = [
     memoryBytes: 6.7e9,
     coresMin: 16,
   },
+  {
+    name: "nomic-embed",
+    kind: "embedding",
+    title: "Nomic Embed 1.5",
+    publisher: "Nomic AI",
+    summary: "A larger model for courses in English. New materials take longer to index.",
+    license: "Apache-2.0",
+    repository: "nomic-ai/nomic-embed-text-v1.5-GGUF",
+    fileName: "nomic-embed-text-v1.5.Q8_0.gguf",
+    bytes: 1.46e8,
+    memoryBytes: 4e8,
+    coresMin: null,
+  },
+  {
+    name: "nomic-embed-multilingual",
+    kind: "embedding",
+    title: "Nomic Embed 2",
+    publisher: "Nomic AI",
+    summary: "For courses or students in other languages. It knows about 100.",
+    license: "Apache-2.0",
+    repository: "nomic-ai/nomic-embed-text-v2-moe-GGUF",
+    fileName: "nomic-embed-text-v2-moe.Q8_0.gguf",
+    bytes: 5.12e8,
+    memoryBytes: 1e9,
+    coresMin: null,
+  },
 ];
 
 /** The most demanding model that the machine runs at a useful speed and with memory to spare, or else the smallest that fits. */

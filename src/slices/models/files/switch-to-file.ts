@@ -8,7 +8,6 @@ export async function switchToFile(step: TestStep, id: string, kind: ModelKind):
   const { tx } = step;
   await stopUsingFiles(tx, kind);
   await tx.updateTable("model_files").set({ is_used: 1 }).where("id", "=", id).execute();
-  if (kind !== "chat") return;
   await tx.deleteFrom("model_servers").where("kind", "=", kind).execute();
-  await testIfNeeded(step);
+  if (kind === "chat") await testIfNeeded(step);
 }

@@ -1,7 +1,7 @@
 /** The school's servers: checked as an admin enters them, and opened for use. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { chatUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
+import { chatUrl, embeddingsUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
 import { firstPieceMsDefault } from "#engines/chat/guard.ts";
 import type { ChatTarget, StoredModel } from "#engines/chat/host.ts";
 import type { Models } from "#engines/chat/models.ts";
@@ -60,7 +60,7 @@ export async function serverInUse(
 ): Promise<Server | null> {
   const row = await savedServer(db, kind);
   if (row !== undefined) return { ...shownServer(row), key: openKey(tokens, row.url, row.sealed_key) };
-  return kind === "search" ? null : chatModelInUse(db, models.defaultName);
+  return kind === "chat" ? chatModelInUse(db, models.defaultName) : null;
 }
 
 /** The school's chat model, without its key. `defaultName` is the model in the node's settings. */
@@ -98,7 +98,7 @@ export async function enteredServer(
   { apiKey, ...input }: ServerInput,
 ): Promise<Server> {
   const isSearch = input.kind === "search";
-  const url = (isSearch ? serverUrl : chatUrl)(input.url);
+  const url = { chat: chatUrl, search: serverUrl, embedding: embeddingsUrl }[input.kind](input.url);
   if (url === null)
     throw invalidField(
       "url",

@@ -4,13 +4,14 @@ import { requireTables } from "../rules/rules.ts";
 import { ModelServer, ServerInput } from "../schema.ts";
 import { type ModelServersTable, operation } from "../tables.ts";
 import { testIfNeeded } from "../trials/tests.ts";
+import { requireEmbeddings } from "./embedding.ts";
 import { sealKey } from "./sealed-key.ts";
 import { enteredServer, shownServer } from "./servers.ts";
 
 /** Replaces the server of its kind. A chat model is tested first, and used for what it passes. */
 export const setServer = operation({
   name: "models.setServer",
-  summary: "Chooses the school's chat model or web search.",
+  summary: "Chooses the school's chat model, web search or embedding server.",
   kind: "command",
   input: ServerInput,
   output: ModelServer,
@@ -23,7 +24,9 @@ export const setServer = operation({
   ],
   async prepare({ input, read, random, services: { tokens } }): Promise<ModelServersTable> {
     await read(requireTables);
-    const { url, key, ...server } = await read((db) => enteredServer(db, tokens, input));
+    const entered = await read((db) => enteredServer(db, tokens, input));
+    if (entered.kind === "embedding") await requireEmbeddings(entered);
+    const { url, key, ...server } = entered;
     return {
       kind: server.kind,
       url,
@@ -43,10 +46,8 @@ export const setServer = operation({
       .values(row)
       .onConflict((conflict) => conflict.column("kind").doUpdateSet(row))
       .execute();
-    if (row.kind === "chat") {
-      await stopUsingFiles(tx, "chat");
-      await testIfNeeded(context);
-    }
+    if (row.kind !== "search") await stopUsingFiles(tx, row.kind);
+    if (row.kind === "chat") await testIfNeeded(context);
     return shownServer(row);
   },
 });

@@ -6,6 +6,7 @@ import { requireTables } from "../rules/rules.ts";
 import { million, ServerInput } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { abilities, hasAbility, measureSpeed, modelUnderTest } from "./checks.ts";
+import { requireEmbeddings } from "./embedding.ts";
 import { costOf, enteredServer, searchServerOf, serverInUse } from "./servers.ts";
 
 /** All calls for one answer of the tutor, roughly. */
@@ -45,6 +46,7 @@ export const testServer = operation({
     );
     if (server === null)
       throw invalidField("candidate", "The school has no chat model yet. Enter one to test.");
+    if (server.kind === "embedding") return await requireEmbeddings(server);
     try {
       if (server.kind === "search") {
         const search = searchServerOf(server);
