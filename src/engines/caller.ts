@@ -4,7 +4,7 @@
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 
-/** The caller of everything that Lyceum does by itself: jobs, subscribers and schedules. */
+/** The caller of Lyceum's own work: jobs, subscribers and schedules. */
 export const background = "background";
 
 const callers = new AsyncLocalStorage<string>();

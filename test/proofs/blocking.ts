@@ -4,10 +4,11 @@
  *
  * 1. Each command's input grows field by field, as far as the command accepts it. These calls are rolled back.
  * 2. Commands that accept much are repeated for real, up to `count` times, to fill the lists that reads return.
- * 3. Every operation is called on that data, and on the largest quizzes that the school accepts.
+ * 3. Every operation is called on that data, in a large class, and on the largest quizzes that the school accepts.
  *
  * Heavy reads are left out, because they run in their own process. So are the contents of files (see `bad-files`).
  */
+
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -16,6 +17,7 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import { studentCopier } from "./blocking/large-class.ts";
 import { largeQuizzes, type Scene } from "./blocking/large-data.ts";
 import {
   fillers,
@@ -32,9 +34,14 @@ const blockedMsMax = 250;
 const largeBytesMin = 2_000;
 /** As many as the largest page has. */
 const repeatsMax = 200;
+/** … but no more than this, to keep the proof short. */
+const storedBytesMax = 10_000_000;
+/** The full proof has a class of 2,000. */
+const studentsPerRepeat = 10;
 /** How many smaller versions of a field are tried if the largest is refused. */
 const triesMax = 8;
 const callers = ["teacher", "student", "admin", "nobody"];
+const notifyingEveryone = ["courses.postAnnouncement", "assignments.createAssignment", "quizzes.createQuiz"];
 const denials = ["unauthenticated", "forbidden", "not_found"];
 
 /** The longest block of each operation, and what it was called with. */
@@ -122,16 +129,26 @@ async function callEverything(
   }
 
   print(`${calls} calls with the largest inputs`);
+  const addStudents = await studentCopier(school);
   const scenes = await largeQuizzes(school);
   print(`${scenes.length} attempts at large quizzes`);
   for (const [operation, input] of largest) {
-    if (!operation.writes || JSON.stringify(input).length < largeBytesMin) continue;
+    const bytes = JSON.stringify(input).length;
+    if (!operation.writes || bytes < largeBytesMin) continue;
     const [by = "teacher"] = allowed.get(operation) ?? [];
-    for (let done = 0; done < repeats; done++)
+    for (let done = 0; done < Math.min(repeats, storedBytesMax / bytes); done++)
       if ((await school.measure(operation, { by, input, isKept: true })).outcome !== "done") break;
     note(`work after ${operation.name}`, await longestBlock(() => kernel.settle()), "largest input");
   }
 
+  await addStudents(repeats * studentsPerRepeat);
+  for (const name of notifyingEveryone) {
+    const operation = present(kernel.registry.byName(name), name);
+    const input = { ...smallInput(operation), ...(name.includes("create") ? { published: true } : {}) };
+    await school.measure(operation, { by: "teacher", input, isKept: true });
+  }
+  note("notifying a large class", await longestBlock(() => kernel.settle()), "several things at once");
+  print("stored the largest inputs");
   for (const operation of operations)
     for (const by of allowed.get(operation) ?? []) {
       const small = smallInput(operation);

@@ -37,6 +37,8 @@ interface SchoolOptions {
 interface CallOptions {
   readonly atLeast?: number;
   readonly signal?: AbortSignal;
+  /** Calls through a door from this address. */
+  readonly from?: string;
 }
 
 const listEntries = "system.listAuditEntries";
@@ -51,7 +53,11 @@ function callOf(kernel: Kernel) {
       idempotencyKey: null,
       atLeast: how.atLeast ?? null,
       requestId: "test",
-      origin: { door: "internal", address: null, agent: "test" },
+      origin: {
+        door: how.from === undefined ? "internal" : "grpc",
+        address: how.from ?? null,
+        agent: "test",
+      },
       ...(how.signal === undefined ? {} : { signal: how.signal }),
     });
 }
@@ -274,6 +280,28 @@ test("those who wait are so many and wait so long at most", async (t) => {
   assert.match((await impatient).failure.message, /Too many long requests/);
   begun.abort();
   await running;
+});
+
+test("someone who may not do a read gets no place in the queue and no process", async (t) => {
+  const { call, readers } = await openSchool(t);
+  assert.equal(
+    (await failureOf(call(null, listEntries, {}, { from: "192.0.2.1" }))).failure.kind,
+    "unauthenticated",
+  );
+  assert.equal((await failureOf(call("forged", listEntries, {}))).failure.kind, "unauthenticated");
+  assert.deepEqual(readers.processes(), []);
+});
+
+test("one caller's endless reads leave a process and the queue to the others", async (t) => {
+  const { admin, call } = await openSchool(t, { limits: { waitingMax: 4 }, timers: new ManualClock() });
+  const left = new AbortController();
+  const flood = Array.from({ length: 9 }, () =>
+    failureOf(call(null, countTo, {}, { from: "192.0.2.1", signal: left.signal })),
+  );
+  await call(admin, listEntries, {}, { from: "192.0.2.1" });
+  left.abort();
+  const crowded = (await Promise.all(flood)).filter(({ failure }) => /Too many/.test(failure.message));
+  assert.equal(crowded.length, 9 - 1 - 2, "one ran, and half of the queue waited");
 });
 
 test("closing ends what runs and what waits, and leaves no process", async (t) => {

@@ -1,4 +1,5 @@
 /** One attempt at a job: runs it, renews its lease while it's alive, and reports how it ended. */
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { JsonObject } from "#base/json.ts";
 import { NoDiskSpace, Unavailable } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -126,6 +127,7 @@ export class Attempt {
       signal,
       write: steps.write,
       async read(work) {
+        await ownTurn();
         alive();
         return (await store.read((database) => work(tablesOf(database)), { atLeast: position() })).value;
       },
@@ -189,4 +191,12 @@ export class Attempt {
       this.#isRenewing = false;
     }
   }
+}
+
+let lastTurn: Promise<void> = Promise.resolve();
+
+/** A read never yields. So each job's read gets its own turn of the event loop, and requests run in between. */
+function ownTurn(): Promise<void> {
+  lastTurn = lastTurn.then(() => nextTurn());
+  return lastTurn;
 }

@@ -254,7 +254,7 @@ async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
   const attempt = async ({ atLeast = null, strong = false }: Freshness): Promise<CallAnswer> => {
     if (!operation.heavy || parts.heavyReader === null)
       return answerRead(parts, operation, { ...read, atLeast }, strong);
-    // Only those who may do the read get a place in its queue.
+    // Only people who may do the read get a place in its queue.
     const { position } = await parts.store.read((database) => admit(parts, database, operation, one), {
       ...(atLeast === null ? {} : { atLeast }),
       ...(strong ? { strong } : {}),

@@ -2,7 +2,7 @@
  * Shares the main thread and the store between callers. Without it, one person could send a hundred allowed requests of
  * 200 ms each, from as many sessions as they like, and everyone else would wait behind them.
  *
- * - Slow work is charged to its caller. Those who have used more than half of the thread's time wait until they haven't.
+ * - Slow work is charged to its caller. Callers who use more than half of the thread's time are paused.
  * - A caller has only a few reads and commands in the store's queues. The rest wait in the caller's own line.
  */
 import type { Clock } from "#base/clock.ts";

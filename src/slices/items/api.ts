@@ -1,7 +1,9 @@
 /** What other slices may use from items. Everything else in this folder is private. */
 
 export { imagesByIds, imagesFor } from "./bank/images.ts";
-export { currentItems, itemsInPool, itemVersions } from "./bank/look-ups.ts";
+export { currentItems, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
+export { itemsInPools, poolHasAny } from "./bank/pools.ts";
+export { fitTogether, leadingItems } from "./bank/total-size.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";

@@ -12,7 +12,7 @@ import { whoToTell } from "./recipients.ts";
 import { job, type NoticesTable, type NoticesTables } from "./tables.ts";
 
 /** People notified in one transaction. */
-const peoplePerStep = 200;
+const peoplePerStep = 100;
 
 /** What it takes from the transaction. */
 interface Telling {
@@ -76,7 +76,7 @@ const SpreadInput = z.strictObject({
   except: z.string().nullable(),
 });
 
-/** Notifies everyone concerned in a course, a few hundred at a time. */
+/** Notifies everyone concerned in a course, a hundred at a time. */
 export const spreadNotice = job({
   name: "notices.spreadNotice",
   title: "Notify the people in a course",

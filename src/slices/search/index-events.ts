@@ -1,8 +1,8 @@
 /** Keeps this node's index up to date. After an event, its subject is read again and replaced as a whole. */
-import type { Database } from "#engines/store/port.ts";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { LoggedEvent } from "#kernel/declare/event.ts";
-import { type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
+import { type IndexedKind, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { LocalSubscriber, NodeParts } from "#kernel/declare/subscriber.ts";
 import { audienceOfCourse, audienceOfStaff, courseCopied, courseDeleted } from "#slices/courses/api.ts";
@@ -10,8 +10,10 @@ import { indexRebuildAsked } from "./events.ts";
 import { indexVersion } from "./kinds.ts";
 import { readSources } from "./read-sources.ts";
 
-/** Things to read and index at a time. */
+/** Things to index at a time. */
 const chunkMax = 100;
+/** Things to read before requests get their turn. The longest page takes about 15 ms. */
+const readAtOnce = 5;
 
 export const indexEvents: LocalSubscriber = {
   where: "every-node",
@@ -30,7 +32,7 @@ export const indexEvents: LocalSubscriber = {
     // Copied courses have no events for their contents.
     for (const { data } of events.filter(courseCopied.matches))
       await indexAll({ services, read, log, courseId: data.courseId });
-    await textIndex.apply(await read((database) => changesAfter({ database, log }, slices, events)), upTo);
+    await textIndex.apply(await changesAfter({ read, log }, slices, events), upTo);
   },
   pass: (upTo, { textIndex }) => textIndex.hasSeen(upTo),
   async rebuild({ services, read, log, position }) {
@@ -62,31 +64,41 @@ async function indexAll({
     let after: string | undefined = "";
     while (after !== undefined) {
       const range = { after, limit: chunkMax, courseId };
-      const { last, changes }: Chunk = await read(async (database) => {
-        const ids = await kind.idsAfter(database, range);
-        return { last: ids.at(-1), changes: await readSources(kind, ids, { database, log }) };
-      });
-      await textIndex.apply(changes, null);
-      after = last;
+      const ids: readonly string[] = await read((database) => kind.idsAfter(database, range));
+      await textIndex.apply(await readInSteps({ read, log }, kind, ids), null);
+      after = ids.at(-1);
     }
   }
 }
 
-interface Chunk {
-  readonly last: string | undefined;
-  readonly changes: readonly SourceChange[];
+interface Reading {
+  readonly read: NodeParts["read"];
+  readonly log: Log;
+}
+
+async function readInSteps(
+  { read, log }: Reading,
+  kind: IndexedKind,
+  ids: readonly string[],
+): Promise<SourceChange[]> {
+  const changes: SourceChange[] = [];
+  for (let from = 0; from < ids.length; from += readAtOnce) {
+    if (from > 0) await nextTurn();
+    const some = ids.slice(from, from + readAtOnce);
+    changes.push(...(await read((database) => readSources(kind, some, { database, log }))));
+  }
+  return changes;
 }
 
 async function changesAfter(
-  parts: { readonly database: Database; readonly log: Log },
+  reading: Reading,
   slices: Contributors,
   events: readonly LoggedEvent[],
 ): Promise<SourceChange[]> {
   const changes: SourceChange[] = [];
   for (const kind of searchable.of(slices)) {
     const ids = [...new Set(events.flatMap((event) => kind.changed.read(event) ?? []))];
-    for (let from = 0; from < ids.length; from += chunkMax)
-      changes.push(...(await readSources(kind, ids.slice(from, from + chunkMax), parts)));
+    changes.push(...(await readInSteps(reading, kind, ids)));
   }
   // Comes last, so that nothing of a deleted course is left.
   for (const { data } of events.filter(courseDeleted.matches))

@@ -62,7 +62,7 @@ export async function largeQuizzes(school: MeasuredSchool): Promise<Scene[]> {
       const made = await test.call(token("teacher"), "quizzes.createQuiz", quiz);
       if ("failure" in made) continue;
       const { quizId = "" } = made.output as Record<string, string>;
-      for (const state of ["submitted", "open"]) {
+      for (const state of "itemId" in item ? ["submitted", "open"] : ["open"]) {
         const { attemptId = "" } = await must("student", "quizzes.startAttempt", { quizId });
         if (state === "submitted") await must("student", "quizzes.submitAttempt", { attemptId });
         scenes.push({
@@ -82,10 +82,15 @@ export async function largeQuizzes(school: MeasuredSchool): Promise<Scene[]> {
     await addQuiz(`questions with ${name}`, slots, item);
   }
 
-  const tags = times(20, (at) => `tag ${at}`);
+  const tags = times(10, (at) => `tag ${at}`);
   const content = { type: "short_text", text: "Name it.", answers: [{ text: "cell" }] };
   const { itemId = "" } = await must("teacher", "items.createItem", { courseId, content, tags });
-  await copyItem(school, itemId, bankItemsMax - 2_000);
+  // Each question also has a category and tags of its own.
+  const ownNames = (count: number) => times(count, (at) => `copy.value || '${at}' || char(10)`).join(" || ");
+  await copyItem(school, itemId, bankItemsMax - 2_000, {
+    category: `char(10) || ${ownNames(8)}`,
+    tags: `original.tags || ${ownNames(10)}`,
+  });
   // Each pool has the same questions under another description, so remembering pools doesn't help.
   const draws = times(quizItemsMax, (at) => ({
     draw: { count: 1, pool: { tags: tags.filter((_, bit) => ((at + 1) >> bit) % 2 === 1 || bit > 8) } },
@@ -94,8 +99,13 @@ export async function largeQuizzes(school: MeasuredSchool): Promise<Scene[]> {
   return scenes;
 }
 
-/** Copies the rows directly, because thousands of commands would take minutes. Returns the new ids. */
-async function copyItem({ test, store }: MeasuredSchool, itemId: string, count: number): Promise<string[]> {
+/** Copies the rows directly, because thousands of commands would take minutes. `columns` has SQL for what differs. */
+async function copyItem(
+  { test, store }: MeasuredSchool,
+  itemId: string,
+  count: number,
+  columns: Record<string, string> = {},
+): Promise<string[]> {
   const ids = times(count, () => test.kernel.newId(test.clock.now()));
   for (let start = 0; start < count; start += 100)
     await store.write(async ({ database }) => {
@@ -104,13 +114,13 @@ async function copyItem({ test, store }: MeasuredSchool, itemId: string, count: 
         const { rows } = await sql<object>`select * from ${sql.table(table)} limit 1`.execute(
           tablesOf(database),
         );
-        const columns = Object.keys(rows[0] ?? {});
-        const values = columns.map((column) => changed[column] ?? `original.${column}`);
-        await sql`insert into ${sql.table(table)} (${sql.raw(columns.join())}) select ${sql.raw(values.join())}
+        const names = Object.keys(rows[0] ?? {});
+        const values = names.map((column) => changed[column] ?? `original.${column}`);
+        await sql`insert into ${sql.table(table)} (${sql.raw(names.join())}) select ${sql.raw(values.join())}
           from ${sql.table(table)} original, json_each(${copies}) copy
           where original.${sql.raw(idColumn)} = ${itemId}`.execute(tablesOf(database));
       };
-      await copy("items", "id", { id: "copy.value" });
+      await copy("items", "id", { ...columns, id: "copy.value" });
       await copy("item_versions", "item_id", { id: "copy.value || '/1'", item_id: "copy.value" });
     });
   return ids;

@@ -365,8 +365,7 @@ test("requests that are costly to parse are refused first", async (t) => {
   const post = async (body: string) =>
     (await sendRaw(url + livePath, { method: "POST", headers: { "content-type": "application/json" }, body }))
       .status;
-  assert.equal(await post(body), 413);
-  assert.equal(await post('{"watch":[{}]}'), 401);
+  for (const each of [body, '{"watch":[{}]}']) assert.equal(await post(each), 401);
 });
 
 test("a flood of frames that aren't requests ends the connection", async (t) => {

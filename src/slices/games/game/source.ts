@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField, idField } from "#slices/courses/api.ts";
-import { currentItems, imageIdsIn, itemIdField } from "#slices/items/api.ts";
+import { currentItems, fitTogether, imageIdsIn, itemIdField, listedItems } from "#slices/items/api.ts";
 import { drawQuiz, drawRefusals, examsInProgress, upcomingExams } from "#slices/quizzes/api.ts";
 import { type FrozenItem, type FrozenQuestion, isItem, isPlayable } from "../rules/questions.ts";
 import { gameIdField, questionsMax } from "../schema.ts";
@@ -36,11 +36,11 @@ export async function chooseQuestions(
   random: Bytes,
 ): Promise<Chosen> {
   const { title, wanted } = await readSource(database, source, random);
-  const items = await currentItems(
-    database,
-    source.courseId,
-    wanted.filter((each) => typeof each === "string"),
-  );
+  const itemIds = wanted.filter((each) => typeof each === "string");
+  const listed = await listedItems(database, source.courseId, itemIds);
+  if (!(await fitTogether(database, [...listed.values()])))
+    throw new Refusal("quiz_too_large", "These questions are too long together. Choose fewer.");
+  const items = await currentItems(database, source.courseId, itemIds);
   const chosen: Chosen = { title, questions: [], skipped: [] };
   for (const each of wanted) {
     if (typeof each !== "string") {

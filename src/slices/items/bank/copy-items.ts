@@ -8,6 +8,7 @@ import { addItems, addingRefusals } from "./add-items.ts";
 import { addImage, imagesFor } from "./images.ts";
 import { itemVersions, requireItems } from "./look-ups.ts";
 import { listedItemOf } from "./rows.ts";
+import { fitTogether } from "./total-size.ts";
 
 /** What fits into one small transaction. */
 const copiedItemsMax = 20;
@@ -30,6 +31,8 @@ export const copyItems = operation({
     const { tx, input, actor } = context;
     const { courseId, fromCourseId } = input;
     const rows = await requireItems(tx, fromCourseId, input.itemIds);
+    if (!(await fitTogether(tx, rows.map(listedItemOf))))
+      throw invalidField("itemIds", "These questions are long. Copy fewer at a time.");
     const sources = await itemVersions(tx, rows.map(listedItemOf));
     const there = new Set((await imagesFor(tx, courseId, sources)).map(({ imageId }) => imageId));
     const images = (await imagesFor(tx, fromCourseId, sources)).filter(({ imageId }) => !there.has(imageId));

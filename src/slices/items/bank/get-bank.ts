@@ -4,6 +4,9 @@ import { editsBank } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { joinNames, splitNames, tidyTags } from "./rows.ts";
 
+/** How many categories, and how many tags, are listed. Each question could bring dozens of its own. */
+const namesMax = 5_000;
+
 /** Categories and tags exist for as long as an item has them. */
 export const getBank = operation({
   name: "items.getBank",
@@ -25,18 +28,24 @@ export const getBank = operation({
     const rows = await items
       .select(({ fn }) => ["category", fn.countAll().as("count"), fn.count("archived_at").as("archived")])
       .groupBy("category")
+      .orderBy("category")
+      .limit(namesMax)
       .execute();
     const counts = new Map<string, number>();
-    for (const { category, count, archived } of rows)
+    for (const { category, count, archived } of rows) {
+      if (counts.size >= namesMax) break;
       for (const path = splitNames(category); path.length > 0; path.pop())
         counts.set(joinNames(path), (counts.get(joinNames(path)) ?? 0) + Number(count) - Number(archived));
+    }
     const tagged = await items.select("tags").distinct().execute();
+    const tags = new Set<string>();
+    for (const row of tagged) if (tags.size < namesMax) for (const tag of splitNames(row.tags)) tags.add(tag);
     const { compare } = new Intl.Collator("en", { numeric: true });
     return {
       categories: [...counts]
         .sort(([one], [other]) => compare(one, other))
         .map(([path, count]) => ({ path: splitNames(path), count })),
-      tags: tidyTags(tagged.flatMap(({ tags }) => splitNames(tags))),
+      tags: tidyTags([...tags]),
     };
   },
 });

@@ -4,12 +4,12 @@ import { present } from "#base/assert.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { itemWarnings } from "../item/warnings.ts";
-import type { ItemPool, StoredItem } from "../schema.ts";
+import type { ItemPool, ListedItem, StoredItem } from "../schema.ts";
 import type { ItemsTable, ItemsTables } from "../tables.ts";
 import { joinNames, listedItemOf, tidyTags, versionIdOf } from "./rows.ts";
 import { parseContent } from "./stored-content.ts";
 
-interface VersionRef {
+export interface VersionRef {
   readonly itemId: string;
   readonly version: number;
 }
@@ -45,6 +45,22 @@ export async function currentItems(
     .whereRef("item_versions.version", "=", "items.version")
     .execute();
   return new Map(rows.map((row) => [row.id, storedItemOf(row)]));
+}
+
+/** The same without their content, which can be large. */
+export async function listedItems(
+  database: Database,
+  courseId: string,
+  itemIds: readonly string[],
+): Promise<Map<string, ListedItem>> {
+  if (itemIds.length === 0) return new Map();
+  const rows = await tablesOf<ItemsTables>(database)
+    .selectFrom("items")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .where("id", "in", itemIds)
+    .execute();
+  return new Map(rows.map((row) => [row.id, listedItemOf(row)]));
 }
 
 /** Versions that are known to exist, in the order asked. */
@@ -114,5 +130,8 @@ export async function itemsInPool(
 ): Promise<VersionRef[]> {
   const items = await poolQuery(database, courseId, pool).select(["id as itemId", "version"]).execute();
   // With ORDER BY, the database would rather read the whole bank in order than use the category's index.
-  return items.sort((one, other) => (one.itemId < other.itemId ? -1 : 1));
+  return items.sort(byItemId);
 }
+
+/** Sorts items by age, because their ids begin with the time. */
+export const byItemId = (one: VersionRef, other: VersionRef): number => (one.itemId < other.itemId ? -1 : 1);

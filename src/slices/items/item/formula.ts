@@ -1,5 +1,7 @@
 /** Arithmetic with parameters. jsep only parses, and nothing but the operators and functions below can run. */
+
 import jsep from "jsep";
+import { LRUCache } from "lru-cache";
 import { exactReadings, plainDigits } from "#base/typed-number.ts";
 import { wholeResult } from "./whole-numbers.ts";
 
@@ -72,6 +74,13 @@ const constants: Values = new Map(Object.entries({ pi: Math.PI, e: Math.E }));
 class BadFormula extends Error {}
 const unreadable = "Write a number, or a formula such as 2 * (a + 1.5).";
 
+/** A formula is calculated for 20 variants when it's saved, and for every student. Parsing is the slow part. */
+const parsed = new LRUCache<string, jsep.Expression>({
+  maxSize: 200_000,
+  sizeCalculation: (_expression, formula) => formula.length + 1,
+  memoMethod: (formula) => parse(formula),
+});
+
 function parse(formula: string): jsep.Expression {
   // jsep forgets parentheses, but -a^2 isn't (-a)^2. So they become calls.
   const source = plainDigits(formula)
@@ -122,7 +131,7 @@ export function calculate(formula: string, values: Values): Calculated {
   try {
     const [typed, other] = exactReadings(formula);
     if (other !== undefined) throw new BadFormula(`Write either ${typed} or ${other}.`);
-    const result = typed ?? evaluate(parse(formula), values);
+    const result = typed ?? evaluate(parsed.memo(formula), values);
     const value = tidyNumber(Number(result));
     const isLong = typeof result === "bigint" && !Number.isSafeInteger(Number(result));
     if (isLong || Number.isFinite(value)) return { value, exact: isLong ? result : value, problem: null };

@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { currentItems, itemsInPool } from "#slices/items/api.ts";
+import { fitTogether, itemsInPools, listedItems } from "#slices/items/api.ts";
 import { quizzesByIds, sectionsOf } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
@@ -13,7 +13,10 @@ export type DrawnItem = Pick<
 type Bytes = (count: number) => Uint8Array;
 type Candidate = { readonly itemId: string; readonly version: number };
 
-export const drawRefusals = { too_few_items: "failed_precondition" } as const;
+export const drawRefusals = {
+  too_few_items: "failed_precondition",
+  quiz_too_large: "failed_precondition",
+} as const;
 
 /** The items in order, each with its current version and its own seed. `seen` says how often a student had each. */
 export async function drawItems(
@@ -25,31 +28,35 @@ export async function drawItems(
     const own = slots.flatMap((slot) =>
       Array.from({ length: slot.draw?.count ?? 1 }, () => ({ ...slot, sectionId })),
     );
-    return shuffle ? shuffled(own, random) : own;
+    return shuffle ? [...inRandomOrder(own, random)] : own;
   });
-  const fixed = await currentItems(
+  const fixed = await listedItems(
     db,
     quiz.course_id,
     places.flatMap(({ itemId }) => itemId ?? []),
   );
-  const timesSeen = ({ itemId }: Candidate) => seen.get(itemId) ?? 0;
-  const pools = new Map<string, Candidate[]>();
-  const wishes: Candidate[][] = [];
-  for (const { itemId, draw } of places) {
-    const key = JSON.stringify(draw?.pool ?? null);
-    if (draw !== null && !pools.has(key)) {
-      const free = (await itemsInPool(db, quiz.course_id, draw.pool)).filter(
-        (item) => !fixed.has(item.itemId),
-      );
-      // However pools overlap, none needs more candidates than the quiz has questions.
-      const candidates = [...Map.groupBy(free, timesSeen)]
-        .sort(([one], [other]) => one - other)
-        .flatMap(([, items]) => shuffled(items, random, places.length));
-      pools.set(key, candidates);
-    }
-    wishes.push(pools.get(key) ?? [fixed.get(itemId ?? "") ?? []].flat());
-  }
+  const drawing = places.filter((place) => place.draw !== null);
+  const pools = await itemsInPools(
+    db,
+    quiz.course_id,
+    drawing.flatMap(({ draw }) => draw?.pool ?? []),
+    new Set(fixed.keys()),
+  );
+  // However pools overlap, none needs more candidates than the quiz has draws.
+  const candidates = new Map(
+    [...new Set(pools)].map((pool) => [pool, leastSeen(pool, { seen, random, count: drawing.length })]),
+  );
+  const wishes = places.map((place): readonly Candidate[] =>
+    place.draw === null
+      ? [fixed.get(place.itemId ?? "") ?? []].flat()
+      : (candidates.get(pools[drawing.indexOf(place)] ?? []) ?? []),
+  );
   const chosen = distinctChoices(wishes);
+  if (!(await fitTogether(db, chosen)))
+    throw new Refusal(
+      "quiz_too_large",
+      "The questions of this quiz are too long together. An instructor needs to shorten or remove some.",
+    );
   return places.map(({ sectionId, slotId, points }, position) => {
     const item = chosen[position];
     if (item === undefined)
@@ -106,12 +113,28 @@ export function distinctChoices<Item extends { readonly itemId: string }>(
   return chosen;
 }
 
-/** Up to `count` of the values, in random order. */
-function shuffled<Value>(values: readonly Value[], random: Bytes, count = values.length): Value[] {
+/** Up to `count` random items of a pool, those that the student has seen least often first. */
+function leastSeen(
+  pool: readonly Candidate[],
+  { seen, random, count }: { seen: ReadonlyMap<string, number>; random: Bytes; count: number },
+): Candidate[] {
+  const timesSeen = ({ itemId }: Candidate) => seen.get(itemId) ?? 0;
+  const taken: Candidate[] = [];
+  let unseen = 0;
+  for (const item of inRandomOrder(pool, random)) {
+    taken.push(item);
+    if (timesSeen(item) === 0 && ++unseen === count) break;
+  }
+  return taken.sort((one, other) => timesSeen(one) - timesSeen(other)).slice(0, count);
+}
+
+/** Shuffles only as far as values are asked for (Fisher-Yates), because a pool can have thousands. */
+function* inRandomOrder<Value>(values: readonly Value[], random: Bytes): Generator<Value> {
   const left = [...values];
-  const numbers = Buffer.from(random(count * 4));
-  const taken: Value[] = [];
-  while (taken.length < count && left.length > 0)
-    taken.push(...left.splice(numbers.readUInt32BE(taken.length * 4) % left.length, 1));
-  return taken;
+  while (left.length > 0) {
+    const at = Buffer.from(random(4)).readUInt32BE() % left.length;
+    yield left[at] as Value;
+    left[at] = left.at(-1) as Value;
+    left.pop();
+  }
 }

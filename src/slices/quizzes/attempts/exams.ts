@@ -1,8 +1,10 @@
 /** Which graded quizzes ask certain items, for features that would show students the answers. */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { itemsInPool } from "#slices/items/api.ts";
+import { listedItems, poolHasAny } from "#slices/items/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { quizzesIn, sectionsOf } from "../quiz/quizzes.ts";
+import type { QuizSlot } from "../quiz/section-schema.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import { isRunning } from "./holder.ts";
 
@@ -47,26 +49,15 @@ export async function upcomingExams(
   { courseId, itemIds, now }: ExamQuestion,
 ): Promise<string[]> {
   const rules = await loadClassRules(tablesOf<QuizzesTables>(database), [courseId]);
-  const titles = [];
-  for (const quiz of await publishedExams(database, courseId)) {
-    const hasClosed = quiz.closes_at !== null && Math.max(...rules.closingDates(quiz)) <= now;
-    if (!hasClosed && (await canAsk(database, quiz, new Set(itemIds)))) titles.push(quiz.title);
-  }
-  return titles;
+  const items = [...(await listedItems(database, courseId, itemIds)).values()];
+  const canAsk = ({ itemId, draw }: QuizSlot) =>
+    draw === null ? itemIds.includes(itemId ?? "") : poolHasAny(draw.pool, items);
+  return (await publishedExams(database, courseId))
+    .filter((quiz) => quiz.closes_at === null || Math.max(...rules.closingDates(quiz)) > now)
+    .filter((quiz) => sectionsOf(quiz).some(({ slots }) => slots.some(canAsk)))
+    .map(({ title }) => title);
 }
 
 async function publishedExams(database: Database, courseId: string): Promise<QuizzesTable[]> {
   return (await quizzesIn(database, [courseId])).filter((quiz) => quiz.published === 1 && quiz.graded === 1);
-}
-
-async function canAsk(
-  database: Database,
-  quiz: QuizzesTable,
-  itemIds: ReadonlySet<string>,
-): Promise<boolean> {
-  for (const { itemId, draw } of sectionsOf(quiz).flatMap(({ slots }) => slots)) {
-    const candidates = draw === null ? [{ itemId }] : await itemsInPool(database, quiz.course_id, draw.pool);
-    if (candidates.some((item) => itemIds.has(item.itemId ?? ""))) return true;
-  }
-  return false;
 }

@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { type AttemptedWork, attemptedWork } from "#slices/courses/api.ts";
-import { variantOf } from "#slices/items/api.ts";
+import { leadingItems, variantOf } from "#slices/items/api.ts";
 import { visibleToStudents } from "#slices/materials/api.ts";
 import { accommodationsOf, deadlineOf, type QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
@@ -13,6 +13,9 @@ import { quizSubject } from "../subjects.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { isRunning } from "./holder.ts";
 import { obstacleOf } from "./start-attempt.ts";
+
+/** How much of a student's open quizzes is loaded to recognize their questions. A course can have hundreds. */
+const loadedBytesMax = 3_000_000;
 
 export const attemptedQuizzes = attemptedWork({
   about: quizSubject,
@@ -40,11 +43,21 @@ export const attemptedQuizzes = attemptedWork({
     const byQuiz = Map.groupBy(attempts, (attempt) => attempt.quiz_id);
     const accommodations = await accommodationsOf(db, { studentId });
     const quizzes = await visibleToStudents(db, await quizzesByIds(db, [...byQuiz.keys()]));
-    return quizzes.flatMap((quiz) => {
-      const own = byQuiz.get(quiz.id) ?? [];
-      const period = openPeriod(quiz, { rules: rulesFor(quiz, accommodations), attempts: own, now });
-      return period === null ? [] : { ...workOf(quiz, period.endsAt), loadText: () => askedTexts(db, own) };
-    });
+    const budget = { bytesLeft: loadedBytesMax };
+    // The quiz that is being taken comes first, then the most recent ones.
+    const recency = ({ id }: QuizzesTable) => {
+      const last = byQuiz.get(id)?.at(-1);
+      return (last?.started_at ?? 0) + (last?.submitted_at === null ? now : 0);
+    };
+    return quizzes
+      .toSorted((one, other) => recency(other) - recency(one))
+      .flatMap((quiz) => {
+        const own = byQuiz.get(quiz.id) ?? [];
+        const period = openPeriod(quiz, { rules: rulesFor(quiz, accommodations), attempts: own, now });
+        return period === null
+          ? []
+          : { ...workOf(quiz, period.endsAt), loadText: () => askedTexts(db, own, budget) };
+      });
   },
   async coursesWithExams({ database, actor }, courseIds) {
     const rows = await tablesOf<QuizzesTables>(database)
@@ -97,8 +110,10 @@ function openPeriod(
 async function askedTexts(
   db: Kysely<QuizzesTables>,
   attempts: readonly QuizAttemptsTable[],
+  budget: { bytesLeft: number },
 ): Promise<string> {
-  const rows = await db
+  if (budget.bytesLeft <= 0) return "";
+  const asked = await db
     .selectFrom("quiz_answers")
     .select(["item_id", "item_version", "seed"])
     .where(
@@ -110,6 +125,9 @@ async function askedTexts(
     .orderBy("position")
     .limit(itemsMax)
     .execute();
+  const versions = asked.map((row) => ({ ...row, itemId: row.item_id, version: row.item_version }));
+  const { leading: rows, bytes } = await leadingItems(db, versions);
+  budget.bytesLeft -= bytes;
   const contentOf = await loadContents(db, rows);
   return [...new Set(rows.map((row) => variantOf(contentOf(row), row.seed).text))].join("\n\n");
 }

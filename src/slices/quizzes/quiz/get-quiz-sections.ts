@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { currentItems, ItemType } from "#slices/items/api.ts";
+import { ItemType, listedItems } from "#slices/items/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField, warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -28,13 +28,13 @@ export const getQuizSections = operation({
   policy: teachesQuiz,
   async handle({ db, found: { row, courseId } }) {
     const sections = sectionsOf(row);
-    const items = await currentItems(db, courseId, fixedIdsOf(sections));
+    const items = await listedItems(db, courseId, fixedIdsOf(sections));
     const { problems, poolSizes } = await readinessOf(db, row);
     const shown = (slot: QuizSlot) => {
       const item = items.get(slot.itemId ?? "");
       return {
         ...slot,
-        item: item === undefined ? null : { title: item.title, type: item.content.type },
+        item: item === undefined ? null : { title: item.title, type: item.type },
         poolSize: poolSizes.get(slot.slotId) ?? null,
       };
     };

@@ -2,7 +2,7 @@
 import type { Database } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
-import { currentItems, itemsInPool } from "#slices/items/api.ts";
+import { fitTogether, itemsInPools, listedItems } from "#slices/items/api.ts";
 import { distinctChoices } from "../attempts/draw.ts";
 import type { QuizzesTable } from "../tables.ts";
 import { sectionsOf } from "./quizzes.ts";
@@ -17,7 +17,7 @@ export async function columnsOfSections(
   const slots = given.flatMap((section) => section.slots);
   const count = slots.reduce((sum, { draw }) => sum + (draw?.count ?? 1), 0);
   if (count > itemsMax) throw invalidField("sections", `A quiz can have at most ${itemsMax} questions.`);
-  const items = await currentItems(database, courseId, fixedIdsOf(given));
+  const items = await listedItems(database, courseId, fixedIdsOf(given));
   const used = new Set<string | null>();
   const sections = given.map(
     (section, at): QuizSection => ({
@@ -65,24 +65,31 @@ export async function readinessOf(
   quiz: QuizzesTable,
 ): Promise<{ readonly problems: string[]; readonly poolSizes: ReadonlyMap<string, number> }> {
   const sections = sectionsOf(quiz);
-  const fixed = new Set(fixedIdsOf(sections));
-  const poolSizes = new Map<string, number>();
-  const wishes = [];
-  for (const { slotId, draw } of sections.flatMap(({ slots }) => slots)) {
-    if (draw === null) continue;
-    const pool = (await itemsInPool(database, quiz.course_id, draw.pool)).filter(
-      ({ itemId }) => !fixed.has(itemId),
-    );
-    poolSizes.set(slotId, pool.length);
-    wishes.push(...Array.from({ length: draw.count }, () => pool));
-  }
+  const fixed = await listedItems(database, quiz.course_id, fixedIdsOf(sections));
+  const draws = sections.flatMap(({ slots }) =>
+    slots.flatMap(({ slotId, draw }) => (draw === null ? [] : { slotId, ...draw })),
+  );
+  const pools = await itemsInPools(
+    database,
+    quiz.course_id,
+    draws.map(({ pool }) => pool),
+    new Set(fixed.keys()),
+  );
+  const poolSizes = new Map(draws.map(({ slotId }, at) => [slotId, pools[at]?.length ?? 0]));
+  // However pools overlap, none needs more candidates than the quiz has questions.
+  const wishes = draws.flatMap(({ count }, at) =>
+    Array.from({ length: count }, () => pools[at]?.slice(0, quiz.item_count) ?? []),
+  );
+  const drawn = distinctChoices(wishes);
   const problems = [];
   if (quiz.item_count === 0) problems.push("The quiz needs at least one question.");
   else if (quiz.graded === 1 && quiz.points_max_hundredths === 0)
     problems.push("The quiz has no points. Add some, or make it a practice quiz.");
-  if (distinctChoices(wishes).length < wishes.length)
+  if (drawn.length < wishes.length)
     problems.push(
       "The random draws need more questions than the question bank has. Add some, or draw fewer.",
     );
+  if (!(await fitTogether(database, [...fixed.values(), ...drawn])))
+    problems.push("The questions are too long together. Shorten some, or split the quiz in two.");
   return { problems, poolSizes };
 }

@@ -19,8 +19,15 @@ export function submittedAnswers(db: Db, quizId: string) {
   return db.selectFrom("quiz_answers").where("quiz_id", "=", quizId).where("attempt_id", "in", submitted);
 }
 
-/** The newest versions of the items that students have been asked, in the order of the quiz. */
+/** The newest versions of the items that students have been asked. Draws can reach thousands, so only for heavy reads. */
 export async function askedItems(db: Db, quiz: QuizzesTable): Promise<StoredItem[]> {
+  const ids = await askedItemIds(db, quiz);
+  const items = await currentItems(db, quiz.course_id, ids);
+  return ids.flatMap((id) => items.get(id) ?? []);
+}
+
+/** Their ids, in the order of the quiz. */
+export async function askedItemIds(db: Db, quiz: QuizzesTable): Promise<string[]> {
   const rows = await db
     .selectFrom("quiz_answers")
     .select(["item_id", "slot_id"])
@@ -32,9 +39,7 @@ export async function askedItems(db: Db, quiz: QuizzesTable): Promise<StoredItem
   const inOrder = sectionsOf(quiz).flatMap(({ slots }) =>
     slots.flatMap(({ slotId }) => bySlot.get(slotId) ?? []),
   );
-  const ids = [...new Set(inOrder.map((row) => row.item_id))];
-  const items = await currentItems(db, quiz.course_id, ids);
-  return ids.flatMap((id) => items.get(id) ?? []);
+  return [...new Set(inOrder.map((row) => row.item_id))];
 }
 
 /** The newest version of one of those items. Refuses any other. */

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
-import { ItemType } from "#slices/items/api.ts";
+import { ItemType, listedItems } from "#slices/items/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { askedItems, submittedAnswers } from "./answers.ts";
+import { askedItemIds, submittedAnswers } from "./answers.ts";
 import { regradeJob } from "./regrade-item.ts";
 
 const AskedItem = z
@@ -41,18 +41,22 @@ export const listAskedItems = operation({
       .execute();
     const counts = new Map(rows.map((row) => [row.item_id, row]));
     const corrections = correctionsOf(quiz);
-    const items = (await askedItems(db, quiz)).map(({ itemId, title, type, version }) => {
-      const { answers = 0, graded = 0, oldest = version } = counts.get(itemId) ?? {};
-      return {
-        itemId,
-        title,
-        type,
-        answers: Number(answers),
-        toGrade: Number(answers) - Number(graded),
-        isEdited: oldest < version,
-        correction: corrections.get(itemId) ?? null,
-      };
-    });
+    const ids = await askedItemIds(db, quiz);
+    const listed = await listedItems(db, quiz.course_id, ids);
+    const items = ids
+      .flatMap((id) => listed.get(id) ?? [])
+      .map(({ itemId, title, type, version }) => {
+        const { answers = 0, graded = 0, oldest = version } = counts.get(itemId) ?? {};
+        return {
+          itemId,
+          title,
+          type,
+          answers: Number(answers),
+          toGrade: Number(answers) - Number(graded),
+          isEdited: oldest < version,
+          correction: corrections.get(itemId) ?? null,
+        };
+      });
     const urgency = ({ toGrade, isEdited, correction }: z.output<typeof AskedItem>) =>
       toGrade > 0 ? 2 : Number(isEdited && correction === null);
     items.sort((one, other) => urgency(other) - urgency(one));

@@ -1,0 +1,100 @@
+/** One caller's requests, however many and however slow, leave room for everyone else's. */
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { z } from "zod";
+import { ManualClock } from "#base/clock.ts";
+import { currentCaller } from "#engines/caller.ts";
+import { operationFor } from "../declare/operation.ts";
+import { holdsNobody } from "../declare/person-life.ts";
+import { signedIn } from "../declare/policy.ts";
+import { openTestKernel, tokenOf } from "../testing.ts";
+import { burstMs, inStoreMax } from "./fair-share.ts";
+
+/** A clock whose thread is only busy when an operation says so. */
+class WorkClock extends ManualClock {
+  usedMs = 0;
+
+  threadCpuMs(): number {
+    return this.usedMs;
+  }
+}
+
+async function open(t: TestContext) {
+  const clock = new WorkClock();
+  /** The durations of the requests that have run, in order. */
+  const served: string[] = [];
+  const operation = operationFor<object>();
+  const common = { summary: "Works.", input: z.strictObject({ ms: z.int() }), policy: signedIn };
+  async function handle({ input }: { readonly input: { readonly ms: number } }) {
+    clock.usedMs += input.ms;
+    served.push(String(input.ms));
+    return {};
+  }
+  const operations = [
+    operation({ ...common, name: "work.read", kind: "read", output: z.object({}), handle }),
+    operation({ ...common, name: "work.write", kind: "command", output: z.object({}), handle }),
+    operation({
+      ...common,
+      name: "work.stream",
+      kind: "stream",
+      deadlineMs: 1_000,
+      pieces: { caller: z.string() },
+      async *handle() {
+        for (let piece = 0; piece < 2; piece++) yield { caller: currentCaller() };
+      },
+    }),
+  ];
+  const slice = { name: "work", grpcService: "WorkService", summary: "Work.", operations };
+  const school = await openTestKernel({
+    slices: [{ ...slice, migrations: [], tables: {}, person: holdsNobody }],
+    clock,
+  });
+  t.after(() => school.close());
+  let sessions = 0;
+  /** Each request comes from a new session. */
+  const request = (personId: string, name: string, ms: number) => ({
+    operation: name,
+    input: { ms },
+    token: tokenOf({ kind: "person", personId, sessionId: `${++sessions}`, roles: [], scope: "full" }),
+    idempotencyKey: null,
+    atLeast: null,
+    requestId: "test",
+    origin: { door: "http", address: "192.0.2.1", agent: null } as const,
+  });
+  return { clock, served, kernel: school.kernel, request };
+}
+
+for (const name of ["work.read", "work.write"])
+  test(`someone who sends many slow requests waits, and others don't (${name})`, async (t) => {
+    const { clock, served, kernel, request } = await open(t);
+    let isDone = false;
+    const flood = Promise.all(Array.from({ length: 30 }, () => kernel.call(request("ada", name, 200))));
+    void flood.then(() => {
+      isDone = true;
+    });
+    await kernel.call(request("ben", name, 1));
+    await nextTurn();
+    assert(clock.usedMs < burstMs + 4 * 200, `the thread was busy for ${clock.usedMs} ms`);
+    while (!isDone) {
+      clock.advance(100);
+      await nextTurn();
+    }
+    assert.equal(served.length, 31, "each request is answered, and runs once");
+  });
+
+test("someone who sends many commands doesn't fill the queue", async (t) => {
+  const { served, kernel, request } = await open(t);
+  const ada = request("ada", "work.write", 0);
+  const ben = request("ben", "work.write", 1);
+  for (const known of [ada, ben]) await kernel.call({ ...known, operation: "work.read" });
+  served.length = 0;
+  await Promise.all([...Array.from({ length: 500 }, () => kernel.call(ada)), kernel.call(ben)]);
+  assert(served.indexOf("1") <= inStoreMax.sqlite);
+});
+
+test("pools know whom a stream works for, also after its first piece", async (t) => {
+  const { kernel, request } = await open(t);
+  const { pieces } = await kernel.stream(request("ada", "work.stream", 0));
+  assert.deepEqual(await Array.fromAsync(pieces), [{ caller: "person:ada" }, { caller: "person:ada" }]);
+});
