@@ -101,3 +101,27 @@ test("a student who has used up their storage can't add files, but a classmate c
     }
   }
 });
+
+test("an admin can raise each of these limits for the whole school", async () => {
+  const [admin, student] = [present(school.people.admin, "admin"), present(school.people.student, "student")];
+  const { attemptId } = await kernel.must<{ attemptId: string }>(
+    student.token,
+    "quizzes.startAttempt",
+    inputOf("quizzes.startAttempt"),
+  );
+  for (const [operation, setting] of [
+    ["queries.addAttachment", "questionBytesMax"],
+    ["tutor.attachFile", "tutorBytesMax"],
+    ["quizzes.addAnswerFile", "attemptBytesMax"],
+  ] as const) {
+    const add = async () => {
+      const uploadId = await kernel.upload(`person:${student.id}`, "more.txt", Buffer.from("One more."));
+      const input: JsonObject = { ...inputOf(operation), uploadId };
+      return kernel.call(student.token, operation, "attemptId" in input ? { ...input, attemptId } : input);
+    };
+    assert.match(JSON.stringify(await add()), /limit of 1 GB/, operation);
+    const { version } = await kernel.must<{ version: number }>(null, "identity.getSchool", {});
+    await kernel.must(admin.token, "identity.updateSchool", { version, [setting]: 50_000_000_000 });
+    assert("output" in (await add()), operation);
+  }
+});

@@ -4,8 +4,6 @@
  */
 import { Refusal } from "../declare/errors.ts";
 
-const ownBytesMax = 1_000_000_000;
-
 /** What operations with this limit declare. */
 export const ownStorageRefusals = { own_storage_full: "too_large" } as const;
 
@@ -17,11 +15,10 @@ export interface OwnStorage {
   readonly advice: string;
 }
 
-/** Refuses if `bytes` are more than one person may store. `bytesNeeded` raises the limit for large work. */
-export function requireOwnStorage(bytes: number, { files, advice }: OwnStorage, bytesNeeded = 0): void {
-  const bytesMax = Math.max(ownBytesMax, bytesNeeded);
+/** Refuses if `bytes` are more than `bytesMax`, which the school sets. */
+export function requireOwnStorage(bytes: number, bytesMax: number, { files, advice }: OwnStorage): void {
   if (bytes <= bytesMax) return;
-  const limit = `${Math.floor(bytesMax / 1e9)} GB`;
+  const limit = bytesMax < 1e9 ? `${Math.floor(bytesMax / 1e6)} MB` : `${Math.floor(bytesMax / 1e8) / 10} GB`;
   throw new Refusal("own_storage_full", `${files} have reached the limit of ${limit}. ${advice}`, {
     kind: ownStorageRefusals.own_storage_full,
   });

@@ -32,7 +32,7 @@ export interface TextAttachmentSpec<Tables, Row> {
   /** The refusal for more than `unsentFilesMax`. */
   readonly tooMany: { readonly code: string; readonly message: string };
   /** Limits what each person adds in a course. Null if the files count toward the course's limit instead. */
-  readonly ownStorage: OwnStorage | null;
+  readonly ownStorage: (OwnStorage & { bytesMax(db: Kysely<Tables>): Promise<number> }) | null;
   /** What to say if a file isn't the author's, is in another course, or was already sent. */
   readonly unusable: Problem;
 }
@@ -59,7 +59,11 @@ export function textAttachments<Tables, Row extends TextAttachmentColumns>(
       const own = { course_id: input.courseId, added_by: changedBy(actor) };
       if (spec.ownStorage !== null) {
         const used = await files.sumBytes(tx, own as Match<Row>);
-        requireOwnStorage(used + uploadOf(context).bytes, spec.ownStorage);
+        requireOwnStorage(
+          used + uploadOf(context).bytes,
+          await spec.ownStorage.bytesMax(tx),
+          spec.ownStorage,
+        );
       }
       const theirs = { ...spec.unsent, ...own };
       const per = Object.keys(theirs) as (keyof Row & string)[];

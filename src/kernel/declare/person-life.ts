@@ -47,6 +47,11 @@ export interface PersonTableSpec<Row> {
    * stay, because the slice handles them.
    */
   readonly whenMerged?: "moved" | "ended" | "stays";
+  /**
+   * For rows that admins must not learn about, not even how many there are. Previews, reports and an admin's export
+   * leave them out. If the owner can read them, also let them end in a merge (see `private-rows.ts`).
+   */
+  readonly isPrivate?: true;
 }
 
 /**

@@ -87,6 +87,7 @@ export async function countPerson(parts: ErasureParts): Promise<ErasedShare[]> {
   for (const slice of parts.slices) {
     const share = { slice: slice.name, removed: 0, kept: 0, files: 0 };
     for (const [table, plan] of plansOf(slice)) {
+      if (plan.isPrivate) continue;
       const theirs = await count(parts, table, plan.key, plan.theirs ?? []);
       const named = await count(parts, table, plan.key, [...(plan.theirs ?? []), ...(plan.authored ?? [])]);
       share.removed += theirs + (await countSaying(parts, table, plan));
@@ -110,8 +111,10 @@ export async function erasePerson(
 
 async function eraseFrom(parts: ErasureParts, slice: Slice): Promise<ErasedShare> {
   const { personIds } = parts;
-  const share = { slice: slice.name, removed: 0, kept: 0, files: 0 };
+  const reported = { slice: slice.name, removed: 0, kept: 0, files: 0 };
   for (const [table, plan] of plansOf(slice)) {
+    // Private rows are counted in a copy, which is thrown away.
+    const share = plan.isPrivate ? { ...reported } : reported;
     const theirs = { table, key: plan.key, columns: plan.theirs ?? [] };
     if (plan.erase !== undefined) await eraseOneByOne(parts, { ...theirs, erase: plan.erase }, share);
     share.removed += await inSteps(parts, theirs, (database, keys) =>
@@ -123,7 +126,7 @@ async function eraseFrom(parts: ErasureParts, slice: Slice): Promise<ErasedShare
       rewriteAuthors(database, { table, plan, personIds, to: erasedPersonId }, keys),
     );
   }
-  return share;
+  return reported;
 }
 
 /** Rows that need more than deleting, each in its own steps. */

@@ -2,12 +2,14 @@
  * Merges one account of a person into another in small steps: first what a slice combines in its own way, then, table
  * by table, every row that names the account. Starts with the last slice, because it refers to those before it.
  */
+
 import { type Kysely, sql } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { AccountMerge, PersonTableSpec } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Steps } from "../declare/step.ts";
 import { isRow, type Key, type Read, rowsNaming } from "./person-rows.ts";
+import { erasePrivateRows, findPrivateRows } from "./private-rows.ts";
 
 /**
  * How many rows of a slice were moved, and how many were dropped because the account ended or the row already existed.
@@ -42,6 +44,8 @@ export async function mergePerson(
 async function mergeSlice(parts: MergeParts, slice: Slice): Promise<MergedShare> {
   const { steps, merge, signal } = parts;
   while (await steps.write((step) => slice.person.merge(step as never, merge))) signal.throwIfAborted();
+  for await (const rows of findPrivateRows(steps.read as Read, [slice], merge.from))
+    await steps.write((step) => erasePrivateRows(step, [slice], rows));
   const share = { slice: slice.name, moved: 0, ended: 0 };
   for (const [table, plan] of plansOf(slice)) {
     const theirs = plan.whenMerged === "stays" ? [] : (plan.theirs ?? []);
@@ -54,6 +58,7 @@ async function mergeSlice(parts: MergeParts, slice: Slice): Promise<MergedShare>
         const counted = await steps.write(({ tx }) =>
           mergeRows(tablesOf<Record<string, AnyRow>>(tx as Database), { table, plan, columns, merge }, piece),
         );
+        if (plan.isPrivate) continue;
         share.moved += counted.moved;
         share.ended += counted.ended;
       }
@@ -137,7 +142,8 @@ export async function sharesOf(
   for (const slice of slices)
     for (const [table, plan] of plansOf(slice)) {
       const title = titleOf(slice, plan);
-      if (title === null || plan.theirs === undefined || plan.whenMerged === "stays") continue;
+      if (title === null || plan.theirs === undefined || plan.whenMerged === "stays" || plan.isPrivate)
+        continue;
       const known = shares.get(`${slice.name} ${title}`) ?? { slice: slice.name, title, from: 0, into: 0 };
       known.from += await countOf(db, table, plan.theirs, from);
       known.into += await countOf(db, table, plan.theirs, into);

@@ -2,6 +2,7 @@
  * Finds rows that name a person, whatever indexes the table has. Goes through the primary key in parts, each on its own
  * snapshot, so that large tables don't block anyone.
  */
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { type Kysely, sql } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { PersonTableSpec } from "../declare/person-life.ts";
@@ -52,6 +53,7 @@ export async function* rowsNaming(
     if (found.length > 0) yield found.map((row) => keyOf(key, row));
     if (end === undefined) return;
     after = keyOf(key, end);
+    await nextTurn();
   }
 }
 
@@ -76,6 +78,7 @@ export async function* rowsSaying(
     const last = rows.at(-1);
     if (last === undefined || rows.length < rowsPerLook) return;
     after = keyOf(plan.key, last);
+    await nextTurn();
   }
 }
 

@@ -201,3 +201,4 @@ export function namesQuery(database: Database) {
     .selectFrom("people")
     .select(["id as personId", "id as shownId", "name_key as nameKey", "search_key as searchKey"]);
 }
+export { loadStorageLimits } from "./school/storage-limits.ts";

@@ -206,6 +206,7 @@ export const matrixInputs = {
   "identity.getErasure": (school) => ({ erasureId: school.student.id }),
   "identity.listErasures": () => ({}),
   "identity.setTimeZone": () => ({ timeZone: "Europe/Vienna" }),
+  "identity.erasePrivateData": (school) => ({ personId: school.student.id, table: "none", keys: [] }),
   "identity.rotateKeys": () => ({}),
   "identity.completeSignIn": () => ({ challengeToken: "any", code: "123456" }),
   "identity.beginPasskeySignIn": () => ({}),

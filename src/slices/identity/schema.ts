@@ -76,6 +76,16 @@ export const twoStepRequirementField = z.enum(["nobody", "admins", "teachers"]).
   description: "Who must use two-step sign-in. `teachers` means everyone who teaches, and admins.",
 });
 
+const bytesField = (description: string) => z.int().min(0).max(1e12).meta({ description });
+
+/** How much each person may store. */
+export const StorageLimits = z.object({
+  questionBytesMax: bytesField("Bytes that each person can attach to questions and answers in a course."),
+  tutorBytesMax: bytesField("Bytes that each person can attach for the tutor in a course."),
+  attemptBytesMax: bytesField("Bytes in a student's earlier attempts of one quiz or assignment."),
+});
+export type StorageLimits = z.output<typeof StorageLimits>;
+
 export const School = z
   .object({
     name: z.string().meta({ description: "Empty until the school is set up." }),
@@ -97,6 +107,7 @@ export const School = z
       description:
         "When the school was restored from a backup, while only admins can sign in. Otherwise null.",
     }),
+    ...StorageLimits.shape,
   })
   .meta({ id: "School" });
 

@@ -1,4 +1,5 @@
 /** Everything that belongs to the identity slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { createAccessToken } from "./access-tokens/create-access-token.ts";
 import { listAccessTokens } from "./access-tokens/list-access-tokens.ts";
@@ -32,6 +33,7 @@ import { forgotten } from "./migrations/0010-forgotten.ts";
 import { erasedAccounts } from "./migrations/0011-erased-accounts.ts";
 import { erasureRemains } from "./migrations/0012-erasure-remains.ts";
 import { limitedTokens } from "./migrations/0013-limited-tokens.ts";
+import { storageLimits } from "./migrations/0014-storage-limits.ts";
 import { addPasskey } from "./passkeys/add-passkey.ts";
 import { beginPasskey } from "./passkeys/begin-passkey.ts";
 import { beginPasskeySignIn } from "./passkeys/begin-passkey-sign-in.ts";
@@ -51,6 +53,7 @@ import { setPersonActive } from "./people/set-person-active.ts";
 import { setTimeZone } from "./people/set-time-zone.ts";
 import { updatePerson } from "./people/update-person.ts";
 import { erasePerson } from "./personal-data/erase-person.ts";
+import { erasePrivateData } from "./personal-data/erase-private-data.ts";
 import { countErasureJob, eraseEverywhereJob } from "./personal-data/erasure-jobs.ts";
 import { exportPerson } from "./personal-data/export-person.ts";
 import { forgetErasures } from "./personal-data/forget-erasures.ts";
@@ -150,6 +153,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       resetPassword,
       setTimeZone,
       rotateKeys,
+      erasePrivateData,
       completeSignInWith(coursesTaughtBy),
       beginPasskeySignIn,
       beginRequiredTotp,
@@ -186,6 +190,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       erasedAccounts,
       erasureRemains,
       limitedTokens,
+      storageLimits,
     ],
     tables: identityTables,
     things: identityThings,

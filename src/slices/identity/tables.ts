@@ -20,6 +20,10 @@ export interface SchoolTable {
   version: number;
   /** Who must use a second step. */
   two_step_required_for: "nobody" | "admins" | "teachers";
+  /** See `school/storage-limits.ts`. Null for the default, and missing during the upgrade that adds them. */
+  question_bytes_max?: number | null | undefined;
+  tutor_bytes_max?: number | null | undefined;
+  attempt_bytes_max?: number | null | undefined;
 }
 
 export interface PeopleTable {

@@ -18,11 +18,13 @@ export const modelsPerson = personLifeFor<ModelsTables>()({
       leaveOut: ["id", "course_id", "cost"],
       // The row's id contains the account's.
       whenMerged: "ended",
+      isPrivate: true,
     },
     model_requests: {
       key: ["id"],
       theirs: ["person_id"],
       shown: { never: "Admins can export a person's data, and must not learn who sent which request." },
+      isPrivate: true,
     },
   },
 });

@@ -51,7 +51,7 @@ export interface ModelUsageTable {
 /** A request that left the school. It's recorded before it's sent. */
 export interface ModelRequestsTable {
   id: string;
-  /** Only for erasing. It's never shown. */
+  /** It's never shown. */
   person_id: string;
   course_id: string;
   kind: ServerKind;
@@ -63,6 +63,7 @@ export interface ModelRequestsTable {
   removed: number;
   /** Null unless the school keeps texts. */
   text: string | null;
+  /** For the tutor, only the day (`calls/private-requests.ts`). */
   sent_at: number;
 }
 

@@ -6,6 +6,9 @@ import { copiedAnswers } from "./course-answers/course-answers.ts";
 import { copiedModes, copiedRules } from "./rules/copied-rules.ts";
 import type { TutorTables } from "./tables.ts";
 
+/** An exact count would show instructors and admins when a student attaches a file, and how large it is. */
+const bytesStep = 100_000_000;
+
 export const tutorLife = courseLifeFor<TutorTables>()({
   parts: [copiedRules, copiedModes, copiedAnswers],
   async purge(step, courseId) {
@@ -19,6 +22,9 @@ export const tutorLife = courseLifeFor<TutorTables>()({
   },
   async bytes(db, courseIds) {
     const bytes = await tutorFiles.bytes(db, courseIds);
-    return new Map([...bytes].map(([courseId, handedIn]) => [courseId, { taught: 0, handedIn }]));
+    const rounded = (exact: number) => exact - (exact % bytesStep);
+    return new Map(
+      [...bytes].map(([courseId, exact]) => [courseId, { taught: 0, handedIn: rounded(exact) }]),
+    );
   },
 });

@@ -1,4 +1,4 @@
-/** Conversations belong to the person who asked, and are erased with them. */
+/** Conversations belong to the person who asked, and are erased with them. A merge erases them too, or an admin could read them in the kept account. */
 
 import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { tutorFiles } from "./conversations/attachments.ts";
@@ -11,7 +11,7 @@ const eraseFile = rowErasureFor<TutorTables>()(async (step, [id = ""]) => {
   return false;
 });
 
-const shown = { by: exportedTurns.name };
+const secret = { shown: { by: exportedTurns.name }, isPrivate: true, whenMerged: "ended" } as const;
 
 export const tutorPerson = personLifeFor<TutorTables>()({
   sections: [exportedTurns],
@@ -20,8 +20,8 @@ export const tutorPerson = personLifeFor<TutorTables>()({
     tutor_course_rules: { key: ["course_id"], authored: ["updated_by"] },
     tutor_work_modes: "nobody",
     course_answers: { key: ["id"], authored: ["updated_by"] },
-    tutor_conversations: { key: ["id"], theirs: ["person_id"], shown },
-    tutor_turns: { key: ["id"], theirs: ["person_id"], shown },
-    tutor_attachments: { key: ["id"], theirs: ["added_by"], shown, erase: eraseFile },
+    tutor_conversations: { key: ["id"], theirs: ["person_id"], ...secret },
+    tutor_turns: { key: ["id"], theirs: ["person_id"], ...secret },
+    tutor_attachments: { key: ["id"], theirs: ["added_by"], ...secret, erase: eraseFile },
   },
 });

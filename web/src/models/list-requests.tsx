@@ -14,12 +14,21 @@ import { serverName } from "./set-server.tsx";
 
 type Request = ReadOutput<"models.listRequests">["items"][number];
 
+/** A private request has only a day in UTC. Its noon has the same date in nearly every time zone. */
+const halfDayMs = 12 * 3_600_000;
+
 export function RequestsSection() {
   const text = useText();
   const requests = usePages("models.listRequests", {});
   const [shown, setShown] = useState<Request | null>(null);
   const columns: readonly Column<Request>[] = [
-    { title: text("models.sent.when"), isLead: true, cell: ({ sentAt }) => <DateTime at={sentAt} /> },
+    {
+      title: text("models.sent.when"),
+      isLead: true,
+      cell: ({ sentAt, isPrivate }) => (
+        <DateTime at={isPrivate ? sentAt + halfDayMs : sentAt} dateOnly={isPrivate} />
+      ),
+    },
     {
       title: text("models.sent.to"),
       cell: (request) => <TwoLines first={request.host} second={serverName(request)} />,

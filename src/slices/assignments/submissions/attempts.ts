@@ -1,10 +1,12 @@
 /** Attempts and their files. The first file is in the attempt's own row. */
+
 import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { requireOwnStorage } from "#kernel/attachments/own-storage.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
+import { loadStorageLimits } from "#slices/identity/api.ts";
 import type {
   AssignmentsTable,
   AssignmentsTables,
@@ -38,13 +40,14 @@ export async function requireRoomForFiles(
   submissionId: string,
 ): Promise<void> {
   const earlier = { submission_id: submissionId };
+  const { attemptBytesMax } = await loadStorageLimits(db);
   requireOwnStorage(
     (await attemptRows.sumBytes(db, earlier)) + (await furtherFiles.sumBytes(db, earlier)),
+    Math.max(attemptBytesMax, largestAttemptsKept * assignment.files_max * assignment.file_bytes_max),
     {
       files: "The files in your earlier attempts",
       advice: "Nothing was submitted. Ask your instructor to allow more or larger files.",
     },
-    largestAttemptsKept * assignment.files_max * assignment.file_bytes_max,
   );
 }
 

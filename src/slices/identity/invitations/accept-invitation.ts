@@ -8,6 +8,7 @@ import { relyingPartyOf } from "../passkeys/relying-party.ts";
 import { closeResets } from "../passwords/password-resets.ts";
 import { hashPassword, requireStrong } from "../passwords/passwords.ts";
 import { findPerson } from "../people/people.ts";
+import { protectPrivateData } from "../personal-data/erase-private-data.ts";
 import { newPasswordField, SignedIn, tokenField } from "../schema.ts";
 import { finishSignIn, signInSecrets } from "../sessions/finish-sign-in.ts";
 import { revokeSessionsOf } from "../sessions/sessions.ts";
@@ -30,13 +31,17 @@ export function acceptInvitationWith(coursesTaughtBy: CoursesTaughtBy) {
     output: SignedIn,
     policy: anyone,
     refusals: { ...invitationRefusals, weak_password: "invalid_input" },
-    async prepare({ input, services, read, now, random }) {
+    async prepare(context) {
+      const { input, services, read, now, random } = context;
       const invitationId = await openInvitation(services.tokens, input.invitationToken, now);
       // Checked before the slow hash. `handle` checks again.
-      const { email } = await read((db) => usableInvitation(db, invitationId, now));
+      const { email, personId } = await read((db) => usableInvitation(db, invitationId, now));
       requireStrong(input.password, email);
       const party = relyingPartyOf(services.publicUrl());
-      return { invitationId, passwordHash: await hashPassword(input.password, random), party };
+      const passwordHash = await hashPassword(input.password, random);
+      if ((await read((db) => findPerson(db, personId)))?.hasJoined)
+        await protectPrivateData(context, personId);
+      return { invitationId, passwordHash, party };
     },
     async handle(context) {
       const { tx, facts, now, emit } = context;

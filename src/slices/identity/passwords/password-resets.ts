@@ -117,6 +117,7 @@ export async function usableReset(db: Kysely<IdentityTables>, id: string, now: n
       "password_resets.expires_at as expiresAt",
       "password_resets.used_at as usedAt",
       "password_resets.keeps_access_tokens as keepsAccessTokens",
+      "password_resets.made_by as madeBy",
       "people.id as personId",
       "people.name as name",
       "people.email as email",

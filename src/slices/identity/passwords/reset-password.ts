@@ -4,6 +4,7 @@ import { revokeAccessTokensOf } from "../access-tokens/access-tokens.ts";
 import { passwordChanged } from "../events.ts";
 import { postMail } from "../mail/mails.ts";
 import { closeLinks } from "../personal-data/close-account.ts";
+import { protectPrivateData } from "../personal-data/erase-private-data.ts";
 import { newPasswordField, tokenField } from "../schema.ts";
 import { revokeSessionsOf } from "../sessions/sessions.ts";
 import { operation } from "../tables.ts";
@@ -29,12 +30,15 @@ export const resetPassword = operation({
     .meta({ id: "PasswordWasReset" }),
   policy: anyone,
   refusals: { ...resetRefusals, weak_password: "invalid_input" },
-  async prepare({ input, services, read, now, random }) {
+  async prepare(context) {
+    const { input, services, read, now, random } = context;
     const resetId = await openReset(services.tokens, input.resetToken, now);
     // Checked before the slow hash. `handle` checks again.
-    const { email } = await read((db) => usableReset(db, resetId, now));
+    const { email, personId, madeBy } = await read((db) => usableReset(db, resetId, now));
     requireStrong(input.password, email);
-    return { resetId, passwordHash: await hashPassword(input.password, random) };
+    const passwordHash = await hashPassword(input.password, random);
+    if (madeBy !== null) await protectPrivateData(context, personId);
+    return { resetId, passwordHash };
   },
   async handle(context) {
     const { tx, facts, now, emit } = context;

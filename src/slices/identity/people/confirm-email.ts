@@ -1,9 +1,11 @@
+import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import { personUpdated } from "../events.ts";
+import { protectPrivateData } from "../personal-data/erase-private-data.ts";
 import { tokenField } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type IdentityTables, operation } from "../tables.ts";
 import { changeEmail } from "./email-changes.ts";
 
 /**
@@ -25,39 +27,49 @@ export const confirmEmail = operation({
     confirmation_expired: "failed_precondition",
     email_taken: "conflict",
   },
-  async prepare({ input, services, now }) {
+  async prepare(context) {
+    const { input, services, read, now } = context;
     const token = input.confirmationToken.slice(input.confirmationToken.lastIndexOf("#") + 1).trim();
     const claims = await services.tokens.open("address", token, now);
     if (claims === null) throw invalid();
-    return { changeId: String(claims.cid) };
+    const changeId = String(claims.cid);
+    // An admin chose the address, and password resets will go there.
+    await protectPrivateData(context, (await read((db) => usableChange(db, changeId, now))).id);
+    return { changeId };
   },
   async handle(context) {
     const { tx, facts, now, emit } = context;
-    const row = await tx
-      .selectFrom("email_changes")
-      .innerJoin("people", "people.id", "email_changes.person_id")
-      .select([
-        "email_changes.email as newEmail",
-        "email_changes.used_at as usedAt",
-        "email_changes.expires_at as expiresAt",
-        "people.id as id",
-        "people.name as name",
-        "people.email as email",
-        "people.active as active",
-      ])
-      .where("email_changes.id", "=", facts.changeId)
-      .executeTakeFirst();
-    if (row === undefined || row.active !== 1) throw invalid();
-    if (row.usedAt !== null)
-      throw new Refusal("confirmation_used", "This address is already confirmed. Sign in with it.");
-    if (row.expiresAt <= now)
-      throw new Refusal("confirmation_expired", "This link has expired. Ask your school for a new one.");
+    const row = await usableChange(tx, facts.changeId, now);
     await changeEmail(context, row, row.newEmail);
     await tx.updateTable("email_changes").set({ used_at: now }).where("id", "=", facts.changeId).execute();
     emit(personUpdated, { personId: row.id });
     return { email: row.newEmail };
   },
 });
+
+/** The change and its person, if the link is valid now. Otherwise refuses with the reason. */
+async function usableChange(db: Kysely<IdentityTables>, changeId: string, now: number) {
+  const row = await db
+    .selectFrom("email_changes")
+    .innerJoin("people", "people.id", "email_changes.person_id")
+    .select([
+      "email_changes.email as newEmail",
+      "email_changes.used_at as usedAt",
+      "email_changes.expires_at as expiresAt",
+      "people.id as id",
+      "people.name as name",
+      "people.email as email",
+      "people.active as active",
+    ])
+    .where("email_changes.id", "=", changeId)
+    .executeTakeFirst();
+  if (row === undefined || row.active !== 1) throw invalid();
+  if (row.usedAt !== null)
+    throw new Refusal("confirmation_used", "This address is already confirmed. Sign in with it.");
+  if (row.expiresAt <= now)
+    throw new Refusal("confirmation_expired", "This link has expired. Ask your school for a new one.");
+  return row;
+}
 
 function invalid(): Refusal {
   return new Refusal("confirmation_invalid", "This link is no longer valid. Ask your school for a new one.", {

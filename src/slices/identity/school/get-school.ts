@@ -4,6 +4,7 @@ import { withRoles } from "../people/people.ts";
 import { School } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { findSchool } from "./school.ts";
+import { storageLimits } from "./storage-limits.ts";
 
 const demoAccountsMax = 20;
 
@@ -35,6 +36,7 @@ export const getSchool = operation({
         sendsMail,
         timeZone: "UTC",
         closedSince,
+        ...storageLimits(null),
       };
     const demoRows =
       school.demo === 0
@@ -59,6 +61,7 @@ export const getSchool = operation({
       sendsMail,
       timeZone: school.time_zone,
       closedSince,
+      ...storageLimits(school),
     };
   },
 });

@@ -5,9 +5,10 @@ import { hasRole } from "#kernel/declare/policy.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
 import { demandSignIn } from "../access-tokens/admins-by-token.ts";
 import { schoolUpdated } from "../events.ts";
-import { nameField, twoStepRequirementField } from "../schema.ts";
+import { nameField, StorageLimits, twoStepRequirementField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { findSchool, schoolId } from "./school.ts";
+import { storageLimits } from "./storage-limits.ts";
 
 /** Changes the given settings. Refuses if someone else has changed them in the meantime. */
 export const updateSchool = operation({
@@ -20,6 +21,7 @@ export const updateSchool = operation({
     instructorsCreateCourses: z.boolean().optional(),
     timeZone: timeZoneField.optional(),
     twoStepRequiredFor: twoStepRequirementField.optional(),
+    ...StorageLimits.partial().shape,
   }),
   output: z.object({
     name: z.string(),
@@ -27,6 +29,7 @@ export const updateSchool = operation({
     version: z.int(),
     timeZone: z.string(),
     twoStepRequiredFor: twoStepRequirementField,
+    ...StorageLimits.shape,
   }),
   policy: hasRole("admin"),
   refusals: { not_set_up: "failed_precondition", version_conflict: "conflict" },
@@ -55,18 +58,22 @@ export const updateSchool = operation({
     if (twoStepRequiredFor !== school.two_step_required_for)
       demandSignIn(actor, "An access token can't change who needs two-step sign-in.");
     const version = school.version + 1;
-    await tx
+    const saved = await tx
       .updateTable("school")
       .set({
         name,
         instructors_create_courses: instructorsCreateCourses ? 1 : 0,
         time_zone: timeZone,
         two_step_required_for: twoStepRequiredFor,
+        question_bytes_max: input.questionBytesMax,
+        tutor_bytes_max: input.tutorBytesMax,
+        attempt_bytes_max: input.attemptBytesMax,
         version,
       })
       .where("id", "=", schoolId)
-      .execute();
+      .returningAll()
+      .executeTakeFirstOrThrow();
     emit(schoolUpdated, {});
-    return { name, instructorsCreateCourses, version, timeZone, twoStepRequiredFor };
+    return { name, instructorsCreateCourses, version, timeZone, twoStepRequiredFor, ...storageLimits(saved) };
   },
 });

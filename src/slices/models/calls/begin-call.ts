@@ -2,6 +2,7 @@ import { z } from "zod";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import { sentFields } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { blurredTime, isPrivateRequest } from "./private-requests.ts";
 import { addUsage, Charge, obstacleTo } from "./usage.ts";
 
 /** Checks and charges in one transaction, before anything is sent, so that parallel and canceled calls count too. */
@@ -18,14 +19,18 @@ export const beginCall = operation({
   }),
   output: z.object({ isAllowed: z.boolean() }),
   policy: systemOnly,
-  async handle({ tx, now, newId, input: { sent, ...charge } }) {
+  async handle({ tx, now, newId, random, input: { sent, ...charge } }) {
     if ((await obstacleTo(tx, charge, sent !== undefined)) !== null) return { isAllowed: false };
     await addUsage(tx, charge);
-    if (sent !== undefined)
+    if (sent !== undefined) {
+      const when = isPrivateRequest(sent)
+        ? blurredTime(now, { bytes: random })
+        : { id: newId(), sent_at: now };
       await tx
         .insertInto("model_requests")
-        .values({ ...sent, id: newId(), person_id: charge.person, course_id: charge.course, sent_at: now })
+        .values({ ...sent, ...when, person_id: charge.person, course_id: charge.course })
         .execute();
+    }
     return { isAllowed: true };
   },
 });

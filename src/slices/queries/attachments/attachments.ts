@@ -1,6 +1,8 @@
 /** Files of questions and answers: added first, then sent with the text. */
+
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
+import { loadStorageLimits } from "#slices/identity/api.ts";
 import type { Attachment } from "../schema.ts";
 import type { QueriesTables, QueryAttachmentsTable } from "../tables.ts";
 
@@ -12,6 +14,7 @@ export const queryFiles = textAttachments<QueriesTables, QueryAttachmentsTable>(
     message: `You've added ${unsentFilesMax} files without sending them. Send your text first. Unused files are deleted after a day.`,
   },
   ownStorage: {
+    bytesMax: async (db) => (await loadStorageLimits(db)).questionBytesMax,
     files: "Your files in this course's questions and answers",
     advice: "Share a link to the file instead.",
   },

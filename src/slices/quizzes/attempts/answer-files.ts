@@ -1,7 +1,9 @@
 /** The files that students upload as answers. */
+
 import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { requireOwnStorage } from "#kernel/attachments/own-storage.ts";
+import { loadStorageLimits } from "#slices/identity/api.ts";
 import type { QuizAnswerFilesTable, QuizAttemptsTable, QuizzesTables } from "../tables.ts";
 
 export const answerFiles = attachments<QuizzesTables, QuizAnswerFilesTable>({
@@ -21,7 +23,8 @@ export async function requireRoomForFiles(
     .where("quiz_id", "=", attempt.quiz_id)
     .where("student_id", "=", attempt.student_id)
     .where("id", "!=", attempt.id);
-  requireOwnStorage(await answerFiles.sumBytes(db, { attempt_id: others }), {
+  const { attemptBytesMax } = await loadStorageLimits(db);
+  requireOwnStorage(await answerFiles.sumBytes(db, { attempt_id: others }), attemptBytesMax, {
     files: "The files in your earlier attempts",
     advice: "Ask your instructor how to send this file.",
   });

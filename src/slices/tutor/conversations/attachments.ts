@@ -1,5 +1,7 @@
 /** Files and photos that people ask about: added first, then sent with the question. */
+
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
+import { loadStorageLimits } from "#slices/identity/api.ts";
 import type { TutorAttachmentsTable, TutorTables } from "../tables.ts";
 
 /** For a file that isn't the asker's, or is in another course or conversation. */
@@ -16,6 +18,7 @@ export const tutorFiles = textAttachments<TutorTables, TutorAttachmentsTable>({
     message: `You've attached ${unsentFilesMax} files without asking about them. Unused files are deleted after a day.`,
   },
   ownStorage: {
+    bytesMax: async (db) => (await loadStorageLimits(db)).tutorBytesMax,
     files: "Your files for the tutor in this course",
     advice: "Delete conversations that you no longer need.",
   },

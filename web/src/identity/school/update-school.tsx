@@ -1,4 +1,5 @@
 /** The settings of the school, with links to the other admin pages. */
+
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError } from "../../client.ts";
@@ -15,6 +16,7 @@ import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { timeZoneText } from "../../ui/time-zone-text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { StorageFields, storageChanges, storageFields, storageTexts } from "./storage-fields.tsx";
 import "../../courses/messages.ts";
 import "../messages.ts";
 import "../two-step/second-step-messages.ts";
@@ -73,12 +75,14 @@ function Settings({ school, onReload }: SettingsProps) {
   const [mayCreate, setMayCreate] = useState(school.instructorsCreateCourses);
   const [twoStep, setTwoStep] = useState(school.twoStepRequiredFor);
   const [timeZone, setTimeZone] = useState(school.timeZone);
+  const [storage, setStorage] = useState(storageTexts(school));
   const [isOutdated, setOutdated] = useState(false);
   const isChanged =
     name !== start.name ||
     mayCreate !== start.instructorsCreateCourses ||
     timeZone !== start.timeZone ||
-    twoStep !== start.twoStepRequiredFor;
+    twoStep !== start.twoStepRequiredFor ||
+    storageFields.some((field) => storage[field] !== storageTexts(start)[field]);
 
   /** Only sends what changed here, so that other people's changes to the rest are kept. */
   async function save() {
@@ -90,9 +94,11 @@ function Settings({ school, onReload }: SettingsProps) {
         ...(mayCreate === start.instructorsCreateCourses ? {} : { instructorsCreateCourses: mayCreate }),
         ...(timeZone === start.timeZone ? {} : { timeZone }),
         ...(twoStep === start.twoStepRequiredFor ? {} : { twoStepRequiredFor: twoStep }),
+        ...storageChanges(storage, start),
       });
       setStart({ ...school, ...saved });
       setName(saved.name);
+      setStorage(storageTexts(saved));
       toast(text("school.saved"));
       return undefined;
     } catch (error) {
@@ -110,6 +116,7 @@ function Settings({ school, onReload }: SettingsProps) {
       setMayCreate(school.instructorsCreateCourses);
     if (!keepMine || timeZone === start.timeZone) setTimeZone(school.timeZone);
     if (!keepMine || twoStep === start.twoStepRequiredFor) setTwoStep(school.twoStepRequiredFor);
+    setStorage(storageTexts({ ...school, ...(keepMine ? storageChanges(storage, start) : {}) }));
     setStart(school);
     setOutdated(false);
   }
@@ -162,6 +169,7 @@ function Settings({ school, onReload }: SettingsProps) {
                 value={twoStep}
                 onChange={setTwoStep}
               />
+              <StorageFields texts={storage} onChange={setStorage} />
               <div>
                 <Button
                   type="submit"

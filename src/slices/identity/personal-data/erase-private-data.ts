@@ -1,0 +1,41 @@
+import { z } from "zod";
+import { migratedSlices } from "#kernel/declare/has-migration.ts";
+import type { PrepareContext } from "#kernel/declare/operation.ts";
+import { isPerson, systemOnly } from "#kernel/declare/policy.ts";
+import type { Read } from "#kernel/person/person-rows.ts";
+import { erasePrivateRows, findPrivateRows, privateRowsPerStep } from "#kernel/person/private-rows.ts";
+import { type IdentityTables, operation } from "../tables.ts";
+
+/** One step of `protectPrivateData`. */
+export const erasePrivateData = operation({
+  name: "identity.erasePrivateData",
+  summary: "Erases some of a person's private data. Only for Lyceum itself.",
+  kind: "command",
+  input: z.strictObject({
+    personId: z.string(),
+    table: z.string(),
+    keys: z.array(z.array(z.string())).max(privateRowsPerStep),
+  }),
+  output: z.object({}),
+  policy: systemOnly,
+  async handle(context) {
+    // The number of entries would tell how much there was.
+    context.skipAudit();
+    await erasePrivateRows(context as never, context.slices, context.input);
+    return {};
+  },
+});
+
+/**
+ * Call this before a link from an admin gives someone control of an account, because that someone could be the admin.
+ * It erases what only the owner may read, unless they are signed in and so have shown that it's them.
+ */
+export async function protectPrivateData(
+  { actor, read, services }: Pick<PrepareContext<IdentityTables, unknown>, "actor" | "read" | "services">,
+  personId: string,
+): Promise<void> {
+  if (isPerson(actor, personId)) return;
+  const slices = await read((db) => migratedSlices(db, services.slices));
+  for await (const rows of findPrivateRows(read as Read, slices, personId))
+    await services.command(erasePrivateData, rows);
+}

@@ -1,0 +1,179 @@
+/** No feature for admins reveals who asked the tutor what. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { slices } from "#app/slices.ts";
+import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
+import { seededRandom } from "#base/random.ts";
+import { dayMs } from "#base/time-units.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { AnyTables } from "#kernel/attachments/attachments.ts";
+import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
+import { createAuthenticator } from "#slices/identity/api.ts";
+import { type BuiltPerson, buildPerson, fixturePassword } from "#slices/identity/fixtures.ts";
+import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
+
+let school: TestKernel;
+let matrix: MatrixSchool;
+let courseId: string;
+const random = seededRandom(3);
+const password = "nine loud herons";
+
+before(async () => {
+  school = await openTestKernel({ slices, authenticator: createAuthenticator });
+  matrix = await buildMatrixSchool(school);
+  courseId = String(matrix.inputs["courses.getCourse"]?.().courseId);
+  await admin("models.updateRules", { keepsText: true });
+});
+after(() => school.close());
+
+const person = (name: string) => present(matrix.people[name], name);
+const admin = <Output = Record<string, string>>(name: string, input: JsonObject = {}) =>
+  school.must<Output>(person("admin").token, name, input);
+
+async function newStudent(name: string): Promise<BuiltPerson> {
+  const email = `${name.toLowerCase()}@lindenhof.example`;
+  const student = await buildPerson(school, { name, email, roles: ["student"] }, random);
+  await admin("courses.enrolPerson", { courseId, email, role: "student" });
+  return student;
+}
+
+/** Leaves everything that a question can: a file, a conversation, usage, and a request to a hosted model. */
+async function ask({ id, token }: BuiltPerson, question = "I feel so stressed"): Promise<void> {
+  const uploadId = await school.upload(`person:${id}`, "diary.txt", Buffer.from(question));
+  const file = await school.must<JsonObject>(token, "tutor.attachFile", { courseId, uploadId });
+  await school.must(token, "tutor.askLlm", { courseId, question, attachmentId: file.attachmentId ?? null });
+  const sent = { kind: "chat", host: "model.example", name: "big", purpose: "tutor", prompt: "write@1" };
+  const { output } = await school.kernel.callAs({ kind: "system", name: "test" }, "models.beginCall", {
+    person: id,
+    course: courseId,
+    day: "2026-01-01",
+    answers: 1,
+    cost: 0,
+    sent: { ...sent, characters: question.length, removed: 0, text: question },
+  });
+  assert.deepEqual(output, { isAllowed: true });
+}
+
+/** How many conversations, turns and files of the tutor belong to this person. */
+async function tutorRows(personId: string): Promise<number> {
+  const owners = {
+    tutor_conversations: "person_id",
+    tutor_turns: "person_id",
+    tutor_attachments: "added_by",
+  };
+  const { value } = await school.kernel.store.read(async (database) => {
+    const db = tablesOf<AnyTables>(database);
+    const rows = [];
+    for (const [table, column] of Object.entries(owners))
+      rows.push(...(await db.selectFrom(table).selectAll().where(column, "=", personId).execute()));
+    return rows.length;
+  });
+  return value;
+}
+
+test("nothing that an admin can look up about a student changes when the student asks", async () => {
+  const student = person("student");
+  const { exportId = "" } = await admin("identity.exportPerson", { personId: student.id });
+  const reads = new Map<string, JsonObject>([
+    ...school.kernel.registry.operations
+      .filter(({ kind }) => kind === "read")
+      .map(({ name }) => [name, present(matrix.inputs[name], name)()] as const),
+    ["identity.previewMerge", { fromId: student.id, intoId: person("outsider").id }],
+    ["identity.getPersonExport", { exportId }],
+  ]);
+  async function lookUp(): Promise<Map<string, string>> {
+    const seen = new Map<string, string>();
+    for (const [name, input] of reads)
+      seen.set(name, JSON.stringify(await school.call(person("admin").token, name, input)));
+    return seen;
+  }
+  await school.kernel.settle();
+  const earlier = await lookUp();
+  await ask(student);
+  await school.kernel.settle();
+  const changed = [...(await lookUp())].filter(([name, answer]) => answer !== earlier.get(name));
+  const times = (text: string | undefined) => text?.split(student.id).length;
+  for (const [name, answer] of changed) {
+    assert.doesNotMatch(answer, /stressed|diary/, name);
+    assert((times(answer) ?? 0) <= (times(earlier.get(name)) ?? 0), `${name} names the student`);
+  }
+  // These tell that someone asked, but not who.
+  assert.deepEqual(changed.map(([name]) => name).sort(), [
+    "cluster.getCluster",
+    "models.getUsage",
+    "models.listRequests",
+    "system.exportAuditEntries",
+    "system.listAuditEntries",
+  ]);
+});
+
+test("the preview of an erasure doesn't count conversations or requests", async () => {
+  const student = await newStudent("Erin");
+  await ask(student);
+  const { id = "" } = await admin("identity.previewErasure", { personId: student.id });
+  await school.kernel.settle();
+  const preview = JSON.stringify(await admin("identity.getErasure", { erasureId: id }));
+  assert.match(preview, /"courses"/);
+  assert.doesNotMatch(preview, /"tutor"|"models"/);
+});
+
+test("a merge deletes conversations instead of handing them to the other account", async () => {
+  const [student, puppet] = [await newStudent("Sven"), await newStudent("Puppet")];
+  await ask(student);
+  assert.equal(await tutorRows(student.id), 3);
+  const merge = { fromId: student.id, intoId: puppet.id, confirmName: "Sven" };
+  const { id = "" } = await admin("identity.mergePeople", merge);
+  await school.kernel.settle();
+  assert.deepEqual([await tutorRows(student.id), await tutorRows(puppet.id)], [0, 0]);
+  const report = JSON.stringify(await admin("identity.getPersonMerge", { mergeId: id }));
+  assert.match(report, /"done"/);
+  assert.doesNotMatch(report, /"tutor"|"models"/);
+});
+
+test("a link from an admin opens an account only after its conversations are deleted", async () => {
+  const [reset, invited] = [await newStudent("Rita"), await newStudent("Ivo")];
+  for (const student of [reset, invited]) await ask(student);
+  const { resetLink = "" } = await admin("identity.createPasswordReset", { personId: reset.id });
+  const { invitationLink = "" } = await admin("identity.reissueInvitation", { personId: invited.id });
+  assert.deepEqual([await tutorRows(reset.id), await tutorRows(invited.id)], [3, 3], "the links are unused");
+  await school.must(null, "identity.resetPassword", { resetToken: resetLink, password });
+  await school.must(null, "identity.acceptInvitation", { invitationToken: invitationLink, password });
+  assert.deepEqual([await tutorRows(reset.id), await tutorRows(invited.id)], [0, 0]);
+});
+
+test("so does an address that an admin chose, unless its owner confirms it while signed in", async () => {
+  for (const [name, isSignedIn, rowsLeft] of [
+    ["Mona", false, 0],
+    ["Nils", true, 3],
+  ] as const) {
+    const student = await newStudent(name);
+    await ask(student);
+    await admin("identity.updatePerson", { personId: student.id, version: 1, email: `${name}@new.example` });
+    await school.kernel.settle();
+    const confirmationToken = JSON.stringify(school.mailer.sent.at(-1)).match(/#([\w.-]{40,})/)?.[1] ?? "";
+    await school.must(isSignedIn ? student.token : null, "identity.confirmEmail", { confirmationToken });
+    assert.equal(await tutorRows(student.id), rowsLeft);
+  }
+});
+
+test("the list of requests has no time of day, and no text until it could be from several people", async () => {
+  type Request = { id: string; sentAt: number; course: object | null; text: string | null };
+  async function list(): Promise<Request[]> {
+    const signIn = { email: person("admin").email, password: fixturePassword };
+    const { token } = await school.must<{ token: string }>(null, "identity.signIn", signIn);
+    return (await school.must<{ items: Request[] }>(token, "models.listRequests", {})).items;
+  }
+  school.clock.advance(3_600_123);
+  await ask(person("classmate"), "What is a cell?");
+  for (const { id, sentAt, course, text } of await list()) {
+    const timeInId = Number.parseInt(id.replace("-", "").slice(0, 12), 16);
+    assert.deepEqual([timeInId % dayMs, sentAt % dayMs, course, text], [0, 0, null, null]);
+  }
+  school.clock.advance(dayMs);
+  assert((await list()).some(({ text }) => text === "What is a cell?"));
+  await school.kernel.store.write(({ database }) =>
+    tablesOf<AnyTables>(database).updateTable("model_requests").set({ person_id: "only one" }).execute(),
+  );
+  assert((await list()).every(({ text, course }) => text === null && course === null));
+});
