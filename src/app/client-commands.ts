@@ -5,6 +5,7 @@ import type { JsonValue } from "#base/json.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { clusterCommands } from "./cluster/commands.ts";
 import { askCommand } from "./commands/ask.ts";
+import { modelCommands } from "./commands/models.ts";
 import { sessionOperations } from "./session-operations.ts";
 import { slices } from "./slices.ts";
 import { version } from "./version.ts";
@@ -20,7 +21,12 @@ export function runClientCommand(
     nodes: { operation: registry.byName("cluster.getLeader") ?? null, addressesIn: nodeAddresses },
     version,
     nodeCommands,
-    composedCommands: [askCommand, mcpCommand(registry, version, process), ...clusterCommands],
+    composedCommands: [
+      askCommand,
+      mcpCommand(registry, version, process),
+      ...clusterCommands,
+      ...modelCommands,
+    ],
     agent: `lyceum-cli/${version}`,
     fetch,
     sessions: sessionOperations,

@@ -7,6 +7,7 @@ import { CourseCard } from "../courses/course/list-courses.tsx";
 import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
+import { AdminModelHint } from "../models/admin-hint.tsx";
 import { type Today, TodayLists } from "../progress/get-today.tsx";
 import { Button } from "../ui/button.tsx";
 import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
@@ -39,6 +40,7 @@ export function Home() {
         documentTitle={text("nav.home")}
         lead={today.data !== undefined && hasCourses && <Lead today={today.data} />}
       />
+      <AdminModelHint place="home" />
       <Loaded of={today}>{(data) => hasCourses && <TodayLists today={data} />}</Loaded>
       {hasCourses && <ComingUp />}
       {observes && <ObservedStudents students={observed} />}
@@ -104,9 +106,6 @@ function NoCourses() {
             </Link>
             <Link to="/people" className="button" data-look="plain">
               {text("home.invitePeople")}
-            </Link>
-            <Link to="/models" className="button" data-look="plain">
-              {text("home.setUpModel")}
             </Link>
           </>
         ) : (

@@ -11,6 +11,7 @@ import { Form } from "../ui/forms/form.tsx";
 import { NumberField } from "../ui/forms/number-field.tsx";
 import { labelOf, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
+import { chatProviders, type ListedModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
 import "./messages.ts";
 import { ServerTest } from "./test-server.tsx";
 
@@ -55,6 +56,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
 
   const isBrave = kind === "search" && typed.name === "brave";
   const url = isBrave ? braveUrl : typed.url;
+  const provider = kind === "chat" ? chatProviders.find((each) => each.url === url) : undefined;
   const isSameUrl = saved?.url === url;
   // Trust in one model must not pass to another unnoticed.
   const savedPlace =
@@ -74,6 +76,19 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
     ...(typed.waitSeconds.trim() === "" ? {} : { waitSeconds: numberIn(typed.waitSeconds) }),
   };
 
+  /** A key, a model and its prices belong to one provider. */
+  function chooseProvider(chosen: string) {
+    const other = { url: chosen, apiKey: "", name: "", inputPrice: "0", outputPrice: "0" };
+    setTyped((before) => ({ ...before, ...other }));
+    setPlace(null);
+  }
+
+  function chooseModel({ name, prices }: ListedModel) {
+    const known = prices !== null && currency === "USD";
+    const priced = known && { inputPrice: String(prices.input), outputPrice: String(prices.output) };
+    setTyped((before) => ({ ...before, name, ...priced }));
+  }
+
   async function save(_fields: unknown, key: string) {
     await run(input, key);
     toast(text(`models.${kind}.saved`));
@@ -82,7 +97,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
 
   return (
     <Dialog title={text(`models.${kind}.title`)} isOpen onClose={onClose}>
-      <Form draft={`model-server:${kind}:${start.name ?? ""}`} onSubmit={save}>
+      <Form draft={`model-server:${kind}:${start.url ?? ""}:${start.name ?? ""}`} onSubmit={save}>
         {({ isPending }) => (
           <>
             {kind === "search" && (
@@ -92,7 +107,19 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                 options={providers.map((name) => ({ value: name, label: serverName({ kind, name }) }))}
               />
             )}
-            {!isBrave && (
+            {kind === "chat" && (
+              <Select
+                name="provider"
+                label={text("models.provider")}
+                options={[
+                  ...chatProviders.map((each) => ({ value: each.url, label: each.name })),
+                  { value: "", label: text("models.provider.other") },
+                ]}
+                value={provider?.url ?? ""}
+                onChange={chooseProvider}
+              />
+            )}
+            {!isBrave && provider === undefined && (
               <TextField
                 {...field("url")}
                 label={text("models.url")}
@@ -103,33 +130,43 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                 isRequired
               />
             )}
-            {kind === "chat" && (
-              <TextField
-                {...field("name")}
-                label={text("models.name")}
-                autoComplete="off"
-                maxLength={200}
-                isRequired
-              />
-            )}
+            {kind === "chat" && provider === undefined && <ModelNameField {...field("name")} />}
             <TextField
               {...field("apiKey")}
               label={text("models.key")}
-              hint={text(`models.key.${keyState}`)}
+              hint={
+                provider !== undefined && keyState !== "saved"
+                  ? text("models.key.from", { site: provider.keysAt })
+                  : text(`models.key.${keyState}`)
+              }
               type="password"
               autoComplete="new-password"
-              isRequired={isBrave && keyState !== "saved"}
+              isRequired={(isBrave || provider !== undefined) && keyState !== "saved"}
             />
+            {provider !== undefined && (
+              <ProviderModels
+                key={url}
+                url={url}
+                apiKey={apiKey}
+                hasSavedKey={keyState === "saved"}
+                name={typed.name}
+                onChoose={chooseModel}
+              />
+            )}
             {kind === "chat" && (
               <>
                 <div className="model-fields">
-                  <Select
-                    label={text("models.place")}
-                    options={places.map((value) => ({ value, label: text(`models.place.${value}`) }))}
-                    value={place}
-                    onChange={setPlace}
-                  />
-                  <NumberField {...field("waitSeconds")} label={text("models.wait")} min={1} max={120} />
+                  {provider === undefined && (
+                    <>
+                      <Select
+                        label={text("models.place")}
+                        options={places.map((value) => ({ value, label: text(`models.place.${value}`) }))}
+                        value={place}
+                        onChange={setPlace}
+                      />
+                      <NumberField {...field("waitSeconds")} label={text("models.wait")} min={1} max={120} />
+                    </>
+                  )}
                   {(["inputPrice", "outputPrice"] as const).map((name) => (
                     <NumberField
                       key={name}
@@ -143,7 +180,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                     />
                   ))}
                 </div>
-                {place !== "hosted" && (
+                {provider === undefined && place !== "hosted" && (
                   <Checkbox isSelected={seesImages} onChange={setSeesImages}>
                     {text("models.seesImages")}
                   </Checkbox>

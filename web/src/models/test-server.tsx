@@ -1,4 +1,4 @@
-/** "Test this model": shows each result as it arrives. */
+/** Checks the connection to a server before it's saved, and shows each result as it arrives. */
 import { Fragment } from "react";
 import { CallError } from "../client.ts";
 import type { CommandInput, StreamPiece } from "../contract.ts";
@@ -10,18 +10,16 @@ import { moneyText, numberText } from "./amounts.ts";
 import "./messages.ts";
 
 interface ServerTestProps {
-  /** Without it, the chat model in use is tested. */
-  readonly server?: CommandInput<"models.setServer">;
+  readonly server: CommandInput<"models.setServer">;
   readonly currency: string;
 }
 
 export function ServerTest({ server, currency }: ServerTestProps) {
   const text = useText();
   const { state, pieces, error, start, stop } = useStream("models.testServer");
-  const kind = server?.kind ?? "chat";
+  const kind = server.kind;
   const isRunning = state === "running";
-  const isIncomplete =
-    server !== undefined && Object.values(server).some((value) => value === "" || Number.isNaN(value));
+  const isIncomplete = Object.values(server).some((value) => value === "" || Number.isNaN(value));
   const failure = pieces.at(-1)?.failure;
   const problem = error instanceof CallError ? error.problems[0] : undefined;
   const facts = pieces.flatMap((piece) => factsOf(piece, currency, text));
@@ -31,9 +29,9 @@ export function ServerTest({ server, currency }: ServerTestProps) {
         <Button
           icon={isRunning ? "pause" : "play"}
           isDisabled={isIncomplete}
-          onPress={isRunning ? stop : () => start(server === undefined ? {} : { candidate: server })}
+          onPress={isRunning ? stop : () => start({ candidate: server })}
         >
-          {text(isRunning ? "models.test.stop" : `models.${kind}.test`)}
+          {text(isRunning ? "models.test.stop" : "models.test.connection")}
         </Button>
         <p className="soft" role="status">
           {isRunning && text("models.test.running")}
@@ -50,25 +48,39 @@ export function ServerTest({ server, currency }: ServerTestProps) {
           ))}
         </dl>
       )}
-      {failure !== undefined && (
-        <Notice tone="danger" title={failure.message}>
-          <p>
-            {failure.kind === "down" ||
-            failure.kind === "unauthorized" ||
-            failure.kind === "rate_limited" ||
-            failure.kind === "slow"
-              ? text(`models.fix.${failure.kind}`)
-              : text(`models.${kind}.fix`)}
-          </p>
-          {failure.detail !== "" && <p className="mono model-text">{failure.detail}</p>}
-        </Notice>
-      )}
+      {failure !== undefined && <FailureNotice failure={failure} kind={kind} />}
       {problem === undefined ? (
         <ErrorNotice error={error} />
       ) : (
         <Notice tone="danger" title={problem.message} />
       )}
     </>
+  );
+}
+
+interface FailureNoticeProps {
+  readonly failure: NonNullable<StreamPiece<"models.testServer">["failure"]>;
+  /** `own` is a model that has no address or key on this page. */
+  readonly kind: "chat" | "search" | "own";
+}
+
+/** Why a model or a search didn't answer, and what to do. */
+export function FailureNotice({ failure, kind }: FailureNoticeProps) {
+  const text = useText();
+  if (kind === "own")
+    return (
+      <Notice tone="danger" title={text("models.fix.own")}>
+        <p className="model-text">{failure.detail || failure.message}</p>
+      </Notice>
+    );
+  const outage = (["down", "unauthorized", "rate_limited", "slow"] as const).find(
+    (each) => each === failure.kind,
+  );
+  return (
+    <Notice tone="danger" title={failure.message}>
+      <p>{text(outage === undefined ? `models.${kind}.fix` : `models.fix.${outage}`)}</p>
+      {failure.detail !== "" && <p className="mono model-text">{failure.detail}</p>}
+    </Notice>
   );
 }
 

@@ -18,7 +18,8 @@ export type Rules = CommandOutput<"models.updateRules">;
 
 const limits = ["studentAnswers", "courseAnswers"] as const;
 const budgets = ["studentBudget", "courseBudget", "schoolBudget"] as const;
-type Amount = (typeof limits | typeof budgets)[number];
+const amounts = [...limits, ...budgets, "parallelCalls"] as const;
+type Amount = (typeof amounts)[number];
 type Edits = Partial<Omit<Rules, Amount> & Record<Amount, string>>;
 
 /** Fields that weren't touched follow the server and aren't sent, so other admins' changes are kept. */
@@ -29,8 +30,7 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
   const edit = (change: Edits) => setEdits((before) => ({ ...before, ...change }));
   const { consent, keepsText, currency } = { ...rules, ...edits };
   const next = { ...rules, consent, keepsText, currency: currency.toUpperCase() };
-  for (const name of [...limits, ...budgets])
-    if (edits[name] !== undefined) next[name] = numberIn(edits[name]);
+  for (const name of amounts) if (edits[name] !== undefined) next[name] = numberIn(edits[name]);
   const changes = changedFields(next, rules);
 
   const amountField = (name: Amount, step: 1 | 0.01) => (
@@ -40,7 +40,7 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
       label={text(`models.${name}`)}
       value={edits[name] ?? String(rules[name])}
       onChange={(value) => edit({ [name]: value })}
-      min={0}
+      min={name === "parallelCalls" ? 1 : 0}
       step={step}
       isRequired
     />
@@ -86,6 +86,9 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
                 />
               </div>
               <p className="field-hint">{text("models.rules.limitsHint")}</p>
+              <h3>{text("models.rules.queue")}</h3>
+              <div className="model-fields">{amountField("parallelCalls", 1)}</div>
+              <p className="field-hint">{text("models.rules.queueHint")}</p>
               <div>
                 <Button
                   type="submit"

@@ -8,6 +8,7 @@ import { adapterId, allFiles, placeFor } from "./files.ts";
 
 const ModelDownload = z
   .object({
+    machineId: z.string(),
     machine: z.string().meta({ description: "A node, or the tutoring server." }),
     bytesDone: z.int(),
     problem: z.string().nullable().meta({ description: "Why it has stopped. It's tried again later." }),
@@ -73,7 +74,12 @@ export const listModels = operation({
     const downloads = (id: string) =>
       reported
         .filter((each) => each.file_id === id)
-        .map((each) => ({ machine: each.machine, bytesDone: each.bytes_done, problem: each.problem }));
+        .map((each) => ({
+          machineId: each.machine_id,
+          machine: each.machine,
+          bytesDone: each.bytes_done,
+          problem: each.problem,
+        }));
     const recommended = machine === null ? undefined : recommendedModel(kind, machine);
     const pulled = rows.filter((row) => row.kind === kind);
     const models = [...offeredSizes(kind, pulled, machine)].map(

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { failureKinds, ModelFailure } from "#engines/chat/port.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { seesModels } from "../policy.ts";
-import { testStateField, trialOutcomeField } from "../schema.ts";
+import { type TrialOutcome, testStateField, trialOutcomeField } from "../schema.ts";
 import { chatModelInUse } from "../servers/servers.ts";
 import { operation } from "../tables.ts";
 import { isPending, modelKey, type Results, trialResults } from "./results.ts";
@@ -18,6 +18,7 @@ const TrialReport = z
       .nullable()
       .meta({ description: "Null until it's tried. Only `passed` switches it on." }),
     isPending: z.boolean().meta({ description: "Whether it still has to be tried, or tried again." }),
+    quality: z.string().meta({ description: "The result in plain words." }),
     tried: z.int().meta({ description: "The number of cases. A trial stops once the model has failed." }),
     mistakes: z.array(z.string()).meta({ description: "What went wrong, for each case that did." }),
     seconds: z.number().meta({ description: "The model's average time for a case." }),
@@ -63,13 +64,22 @@ export const getTest = operation({
 
 function report(trial: Trial, results: Results): z.output<typeof TrialReport> {
   const { outcome = null, tried = 0, mistakes = "[]", duration_ms = 0 } = results.get(trial.ability) ?? {};
+  const wrong: string[] = JSON.parse(mistakes);
   return {
     ability: trial.ability,
     title: trial.title,
     outcome,
     isPending: isPending(trial, results),
+    quality: qualityText(outcome, tried, wrong.length),
     tried,
-    mistakes: JSON.parse(mistakes),
+    mistakes: wrong,
     seconds: Math.round(duration_ms / Math.max(1, tried) / 100) / 10,
   };
+}
+
+function qualityText(outcome: TrialOutcome | null, tried: number, wrong: number): string {
+  if (outcome === null) return "Not tested yet";
+  if (outcome === "skipped") return "Skipped, because it failed an easier task";
+  const verdict = outcome === "failed" ? "Not good enough" : wrong === 0 ? "Good" : "Good enough";
+  return `${verdict}: ${tried - wrong} of ${tried} right`;
 }

@@ -3,6 +3,7 @@ import { useEffect, useRef } from "react";
 import { useCourse } from "../../courses/course-context.ts";
 import { IfOpen } from "../../courses/if-open.tsx";
 import { useMe } from "../../frame/me.ts";
+import { AdminModelHint } from "../../models/admin-hint.tsx";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
@@ -16,6 +17,7 @@ export function TutorPage() {
   return (
     <div className="stack">
       <TutorNav />
+      <AdminModelHint place="tutor" />
       <ChatWithHistory />
     </div>
   );

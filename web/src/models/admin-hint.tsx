@@ -1,0 +1,9 @@
+/** For pages that everyone opens. Only admins load the hint's code. */
+import { useMe } from "../frame/me.ts";
+import { lazyPart } from "../lazy-part.ts";
+
+const ModelHint = lazyPart(async () => (await import("./model-hint.tsx")).ModelHint);
+
+export function AdminModelHint({ place }: { readonly place: "home" | "tutor" }) {
+  return useMe().roles.includes("admin") && <ModelHint place={place} />;
+}

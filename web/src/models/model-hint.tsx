@@ -1,0 +1,36 @@
+/** Tells admins that the tutor could explain, as long as the school has no chat model. */
+import { Link } from "@tanstack/react-router";
+import { useState } from "react";
+import { useRead } from "../data.ts";
+import { Button } from "../ui/button.tsx";
+import { Notice } from "../ui/notice.tsx";
+import { useText } from "../ui/text.ts";
+import "./messages.ts";
+
+/** Each `place` remembers on this device that the hint was hidden there. */
+export function ModelHint({ place }: { readonly place: "home" | "tutor" }) {
+  const text = useText();
+  const key = `lyceum-model-hint:${place}`;
+  const [isHidden, setHidden] = useState(() => localStorage.getItem(key) !== null);
+  const test = useRead("models.getTest", {}, { enabled: !isHidden }).data;
+  if (isHidden || test?.model !== null) return null;
+  function hide() {
+    localStorage.setItem(key, "hidden");
+    setHidden(true);
+  }
+  return (
+    <div className="section">
+      <Notice title={text("models.hint.title")}>
+        <p>{text("models.hint.text")}</p>
+        <div className="row">
+          <Link to="/models" className="button" data-look="plain">
+            {text("models.hint.choose")}
+          </Link>
+          <Button look="quiet" onPress={hide}>
+            {text("models.hint.hide")}
+          </Button>
+        </div>
+      </Notice>
+    </div>
+  );
+}
