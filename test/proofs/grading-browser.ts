@@ -5,15 +5,14 @@
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import type { Page } from "playwright-core";
 import type { z } from "zod";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { passTrials } from "#slices/models/testing.ts";
 import { replyByKeyWords, seasonsRubric } from "#slices/proposals/fixtures.ts";
 import type { getTask } from "#slices/proposals/task/get-task.ts";
 import { say } from "../../web/test/app-text.ts";
-import { findings } from "../../web/test/axe.ts";
 import { type Demo, openDemo } from "../../web/test/demo.ts";
+import { lookAt } from "../../web/test/look-at.ts";
 import { buildClass } from "./grading/class.ts";
 import type { ProofOptions } from "./run.ts";
 
@@ -51,7 +50,7 @@ async function gradeClass(
   let shots = 0;
   let grouped = 0;
   const look = async (name: string, at = page) =>
-    problems.push(...(await lookAt(at, `${model}-${++shots}-${name}`)));
+    problems.push(...(await lookAt(at, folder, `${model}-${++shots}-${name}`)));
 
   /** Grades the open answer with the number keys, and waits for the next page. */
   async function gradeByKeys({ withGroup = false } = {}): Promise<void> {
@@ -169,22 +168,4 @@ async function gradeClass(
   }
   await demo.closeTabs();
   return problems;
-}
-
-async function lookAt(page: Page, name: string): Promise<string[]> {
-  const problems: string[] = [];
-  for (const [width, colorScheme] of [
-    [390, "dark"],
-    [1280, "light"],
-  ] as const) {
-    await page.setViewportSize({ width, height: 860 });
-    await page.emulateMedia({ colorScheme });
-    await page.evaluate("scrollTo(0, 0)");
-    await page.screenshot({ path: join(folder, `${name}-${width}.png`), fullPage: true });
-    if (await page.evaluate<boolean>("document.documentElement.scrollWidth > innerWidth"))
-      problems.push("scrolls sideways");
-  }
-  // For a few seconds, React Aria keeps its announcement of a busy button, even if the button is gone.
-  await page.locator("[data-live-announcer] [role=img]").first().waitFor({ state: "detached" });
-  return [...problems, ...(await findings(page))].map((problem) => `${name}: ${problem}`);
 }
