@@ -6,9 +6,9 @@ const fillerHeading =
   /^[\d. ]{0,9}(?:exercises|exercise \d[\d.]{0,5}|(?:review|practice) (?:questions|problems)|references|(?:table of )?contents|further reading)$/i;
 const announcesGoals = /\b(?:you|students) (?:should|will) be able to\b/i;
 const setsTask =
-  /^(?:(?:given|using|then|next|in) ?[^.]{0,120}, )?(?:(?:write|implement|complete|improve|modify|update|rewrite|edit|fix|run) (?:an?|the|this|two) (?:\S{1,20} ){0,2}(?:program|functions?|class|code|script|essay)\b|(?:create|define) an? (?:\S{1,20} ){0,2}(?:program|function|class)(?:,| that| called| named))|\b(?:your task|(?:the|your) (?:program|output|answer) should)\b/i;
+  /^(?:(?:given|using|then|next|in) ?[^.]{0,120}, )?(?:(?:write|implement|complete|improve|modify|update|rewrite|edit|fix|run) (?:an?|the|this|two) (?:\S{1,20} ){0,2}(?:program|functions?|class|code|script|essay)\b|(?:create|define) an? (?:\S{1,20} ){0,2}(?:program|function|class)(?:,| that| called| named))|^given [^.]{1,120}, (?:print|write|find|create|calculate) |\b(?:your task|(?:the|your) (?:program|output|answer) should)\b/i;
 const pointsElsewhere =
-  /\b(?:the following questions?|questions below)\b|^(?:in )?this (?:chapter|section|lecture|unit)\b|^(?:consider|given) the (?:following|code|example)|^(?:for each|which) of the following|^(?:please )?refer to\b/i;
+  /\b(?:the following questions?|questions? below)\b|^(?:in )?this (?:chapter|section|lecture|unit)\b|^(?:consider|given) the (?:following|code|example)|^(?:for each|which) of the following|^(?:please )?refer to\b/i;
 
 /** The parts of a passage that are only quoted if there is nothing else. */
 export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {

@@ -47,7 +47,8 @@ const levels = {
   },
 } as const;
 
-const ruleBudget = { each: 600, all: 900 };
+/** Only the rule itself. With the text around it, a small model picks the wrong sentence. */
+const ruleBudget = { each: 0, all: 1_200 };
 
 /** Gives the hint that the student has reached, or declines if the instructor allows none. Needs no model. */
 export async function* giveHint(

@@ -6,7 +6,7 @@ import { wordsOf } from "#engines/prose/wording.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type Message, schoolTopics, type Tools, type Wish, wishes } from "../pipeline/tools.ts";
 import { gate } from "../quotation/gate.ts";
-import { errorLine } from "../quotation/question.ts";
+import { errorLine, spelledOut } from "../quotation/question.ts";
 
 export const smallTalk = [
   "greeting",
@@ -48,10 +48,7 @@ export async function recognizeIntent(
   const best = intents.reduce((one, other) => (probability(other) > probability(one) ? other : one));
   if (best === "answer" || probability(best) < thresholds.likely) return "answer";
   if (isOneOf(wishes, best)) return best;
-  const hasOwnTerms = wordsOf(line).some(
-    (word) => !wordsFor([best]).has(word) && searchTerms(word).length > 0,
-  );
-  if (!hasOwnTerms || probability(best) >= thresholds.sure) return best;
+  if (!hasNewTerm(line, termsFor([best])) || probability(best) >= thresholds.sure) return best;
   // "When is the parallax lab due?" names its work. Small talk has nothing to name.
   if (isOneOf(smallTalk, best) && probability(best) < thresholds.smallTalk) return "answer";
   // No list of examples knows that this course teaches "due process" or "earliest deadline first".
@@ -65,27 +62,31 @@ export function isOneOf<Some extends Intent>(some: readonly Some[], intent: Inte
 
 /** Separates the topic from the words that make the wish. Those are the words of its examples. */
 export function readMessage(text: string, wish: Wish): Message {
-  if (wish === "answer" || wish === "check") return { text, wish, topic: text };
+  if (wish === "answer" || wish === "check") return { text, wish, topic: spelledOut(text) };
   // Students mix these: "another example, but simpler".
-  const known = wordsFor(isOneOf(followUps, wish) ? followUps : [wish]);
-  const words = text.split(/\s+/);
+  const known = termsFor(isOneOf(followUps, wish) ? followUps : [wish]);
+  const words = spelledOut(text).split(/\s+/);
   // The "for" of "for loop" is part of the topic.
   const isTopic = (word: string, at: number) =>
-    wordsOf(word).some((each) => !known.has(each)) ||
+    hasNewTerm(word, known) ||
     /^[=<>+*/%]/.test(word) ||
     (searchTerms(word).length === 0 && searchTerms(`${word} ${words[at + 1] ?? ""}`).includes(word));
   const topic = words.slice(Math.max(0, words.findIndex(isTopic)), words.findLastIndex(isTopic) + 1);
   return { text, wish, topic: topic.join(" ").replace(/[?.!,]$/, "") };
 }
 
+function hasNewTerm(text: string, known: ReadonlySet<string>): boolean {
+  return searchTerms(text).some((term) => !known.has(term));
+}
+
 const vocabularies = new Map<string, ReadonlySet<string>>();
 
-/** The words in the examples of these intents, without the topics in braces. */
-function wordsFor(labels: readonly string[]): ReadonlySet<string> {
+/** The stems in the examples of these intents, without the topics in braces. */
+function termsFor(labels: readonly string[]): ReadonlySet<string> {
   const read = () =>
     readExamples(fileURLToPath(examples))
       .filter(({ label }) => labels.includes(label))
-      .flatMap(({ text }) => wordsOf(text.replaceAll(/\{[^{}]{0,99}\}/g, "")));
+      .flatMap(({ text }) => searchTerms(text.replaceAll(/\{[^{}]{0,99}\}/g, "")));
   const words = vocabularies.get(labels.join()) ?? new Set(read());
   vocabularies.set(labels.join(), words);
   return words;

@@ -1,7 +1,7 @@
 /** Works out what a message refers to: the selected text, the attachment, the last question or the open page. */
 import { partsOf } from "#engines/prose/parts.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
-import { type Retrieved, searchTerms } from "#slices/search/api.ts";
+import type { Retrieved } from "#slices/search/api.ts";
 import type { Outcome } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Message, Tools, Turn } from "../pipeline/tools.ts";
 import { gate } from "./gate.ts";
@@ -33,6 +33,7 @@ const passagesForDefinitionMax = 40;
 const searchedCharactersMax = 1_000;
 /** A question with more words of its own needs no context. */
 const followUpTermsMax = 4;
+const knownShareMin = 0.5;
 const errorWordsShareMin = 0.2;
 /** Hints are left out, or a later question could build on the graded task. */
 const aboutSubject: readonly (Outcome | undefined)[] = ["quoted", "written", "closest", "outside"];
@@ -59,7 +60,7 @@ export async function searchInContext(
   if (error !== undefined) return searchError(error, search);
   const asked = message.topic.slice(0, searchedCharactersMax);
   const own = subjectTerms(asked);
-  const isDependent = refersBack(message.text) || goesOn(message.text);
+  const isDependent = refersBack(message.text) || (goesOn(message.text) && askedNames(asked).length === 0);
   const isSameTopic = own.length === 0 || (message.wish === "simpler" && refersBack(message.text));
   const shown = options.selectedText || options.attachmentText;
   if (shown && isSameTopic) return { ...(await search(shown)), isSameTopic };
@@ -70,7 +71,7 @@ export async function searchInContext(
     : subjectTurns(options);
   const earlier = turns.map(({ question, verdict }) => verdict?.searchedFor ?? question);
   const follows = earlier.at(-1);
-  const context = follows ?? (isSameTopic || isDependent ? await openTitle(tools, options) : undefined);
+  const context = follows ?? (await openTitle(tools, options));
   if (context === undefined) return search(asked);
   // After another follow-up, the topic is still what that one referred to.
   const named = / \(([^()]{1,200})\)$/.exec(context)?.[1] ?? askedNames(context).join(", ");
@@ -82,20 +83,34 @@ export async function searchInContext(
   const alone = await search(asked);
   const standsAlone = gate(alone.retrieved, alone.question) === "answer";
   if (own.length > followUpTermsMax || (standsAlone && !isDependent)) return alone;
-  const together = { ...(await search(`${asked} (${named || context})`)), follows };
-  if (/\b(?:he|she|his|her)\b/i.test(asked)) return together;
-  // "Is it raining?" only looks like a follow-up. A real one has its own words in the passages on the topic.
-  const topic = subjectTerms(named || context);
+  const together = await search(`${asked} (${named || context})`);
+  if (!isAboutTopic({ asked, own, isDependent, topic: named || context }, alone, together)) return alone;
+  // One vague word, as in "Why do I need it?", only blurs the topic.
+  const isBlurred = own.length === 1 && gate(together.retrieved, together.question) !== "answer";
+  return { ...(isBlurred ? await search(named || context) : together), follows };
+}
+
+interface Candidate {
+  readonly asked: string;
+  readonly own: readonly string[];
+  readonly isDependent: boolean;
+  readonly topic: string;
+}
+
+/** "Is it raining?" only looks like a follow-up. A real one has its own words in the passages on the topic. */
+function isAboutTopic({ asked, own, isDependent, topic }: Candidate, alone: Found, together: Found): boolean {
+  if (/\b(?:he|she|his|her)\b/i.test(asked)) return true;
   const onTopic = together.retrieved.passages
     .slice(0, 3)
-    .map(({ heading, text }) => searchTerms(`${heading} ${text}`))
-    .filter((terms) => topic.some((term) => terms.includes(term)));
-  if (onTopic.some((terms) => own.every((term) => terms.includes(term)))) return together;
-  if (!isDependent) return alone;
-  const isRelated = own.some((term) => onTopic.flat().includes(term));
-  // Alone, it's about the subject but lacks a topic.
-  const lacksTopic = !standsAlone && gate(alone.retrieved, alone.question) === "closest";
-  return lacksTopic || (isRelated && (!standsAlone || own.length < followUpTermsMax)) ? together : alone;
+    .map(({ heading, text }) => termsOf(`${heading} ${text}`))
+    .filter((terms) => subjectTerms(topic).some((term) => terms.has(term)));
+  if (onTopic.some((terms) => own.every((term) => terms.has(term)))) return true;
+  const related = own.filter((term) => onTopic.some((terms) => terms.has(term))).length;
+  if (!isDependent) return related > own.length / 2;
+  if (related === 0 && alone.retrieved.coverage < knownShareMin) return false;
+  // It has words of the subject. Unless those are enough for an answer, it lacks a topic.
+  const isComplete = own.length >= (related > 0 ? followUpTermsMax : 3);
+  return !isComplete || gate(alone.retrieved, alone.question) !== "answer";
 }
 
 /**
@@ -103,7 +118,7 @@ export async function searchInContext(
  * finds every list of errors, and the student's own names in quotation marks find nothing.
  */
 async function searchError(line: string, search: (text: string) => Promise<Found>): Promise<Found> {
-  const general = line.replace(/(?<=(?:name|Error:|variable|attribute) )'\w{1,60}' ?/, "");
+  const general = line.replace(/(?<=(?:name|variable|attribute) )'\w{1,60}' ?|(?<=Error: )'\w{1,60}'$/, "");
   const [name = ""] = namedErrors(general);
   const description = general.slice(general.indexOf(":") + 1).trim();
   const whole = await search(general.replace(/:\s{0,9}$/, ""));
@@ -112,7 +127,10 @@ async function searchError(line: string, search: (text: string) => Promise<Found
   const isExplained = whole.retrieved.passages
     .flatMap(({ markdown }) => partsOf(markdown))
     .filter(({ text }) => namedErrors(text).includes(name))
-    .some(({ terms }) => wanted.size === 0 || shareIn(wanted, new Set(terms)) >= errorWordsShareMin);
+    .some(
+      ({ kind, terms }) =>
+        kind === "row" || wanted.size === 0 || shareIn(wanted, new Set(terms)) >= errorWordsShareMin,
+    );
   if (isExplained || description === "") return whole;
   const byTopic = await search(description);
   return gate(byTopic.retrieved, description) === "answer" ? byTopic : whole;

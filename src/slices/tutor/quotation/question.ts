@@ -1,9 +1,21 @@
 /** What the form of a question says about the answer that it wants. For English; other questions are taken as they are. */
 import { searchTerms } from "#slices/search/api.ts";
 
+/** Search would take these for topics, or correct them to words of the course. */
+const shortForms = new Map(
+  Object.entries({ wat: "what", wut: "what", wats: "whats", u: "you", pls: "please", plz: "please" }),
+);
+
+/** A message without the spellings of a chat. */
+export function spelledOut(message: string): string {
+  return message
+    .replaceAll(/(?<!\S)[a-z]{1,4}(?![^\s,.?!])/g, (word) => shortForms.get(word) ?? word)
+    .replaceAll(/\b(do|does|did|is|are|ca|wo)nt\b/gi, "$1n't");
+}
+
 /** Words that say how to answer, not what about. */
 const mannerWords =
-  /\b(?:please|pls|plz|u|wh?[au]ts?|explain|actually|this (?:page|chapter|material|document)|tell|show|give|say|examples?|more|again|still|really|exactly|understand|confused|don['’]?t|diff|ok|okay|hi|hello|thanks)\b/gi;
+  /\b(?:please|explain|actually|this (?:page|chapter|material|document)|tell|show|give|say|examples?|more|again|still|really|exactly|understand|confused|(?:do|ca|wo|are)n['’]t(?: get)?|diff|ok|okay|hi|hello|thanks)\b/gi;
 
 /** The stems of what a question is about. Empty for "Can you give an example?". */
 export function subjectTerms(question: string): string[] {
@@ -19,8 +31,8 @@ const asksDifference = [
 const asksMeaning = [
   ...asksDifference,
   /\bwhat (?:does|do) (.{1,40}?) (?:mean|do)$/,
-  /\b(?:meant by|meaning of|definition of) (.{1,40})$/,
-  /\b(?:what (?:exactly )?(?:is|are)|what['’]?s|w[au]t(?:s| is)) (.{1,40})$/,
+  /\b(?:meant by|(?:meaning|definition|point|purpose) of) (.{1,40})$/,
+  /\b(?:what (?:exactly )?(?:is|are)|what['’]?s) (.{1,40})$/,
   /\bwhat (.{1,40}) (?:is|are|means)$/,
   /(?:^define|\bexplain|\btell me about|\bunderstand) (?!how|why)(.{1,40})$/,
   /^(\S{1,30}(?: \S{1,30})?)$/,

@@ -14,7 +14,7 @@ import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf, lettersOnly } from "./excerpts.ts";
 import { closeness, missingName } from "./gate.ts";
 import { nothingFound, stillReading } from "./nothing-found.ts";
-import { askedNames, asksHow, subjectTerms } from "./question.ts";
+import { askedNames, asksHow, spelledOut, subjectTerms } from "./question.ts";
 
 /** What the student has been shown. A chat model can build on it. */
 export interface Quotation {
@@ -78,7 +78,8 @@ export async function* quote(
     const isSure =
       relevant.every(({ gate }) => gate === "answer") && !quoted.some(({ isFiller }) => isFiller);
     const outcome = isSure ? "quoted" : "closest";
-    const isGuess = question === asked && more.length === 0 && wordShare(quoted, evidence) < wordShareMin;
+    const isGuess =
+      question === spelledOut(asked) && more.length === 0 && wordShare(quoted, evidence) < wordShareMin;
     const isComplete = relevant.length > more.length;
     const choices = isSure ? meaningsOf(evidence, [...quoted, ...further]) : [];
     const paragraphs = quoted.flatMap((excerpt, at) => [
@@ -97,7 +98,7 @@ export async function* quote(
       offersInstructor: !isSure || isGuess || !isComplete || (evidence.wish === "simpler" && !isExplained),
       ...(retrieved.relevance !== null && { relevance: retrieved.relevance }),
       // Insights show this, and an attachment is the student's own.
-      ...(question !== asked && !options.attachmentText && { searchedFor: question }),
+      ...(question !== spelledOut(asked) && !options.attachmentText && { searchedFor: question }),
     };
     return { verdict, citations, quoted, evidence };
   }
@@ -105,7 +106,7 @@ export async function* quote(
 
 /** What the student asked for that only a chat model could do. */
 function limitation({ asked, question, wish }: Evidence, { attachmentText }: AnswerOptions): string[] {
-  if (attachmentText && question !== asked)
+  if (attachmentText && question !== spelledOut(asked))
     return ["I can't check your file without a chat model, but I looked for its topic in the course."];
   if (wish === "check")
     return ["I can't run or check your work without a chat model, but I looked for its topic in the course."];
@@ -154,7 +155,7 @@ function rank(evidence: Evidence, options: AnswerOptions, isExplained: boolean):
   const unseen = follows === undefined && !wantsExample ? all : excerptsAfter(shown, wantsExample);
   if (!isSameTopic && !wantsExample) {
     // A follow-up only gets the same quotation again if that has its words.
-    const own = subjectTerms(asked);
+    const own = subjectTerms(spelledOut(asked));
     const isAnswered = own.every((term) => all[0]?.parts.some(({ terms }) => terms.includes(term)));
     return isAnswered || askedNames(question).length > 0 || unseen.length === 0 ? all : unseen;
   }

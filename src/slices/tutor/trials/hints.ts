@@ -10,6 +10,12 @@ const tasks = {
   stack: "The numbers 1 to 15 are added to an empty sluice, one by one. Which number is then the first?",
 };
 
+/** As the tutor would choose them. */
+const rules = {
+  tax: "Grain and medicine are exempt from the harbor tax.",
+  stack: "When a sluice is full, adding an item removes the oldest one.",
+};
+
 async function hint(model: Model, request: Omit<HintRequest, "work">): Promise<string> {
   const work = { title: "Lab", text: request.task };
   const statements = await writtenHint(model, { ...request, work }, { isReviewed: false });
@@ -25,19 +31,19 @@ const wording = modelTrial({
     {
       kind: 2,
       task: tasks.tax,
-      rule: facts.tax,
+      rule: rules.tax,
       attempt: "I took 7 percent of 500.",
       idea: ["exempt", "grain"],
     },
+    { kind: 1, task: tasks.stack, rule: rules.stack, attempt: "", idea: ["oldest", "full"] },
     {
       kind: 2,
       task: tasks.stack,
-      rule: facts.stack,
+      rule: rules.stack,
       attempt: "I think it stays 1.",
-      idea: ["oldest", "full", "at most"],
+      idea: ["oldest", "full"],
     },
-    { kind: 1, task: tasks.tax, rule: facts.tax, attempt: "", idea: ["exempt", "percent", "buyer"] },
-    { kind: 1, task: tasks.stack, rule: facts.stack, attempt: "", idea: ["oldest", "full", "at most"] },
+    { kind: 1, task: tasks.tax, rule: rules.tax, attempt: "", idea: ["exempt", "exemption", "exemptions"] },
   ] as const,
   // A hint that fails its checks is never shown.
   mistakesMax: 2,
