@@ -5,10 +5,9 @@
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { cpuMsOf, median, quantile } from "./cluster/figures.ts";
+import { cpuMsOf, median, memoryOf, quantile } from "./cluster/figures.ts";
 import type { CrowdOptions } from "./live/crowd.ts";
 import { withLiveSchool } from "./live/school.ts";
 import { hasRedis, startRedis } from "./redis.ts";
@@ -130,8 +129,4 @@ function answersOf<T>(children: readonly ChildProcess[]): Promise<T[]> {
   return Promise.all(children.map(async (child) => (await once(child, "message", { signal }))[0] as T));
 }
 
-function kilobytesOf(pids: readonly number[]): number {
-  const of = (pid: number) =>
-    Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "latin1"))?.[1]);
-  return pids.reduce((sum, pid) => sum + of(pid), 0);
-}
+const kilobytesOf = (pids: readonly number[]) => memoryOf(pids) / 1_024;

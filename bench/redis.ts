@@ -3,6 +3,9 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { freePorts } from "#base/free-ports.ts";
 
+export const redisMissing =
+  "redis-server isn't installed. Get it with apt-get install redis-server, brew install redis, or from conda-forge.";
+
 export function hasRedis(): boolean {
   return spawnSync("redis-server", ["--version"]).status === 0;
 }

@@ -6,23 +6,35 @@
  *   npm run bench -- --sample     two short pairs each, to check that they run
  *   npm run bench -- store        only the benchmarks whose names begin like this
  *   npm run bench -- pages --against DIR    compares with another checkout, installed and built
+ *   npm run -s bench -- game --players 5000 --json    one line of JSON, and nothing else
  */
 import { readdirSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { parseArgs } from "node:util";
 
+export interface BenchOptions {
+  readonly rounds: number;
+  readonly sample: boolean;
+  readonly against: string | null;
+  /** For games. Null for the benchmark's own size. */
+  readonly players: number | null;
+  readonly isJson: boolean;
+  readonly print: (line: string) => void;
+}
+
 interface Benchmark {
-  bench(options: {
-    rounds: number;
-    sample: boolean;
-    against: string | null;
-    print: (line: string) => void;
-  }): Promise<void>;
+  bench(options: BenchOptions): Promise<void>;
 }
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { sample: { type: "boolean" }, rounds: { type: "string" }, against: { type: "string" } },
+  options: {
+    sample: { type: "boolean" },
+    rounds: { type: "string" },
+    against: { type: "string" },
+    players: { type: "string" },
+    json: { type: "boolean" },
+  },
 });
 const sample = values.sample === true;
 const rounds = Number(values.rounds ?? (sample ? 2 : 7));
@@ -30,20 +42,28 @@ const names = readdirSync(import.meta.dirname)
   .filter((file) => file.endsWith(".ts") && file !== "run.ts" && !file.endsWith(".test.ts"))
   .map((file) => file.slice(0, -3))
   .filter((name) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)));
+const isJson = values.json === true;
+const players = values.players === undefined ? null : Number(values.players);
+if (players !== null && !(Number.isInteger(players) && players > 0))
+  throw new RangeError("--players takes a whole number from 1.");
+if (isJson && names.join() !== "game") throw new RangeError("--json only works with the benchmark game.");
 
-console.log(
-  `${cpus().length} cores, Node ${process.version}, load ${loadavg()
-    .map((each) => each.toFixed(1))
-    .join(" ")}`,
-);
+if (!isJson)
+  console.log(
+    `${cpus().length} cores, Node ${process.version}, load ${loadavg()
+      .map((each) => each.toFixed(1))
+      .join(" ")}`,
+  );
 for (const name of names) {
   const benchmark = (await import(`./${name}.ts`)) as Partial<Benchmark>;
   if (benchmark.bench === undefined) continue;
-  console.log(`\n## ${name}`);
+  if (!isJson) console.log(`\n## ${name}`);
   await benchmark.bench({
     rounds,
     sample,
     against: values.against ?? null,
-    print: (line) => console.log(`  ${line}`),
+    players,
+    isJson,
+    print: (line) => console.log(isJson ? line : `  ${line}`),
   });
 }

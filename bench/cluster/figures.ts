@@ -29,6 +29,13 @@ function cpuMs(pid: number): number {
   return ((Number(fields[11]) + Number(fields[12])) * 1_000) / ticksPerSecond;
 }
 
+/** The memory that `pids` have now, in bytes (Linux). */
+export function memoryOf(pids: readonly number[]): number {
+  const kilobytes = (pid: number) =>
+    Number(/^VmRSS:\s+(\d+)/m.exec(fs.readFileSync(`/proc/${pid}/status`, "latin1"))?.[1]);
+  return pids.reduce((sum, pid) => sum + kilobytes(pid) * 1_024, 0);
+}
+
 /** The maximum memory of a process since its start, in bytes (Linux). */
 export function memoryPeakOf(pid: number): number {
   const text = fs.readFileSync(`/proc/${pid}/status`, "latin1");

@@ -26,14 +26,14 @@ export interface ChildNode {
   stop(): Promise<boolean>;
 }
 
-/** Starts the node. Its log goes to a file next to its folder. */
-export function startChildNode(folder: NodeFolder): ChildNode {
+/** Starts the node. Its log goes to a file next to its folder. `environment` has more settings. */
+export function startChildNode(folder: NodeFolder, environment: NodeJS.ProcessEnv = {}): ChildNode {
   const logFile = `${folder.path}.log`;
   const log = openSync(logFile, "a", 0o600);
   // Uses its own process group. Ctrl-C only reaches the parent, which then stops the nodes in order.
   const child = spawn(process.execPath, [program, "serve", "--data", folder.path], {
     stdio: ["ignore", log, log],
-    env: environmentOfChild(),
+    env: { ...environmentOfChild(), ...environment },
     detached: true,
   });
   closeSync(log);
