@@ -12,6 +12,8 @@ import { now } from "./game/player.ts";
 import { processIds, question, withGameSchool } from "./game/school.ts";
 import type { BenchOptions } from "./run.ts";
 
+type Figures = Readonly<Record<string, number>>;
+
 const pauseMs = 750;
 
 export async function bench({ rounds, sample, players, print }: BenchOptions): Promise<void> {
@@ -30,8 +32,8 @@ export async function bench({ rounds, sample, players, print }: BenchOptions): P
         const seat = { protocol: "centrifugo", urls: [centrifugo.url], code: "" } as const;
         await listeners.join({ seats: Array(count).fill(seat), answerMsMax: null, joiningMax: count });
         const sides = [
-          { pids, crowds: ours.players, ask: () => ours.host.next(), rounds: [] as Record<string, number>[] },
-          { pids: [centrifugo.pid], crowds: listeners, ask: centrifugo.publish, rounds: [] },
+          { pids, crowds: ours.players, ask: () => ours.host.next(), rounds: [] as Figures[] },
+          { pids: [centrifugo.pid], crowds: listeners, ask: centrifugo.publish, rounds: [] as Figures[] },
         ];
         for (let number = 1; number <= rounds + 1; number++) {
           for (const side of number % 2 === 0 ? sides : sides.toReversed()) {

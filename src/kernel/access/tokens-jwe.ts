@@ -3,7 +3,7 @@
  * runs on every call, and jose takes several times as long. Tests open these tokens with jose, and the other way
  * around.
  */
-import { createCipheriv, createDecipheriv } from "node:crypto";
+import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject } from "node:crypto";
 import type { JsonObject } from "#base/json.ts";
 
 export const keyBytes = 32;
@@ -19,7 +19,7 @@ export interface Sealed {
 
 /** Encrypts with AES-256-GCM. Never use an `iv` twice with the same key. */
 export function gcmSeal(key: Uint8Array, iv: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): Sealed {
-  const cipher = createCipheriv("aes-256-gcm", key, iv, { authTagLength: tagBytes });
+  const cipher = createCipheriv("aes-256-gcm", keyObject(key), iv, { authTagLength: tagBytes });
   cipher.setAAD(aad);
   const ciphertext = Buffer.concat([cipher.update(plaintext), cipher.final()]);
   return { ciphertext, tag: cipher.getAuthTag() };
@@ -29,7 +29,7 @@ export function gcmSeal(key: Uint8Array, iv: Uint8Array, aad: Uint8Array, plaint
 export function gcmOpen(key: Uint8Array, iv: Uint8Array, aad: Uint8Array, sealed: Sealed): Buffer | null {
   // The cipher would accept a shorter tag, which is easier to forge.
   if (iv.length !== ivBytes || sealed.tag.length !== tagBytes) return null;
-  const decipher = createDecipheriv("aes-256-gcm", key, iv, { authTagLength: tagBytes });
+  const decipher = createDecipheriv("aes-256-gcm", keyObject(key), iv, { authTagLength: tagBytes });
   decipher.setAAD(aad);
   decipher.setAuthTag(sealed.tag);
   const text = decipher.update(sealed.ciphertext);
@@ -111,4 +111,13 @@ function parseObject(bytes: Buffer): JsonObject | null {
     if (error instanceof SyntaxError) return null;
     throw error;
   }
+}
+
+const keyObjects = new WeakMap<Uint8Array, KeyObject>();
+
+/** With plain bytes as its key, a cipher takes several times as long to create. */
+function keyObject(bytes: Uint8Array): KeyObject {
+  const key = keyObjects.get(bytes) ?? createSecretKey(bytes);
+  keyObjects.set(bytes, key);
+  return key;
 }

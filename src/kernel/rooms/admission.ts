@@ -1,12 +1,12 @@
 /** Decides who is connecting, and to which room: a person by the room's policy, or a guest by a code or a token. */
 import { uuidv4 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
 import { closedMessage, schoolClosed } from "../access/restored-copy.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Member, Room } from "../declare/room.ts";
 import type { TokenSealer } from "../declare/services.ts";
 import { refuseIfUpdating } from "../run/during-update.ts";
+import { Codes } from "./codes.ts";
 import { Guesses } from "./guesses.ts";
 import type { RoomRequest } from "./protocol.ts";
 import { Rights, type RightsParts } from "./rights.ts";
@@ -37,20 +37,19 @@ export interface AdmissionParts extends RightsParts {
 }
 
 type Hello = Extract<RoomRequest, { type: "hello" }>;
-type Found = Awaited<ReturnType<NonNullable<Room["findByCode"]>>>;
 
 export class Admission {
-  readonly rights: Rights;
+  readonly #rights: Rights;
   readonly #parts: AdmissionParts;
   readonly #rooms: ReadonlyMap<string, Room>;
   readonly #guesses = new Guesses();
-  /** Everyone who sends a code while it's being looked up shares the answer. */
-  readonly #lookups = new Map<string, Promise<Found>>();
+  readonly #codes: Codes;
 
   constructor(parts: AdmissionParts, rooms: ReadonlyMap<string, Room>) {
     this.#parts = parts;
     this.#rooms = rooms;
-    this.rights = new Rights(parts);
+    this.#rights = new Rights(parts);
+    this.#codes = new Codes(parts);
   }
 
   /** Throws like a call. `onRevoked` is called if a person loses access later. */
@@ -64,6 +63,11 @@ export class Admission {
     }
   }
 
+  close(): Promise<void> {
+    this.#codes.close();
+    return this.#rights.close();
+  }
+
   async #admit(
     room: Room,
     { token, id, code }: Hello,
@@ -74,7 +78,7 @@ export class Admission {
     const guest = token === undefined ? null : await this.#returningGuest(room, token);
     if (guest !== null && code === undefined && (id ?? guest.id) === guest.id) return guest;
 
-    const found = code === undefined ? null : await this.#find(room, code);
+    const found = code === undefined ? null : await this.#codes.find(room, code);
     // A code can end before its room does, and be used again for another one.
     if (guest !== null && found?.id === guest.id) return guest;
     if (code !== undefined) {
@@ -83,18 +87,19 @@ export class Admission {
       if (found === null) throw new Refusal("wrong_code", "That code doesn't work. Check it and try again.");
     }
 
+    const allowsGuests = found?.allowsGuests === true;
+    if (allowsGuests && session === null) return this.#newGuest(room, found.id);
     const wantedId = found?.id ?? id;
     if (wantedId === undefined && token === undefined)
       throw new Refusal("invalid_input", "Name the room with a token, an id or a code.");
+    if (session === null || wantedId === undefined) throw new Refusal("unauthenticated", "Sign in first.");
     try {
-      if (session === null || wantedId === undefined) throw new Refusal("unauthenticated", "Sign in first.");
-      const person = await this.rights.watch({ room, id: wantedId, session, onRevoked });
+      const person = await this.#rights.watch({ room, id: wantedId, session, onRevoked });
       this.#guesses.know(address, `${room.name}/${wantedId}`);
       return { ...person, id: wantedId, token: null };
     } catch (error) {
-      if (!(error instanceof Refusal) || error.kind === "rate_limited" || found?.allowsGuests !== true)
-        throw error;
-      return this.#newGuest(room, found.id);
+      if (!allowsGuests || !(error instanceof Refusal) || error.kind === "rate_limited") throw error;
+      return this.#newGuest(room, wantedId);
     }
   }
 
@@ -117,24 +122,5 @@ export class Admission {
 
   #demandOpen(): void {
     if (this.#parts.restoredCopy.closedSince() !== null) throw new Refusal(schoolClosed, closedMessage);
-  }
-
-  #find(room: Room, code: string): Promise<Found> {
-    const key = `${room.name} ${code}`;
-    const lookup =
-      this.#lookups.get(key) ?? this.#lookUp(room, code).finally(() => this.#lookups.delete(key));
-    this.#lookups.set(key, lookup);
-    return lookup;
-  }
-
-  async #lookUp(room: Room, code: string): Promise<Found> {
-    const { store, clock } = this.#parts;
-    const find = async (database: Database) =>
-      (await room.findByCode?.(tablesOf<never>(database), code, clock.now())) ?? null;
-    const { value } = await store.read(find);
-    // The room may just have been created on another node.
-    return value !== null || store.cluster === null
-      ? value
-      : (await store.read(find, { strong: true })).value;
   }
 }

@@ -61,7 +61,7 @@ export function createRooms(parts: RoomsParts): Rooms {
     async close() {
       for (const connection of shared.connections) connection.closed();
       shared.gateway.close();
-      await Promise.all([owner?.close(), shared.admission.rights.close()]);
+      await Promise.all([owner?.close(), shared.admission.close()]);
     },
   };
 }

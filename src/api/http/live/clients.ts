@@ -49,11 +49,13 @@ class Client implements RoomWire {
     this.#clock = clock;
   }
 
-  send(shared: string, personal = ""): void {
+  send(shared: string, personal = "", hasMore = false): void {
     const { stream } = this.transport;
+    if (hasMore && stream.writableCorked === 0) stream.cork();
     // A slow client loses nothing: it connects again and continues where it was.
     if (stream.writableLength > unsentBytesMax) stream.destroy();
     else if (stream.writable) this.transport.write(shared, personal);
+    if (!hasMore) stream.uncork();
   }
 
   close(): void {
