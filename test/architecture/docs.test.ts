@@ -11,6 +11,7 @@ const root = resolve(import.meta.dirname, "../..");
 const besideCode = [
   "src/kernel",
   "src/kernel/jobs",
+  "src/kernel/rooms",
   "src/raft",
   "src/engines/peer",
   ...slices.map(({ name }) => `src/slices/${name}`),

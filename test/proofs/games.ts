@@ -1,7 +1,7 @@
 /**
  * One live game with ten times `count` players, on three nodes and on two with PostgreSQL. The room's owner is killed
  * during a question and again at a reveal. The full proof also freezes it, and stops it in the normal way. Afterwards,
- * every total must equal a recount of the acknowledged answers, and no one's points may have changed on the way.
+ * every total must equal a recount of the acknowledged answers, and points that were shown must never have changed.
  */
 import assert from "node:assert/strict";
 import { loadavg } from "node:os";

@@ -57,8 +57,10 @@ const retryMsMax = 5_000;
 /** The room remembers saved messages for longer than this, so sending one again never doubles it. */
 const resendMsMax = 5 * 60_000;
 
-/** What a guest needs to come back after a refresh, or in another tab. */
-function guestStorage(key: string) {
+/** What a guest needs to come back after a refresh, or in another tab. Only the last room of each kind is kept. */
+function guestStorage(room: string, address: RoomAddress) {
+  const key = `lyceum-guest:${room}`;
+  const prefix = `${"code" in address ? address.code : address.id} `;
   const attempt = <Result>(work: () => Result) => {
     try {
       return work();
@@ -68,9 +70,11 @@ function guestStorage(key: string) {
     }
   };
   return {
-    get: () => attempt(() => localStorage.getItem(key)),
-    set: (token: string) => attempt(() => localStorage.setItem(key, token)),
-    remove: () => attempt(() => localStorage.removeItem(key)),
+    get() {
+      const stored = attempt(() => localStorage.getItem(key));
+      return stored?.startsWith(prefix) ? stored.slice(prefix.length) : null;
+    },
+    set: (token: string) => attempt(() => localStorage.setItem(key, prefix + token)),
   };
 }
 
@@ -81,7 +85,7 @@ export function connectToRoom<Name extends RoomName>(
   listeners: RoomListeners<Name>,
 ): RoomClient<Name> {
   type Message = RoomMessage<Rooms[Name]["view"], Rooms[Name]["me"], Rooms[Name]["event"]>;
-  const storage = guestStorage(`lyceum-guest:${room}:${"code" in address ? address.code : address.id}`);
+  const storage = guestStorage(room, address);
   const pending = new Map<
     string,
     { request: RoomRequest; at: number; done(refusal: RoomRefusal | null): void }
@@ -185,8 +189,7 @@ export function connectToRoom<Name extends RoomName>(
 
   function welcomed({ id, memberId, nodes, token: given }: Extract<Message, { type: "welcome" }>): void {
     token = given;
-    if (token === null) storage.remove();
-    else storage.set(token);
+    if (token !== null) storage.set(token);
     origins = [...new Set([...origins, ...nodes])];
     state = { ...state, id, memberId };
     for (const [messageId, { request, at }] of pending) {

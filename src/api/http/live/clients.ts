@@ -55,7 +55,7 @@ class Client implements RoomWire {
     // A slow client loses nothing: it connects again and continues where it was.
     if (stream.writableLength > unsentBytesMax) stream.destroy();
     else if (stream.writable) this.transport.write(shared, personal);
-    if (!hasMore) stream.uncork();
+    if (!hasMore && stream.writableCorked > 0) stream.uncork();
   }
 
   close(): void {
@@ -69,10 +69,10 @@ class Client implements RoomWire {
 }
 
 export class Clients {
+  readonly countMax = clientsMax();
   readonly #kernel: Kernel;
   readonly #clock: Clock;
   readonly #groups = Array.from({ length: groupCount }, () => new Map<Connection, Transport>());
-  readonly #countMax = clientsMax();
   #count = 0;
   #added = 0;
   #beats = 0;
@@ -91,7 +91,7 @@ export class Clients {
     // Admins still work in a restored school that is closed.
     if (reason !== null && this.#kernel.services.restoredCopy.closedSince() === null)
       throw new Unavailable(reason);
-    if (this.#count >= this.#countMax) throw new Unavailable("This node has too many live connections.");
+    if (this.#count >= this.countMax) throw new Unavailable("This node has too many live connections.");
   }
 
   add(transport: Transport, connect: (wire: RoomWire) => Connection): Connection {

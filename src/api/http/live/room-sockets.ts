@@ -20,6 +20,9 @@ import { createSocketServer, SocketTransport } from "./socket.ts";
 
 export const roomsPath = "/api/v1/rooms";
 
+/** Guests need no account, so one address must leave some of the connections to everyone else. */
+const addressShareMax = 0.75;
+
 export interface RoomSocketParts {
   readonly kernel: Kernel;
   readonly clock: Clock;
@@ -37,12 +40,21 @@ export function roomSockets(clients: Clients, parts: RoomSocketParts): Upgrade {
   const { kernel, clock, cookies, sisters, requests, limits } = parts;
   const server = createSocketServer(roomRequestLimits);
   const isTrusted = proxyAddress.compile([...parts.trustedProxies]);
+  const openByAddress = new Map<string, number>();
+
+  function countOpen(address: string, change: 1 | -1): void {
+    const open = (openByAddress.get(address) ?? 0) + change;
+    if (open === 0) openByAddress.delete(address);
+    else openByAddress.set(address, open);
+  }
 
   function admit(request: IncomingMessage): Client {
     const address = proxyAddress(request, isTrusted) ?? "";
     const { current, ttl } = requests.count(address);
     if (current > limits.addressPerMinuteMax)
       throw new Refusal("rate_limited", "Too many requests.", { retryAfterMs: ttl });
+    if ((openByAddress.get(address) ?? 0) >= clients.countMax * addressShareMax)
+      throw new Refusal("rate_limited", "Your network has too many connections.", { retryAfterMs: 5_000 });
     clients.demandCapacity();
     const { headers, socket } = request;
     const page = {
@@ -60,6 +72,8 @@ export function roomSockets(clients: Clients, parts: RoomSocketParts): Upgrade {
       const transport = new SocketTransport(socket, stream, clock);
       const connection = clients.add(transport, (wire) => kernel.rooms.connect(client, wire));
       transport.serve(connection, roomRequestLimits);
+      countOpen(client.address, 1);
+      stream.on("close", () => countOpen(client.address, -1));
     });
   }
 

@@ -1,0 +1,94 @@
+/** The authorization matrix for rooms and their guests, in the same school as for operations. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { slices } from "#app/slices.ts";
+import { present } from "#base/assert.ts";
+import { connectMember } from "#kernel/rooms/testing/members.ts";
+import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
+import { createAuthenticator } from "#slices/identity/api.ts";
+import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
+
+let kernel: TestKernel;
+let school: MatrixSchool;
+let game: { gameId: string; code: string };
+let token: string;
+
+const room = "games.game";
+const createGame = (settings = {}) =>
+  kernel.must<typeof game>(school.people.admin?.token ?? null, "games.createGame", {
+    ...school.inputs["games.previewGame"]?.(),
+    settings,
+  });
+
+before(async () => {
+  kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
+  school = await buildMatrixSchool(kernel);
+  game = await createGame();
+  token = present((await connectMember(kernel.kernel, { room, code: game.code })).token, "a guest's token");
+});
+after(() => kernel.close());
+
+test("a guest's token is refused by every operation, and everywhere else that a token is asked for", async () => {
+  for (const { name } of kernel.kernel.registry.operations) {
+    const answer = await kernel.call(token, name, school.inputs[name]?.() ?? {});
+    assert.equal("failure" in answer && answer.failure.kind, "unauthenticated", name);
+  }
+  const origin = { door: "http", address: null, agent: null } as const;
+  const { authenticate, identify, live, redeem } = kernel.kernel;
+  for (const use of [authenticate, identify, () => live.admit(token, origin, null)])
+    await assert.rejects(use(token), { kind: "unauthenticated" });
+  await assert.rejects(redeem(token, { requestId: "1", origin }), { name: "Refusal" });
+  const other = await createGame();
+  for (const attempt of [
+    connectMember(kernel.kernel, { room, id: other.gameId, token }),
+    connectMember(kernel.kernel, { room, id: game.gameId }, token),
+    connectMember(kernel.kernel, { room, token: school.people.admin?.token ?? "" }),
+  ])
+    assert.equal((await attempt).ended?.code, "unauthenticated");
+});
+
+test("who enters which room, and as what", async () => {
+  assert.deepEqual(
+    kernel.kernel.registry.slices.flatMap(({ rooms = [] }) => rooms.map(({ name }) => name)),
+    [room],
+    "Add the new room to this test.",
+  );
+  const closed = await createGame({ allowsGuests: false });
+  const ways = [{ id: game.gameId }, { code: game.code }, { code: closed.code }];
+  const rows: Record<string, string> = {};
+  for (const name of ["nobody", "admin", "teacher", "student", "observer", "colleague", "outsider"]) {
+    const session = name === "nobody" ? null : present(school.people[name], name).token;
+    const cells: string[] = [];
+    for (const way of ways) {
+      const member = await connectMember<unknown, object>(kernel.kernel, { room, ...way }, session);
+      cells.push(
+        member.ended?.code ?? (member.token !== null ? "guest" : "host" in member.me ? "host" : "player"),
+      );
+      member.close();
+    }
+    rows[name] = cells.join(", ");
+  }
+  // By id, by code, and by the code of a game without guests.
+  assert.deepEqual(rows, {
+    nobody: "unauthenticated, guest, unauthenticated",
+    admin: "host, host, host",
+    teacher: "host, host, host",
+    student: "player, player, player",
+    observer: "forbidden, guest, forbidden",
+    colleague: "not_found, guest, not_found",
+    outsider: "not_found, guest, not_found",
+  });
+});
+
+test("a person who is removed from the course is put out of its room", async () => {
+  const { admin, student } = school.people;
+  const member = await connectMember(kernel.kernel, { room, id: game.gameId }, student?.token ?? null);
+  await kernel.must(
+    admin?.token ?? null,
+    "courses.endEnrolment",
+    school.inputs["courses.endEnrolment"]?.() ?? {},
+  );
+  kernel.clock.advance(1_000);
+  await member.until(() => false);
+  assert.equal(member.ended?.code, "not_found");
+});
