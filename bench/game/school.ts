@@ -24,8 +24,8 @@ export const question = {
   options: [correctOption, "Venus", "Mars", "Jupiter"],
 };
 
-/** Well below what one session may have in one process. */
-const gamesPerSession = 100;
+/** As many as one session may have in one process. */
+const gamesPerSession = 50;
 const shared = { "embedding-model": "off" };
 
 export interface SchoolOptions {

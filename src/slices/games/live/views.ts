@@ -82,7 +82,8 @@ function playerView(game: LiveGame, { row, points, streak, place, behind, answer
     place,
     playerCount: game.rankedCount,
     behind,
-    answer: answer?.response ?? null,
+    // It goes away with the outcome, so that the next question is the same frame for everyone.
+    answer: game.row.phase === "leaderboard" ? null : (answer?.response ?? null),
     outcome: game.row.phase === "reveal" ? outcomeOf(answer) : null,
   };
 }
