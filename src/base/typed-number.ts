@@ -46,6 +46,8 @@ function readAs(text: string, thousands: string, decimal: string): number | null
 
 /** The number without groups and with a decimal point, such as `-1250.5`. India groups 1,25,000, and calculators 1.414 213. */
 function digitsAs(text: string, thousands: string, decimal: string): string | null {
+  // Building the pattern is slow, and most texts lack most separators.
+  if (thousands !== "" && !text.includes(thousands)) return null;
   const groups = `[1-9]\\d{0,2}(?:[${thousands}]\\d{3})+|[1-9]\\d?(?:[${thousands}]\\d{2})+[${thousands}]\\d{3}`;
   const whole = thousands === "" ? "\\d*" : groups;
   const fraction = "\\d*|(?:\\d{3}[ '])+\\d{1,4}|(?:\\d{5} )+\\d{1,5}";

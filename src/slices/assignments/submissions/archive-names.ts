@@ -16,15 +16,18 @@ export function safeName(name: string): string {
 /** Makes names unique, also on file systems that ignore case. */
 export function uniqueNames(): (name: string) => string {
   const given = new Set<string>();
+  /** Where to continue for each name. Starting at 1 would take quadratic time if thousands are the same. */
+  const counts = new Map<string, number>();
   return (name) => {
     const safe = safeName(name);
     const ending = /\.[\p{L}\p{N}]{1,12}$/u.exec(safe)?.[0] ?? "";
     const stem = safe.slice(0, safe.length - ending.length);
-    for (let count = 1; ; count++) {
+    for (let count = counts.get(safe) ?? 1; ; count++) {
       const candidate = count === 1 ? safe : `${stem} (${count})${ending}`;
       const key = candidate.normalize("NFKC").toLowerCase();
       if (given.has(key)) continue;
       given.add(key);
+      counts.set(safe, count + 1);
       return candidate;
     }
   };

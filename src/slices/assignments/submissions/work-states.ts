@@ -350,21 +350,26 @@ async function withTimeLeft(
   const byId = new Map(assignments.map((assignment) => [assignment.id, assignment]));
   const rows = await db
     .selectFrom("assignment_extensions")
-    .leftJoin("submissions", (join) =>
-      join
-        .onRef("submissions.assignment_id", "=", "assignment_extensions.assignment_id")
-        .on((each) =>
-          each(
-            each.fn.coalesce("submissions.group_id", "submissions.student_id"),
-            "=",
-            each.ref("assignment_extensions.owner_key"),
+    .selectAll()
+    .where("assignment_id", "in", [...byId.keys()])
+    .where(({ exists, not, and, selectFrom }) => {
+      const submitted = selectFrom("submissions")
+        .select("submissions.id")
+        .whereRef("submissions.assignment_id", "=", "assignment_extensions.assignment_id")
+        .where("submissions.withdrawn_at", "is", null);
+      const owner = "assignment_extensions.owner_key";
+      // Two conditions, because each has an index. With `coalesce`, every extension would scan all submissions.
+      return and([
+        not(exists(submitted.whereRef("submissions.group_id", "=", owner))),
+        not(
+          exists(
+            submitted
+              .whereRef("submissions.student_id", "=", owner)
+              .where("submissions.group_id", "is", null),
           ),
-        )
-        .on("submissions.withdrawn_at", "is", null),
-    )
-    .selectAll("assignment_extensions")
-    .where("assignment_extensions.assignment_id", "in", [...byId.keys()])
-    .where("submissions.id", "is", null)
+        ),
+      ]);
+    })
     .execute();
   const counts = new Map<string, number>();
   for (const row of rows) {

@@ -32,7 +32,14 @@ export async function addItems(
     courseId,
     by,
     items,
-  }: { readonly courseId: string; readonly by: string; readonly items: readonly NewItem[] },
+    areCopies = false,
+  }: {
+    readonly courseId: string;
+    readonly by: string;
+    readonly items: readonly NewItem[];
+    /** Stored items have been checked already, which can take long. */
+    readonly areCopies?: boolean;
+  },
 ): Promise<string[]> {
   const { count } = await tx
     .selectFrom("items")
@@ -45,7 +52,9 @@ export async function addItems(
     });
   const ids: string[] = [];
   for (const item of items) {
-    const content = contentToStore(item.content, null, newId);
+    const content = areCopies
+      ? withStoredIds(item.content, null, newId)
+      : contentToStore(item.content, null, newId);
     await keepImages(tx, courseId, content);
     const row = {
       ...columnsOf({ ...item, content }),

@@ -50,6 +50,6 @@ export const copyItems = operation({
         ? { ...item, title: `Copy of ${item.title}`.slice(0, itemTitleLengthMax) }
         : item,
     );
-    return { itemIds: await addItems(context, { courseId, by: changedBy(actor), items }) };
+    return { itemIds: await addItems(context, { courseId, by: changedBy(actor), items, areCopies: true }) };
   },
 });

@@ -76,7 +76,13 @@ async function filterInMemory(
     const matches = byPath
       .get(joinNames(pool.category))
       ?.map((word, at) => others.reduce((bits, bitmap) => bits & (bitmap?.[at] ?? 0), word));
-    return rows.filter((_, at) => ((matches?.[at >> 5] ?? 0) >>> (at & 31)) & 1);
+    // Allocated once, because this can run for millions of matches.
+    const items = new Array<VersionRef>(rows.length);
+    let count = 0;
+    for (let at = 0; at < rows.length; at++)
+      if (((matches?.[at >> 5] ?? 0) >>> (at & 31)) & 1) items[count++] = rows[at] as VersionRef;
+    items.length = count;
+    return items;
   });
 }
 

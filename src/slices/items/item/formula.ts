@@ -74,11 +74,15 @@ const constants: Values = new Map(Object.entries({ pi: Math.PI, e: Math.E }));
 class BadFormula extends Error {}
 const unreadable = "Write a number, or a formula such as 2 * (a + 1.5).";
 
-/** A formula is calculated for 20 variants when it's saved, and for every student. Parsing is the slow part. */
-const parsed = new LRUCache<string, jsep.Expression>({
+/** A formula is calculated for 20 variants when it's saved, and for every student. Reading it is the slow part. */
+const read = new LRUCache<string, { typed: number | bigint } | { expression: jsep.Expression }>({
   maxSize: 200_000,
-  sizeCalculation: (_expression, formula) => formula.length + 1,
-  memoMethod: (formula) => parse(formula),
+  sizeCalculation: (_reading, formula) => formula.length + 1,
+  memoMethod(formula) {
+    const [typed, other] = exactReadings(formula);
+    if (other !== undefined) throw new BadFormula(`Write either ${typed} or ${other}.`);
+    return typed === undefined ? { expression: parse(formula) } : { typed };
+  },
 });
 
 function parse(formula: string): jsep.Expression {
@@ -129,9 +133,8 @@ export interface Calculated {
 /** The value of a number or formula, or NaN and what is wrong. */
 export function calculate(formula: string, values: Values): Calculated {
   try {
-    const [typed, other] = exactReadings(formula);
-    if (other !== undefined) throw new BadFormula(`Write either ${typed} or ${other}.`);
-    const result = typed ?? evaluate(parsed.memo(formula), values);
+    const reading = read.memo(formula);
+    const result = "typed" in reading ? reading.typed : evaluate(reading.expression, values);
     const value = tidyNumber(Number(result));
     const isLong = typeof result === "bigint" && !Number.isSafeInteger(Number(result));
     if (isLong || Number.isFinite(value)) return { value, exact: isLong ? result : value, problem: null };

@@ -47,14 +47,14 @@ export function wholeResult(
 ): bigint | null {
   const node = expression as jsep.CoreExpression;
   function apply(name: string, operands: readonly jsep.Expression[]): bigint | null {
-    const numbers = operands.flatMap((operand) => wholeResult(operand, values) ?? []);
-    if (numbers.length === 0 || numbers.length < operands.length) return null;
+    const numbers = operands.map((operand) => wholeResult(operand, values));
+    if (numbers.length === 0 || !numbers.every((number) => number !== null)) return null;
     const result = calculations.get(name)?.(...numbers) ?? null;
     return result !== null && absolute(result) < limit ? result : null;
   }
   switch (node.type) {
     case "Literal":
-      return wholeNumberIn(node.raw);
+      return /^\d{1,15}$/.test(node.raw) ? BigInt(node.raw) : wholeNumberIn(node.raw);
     case "Identifier": {
       const value = values.get(node.name) ?? Number.NaN;
       return typeof value === "bigint" || Number.isSafeInteger(value) ? BigInt(value) : null;

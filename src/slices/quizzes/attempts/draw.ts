@@ -130,11 +130,11 @@ function leastSeen(
 
 /** Shuffles only as far as values are asked for (Fisher-Yates), because a pool can have thousands. */
 function* inRandomOrder<Value>(values: readonly Value[], random: Bytes): Generator<Value> {
-  const left = [...values];
-  while (left.length > 0) {
-    const at = Buffer.from(random(4)).readUInt32BE() % left.length;
-    yield left[at] as Value;
-    left[at] = left.at(-1) as Value;
-    left.pop();
+  /** The positions whose value was replaced by a later one, so that the pool needn't be copied. */
+  const moved = new Map<number, number>();
+  for (let left = values.length; left > 0; left--) {
+    const at = random(4).reduce((number, byte) => number * 256 + byte, 0) % left;
+    yield values[moved.get(at) ?? at] as Value;
+    moved.set(at, moved.get(left - 1) ?? left - 1);
   }
 }
