@@ -2,7 +2,7 @@
 
 export { imagesByIds, imagesFor } from "./bank/images.ts";
 export { currentItems, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
-export { itemsInPools, poolHasAny } from "./bank/pools.ts";
+export { itemsInPools, type PoolItems, poolHasAny } from "./bank/pools.ts";
 export { fitTogether, leadingItems } from "./bank/total-size.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";

@@ -7,18 +7,21 @@ import type { ItemPool, ListedItem } from "../schema.ts";
 import { byItemId, itemsInPool, poolQuery, type VersionRef } from "./look-ups.ts";
 import { joinNames, splitNames, tidyTags } from "./rows.ts";
 
+/** The items of a pool. Not an array, because 200 overlapping pools can have millions of entries together. */
+export type PoolItems = Pick<readonly VersionRef[], "length" | "at" | "slice">;
+
 /** What each pool can draw from, oldest first, without the items in `except`. Equal pools share their list. */
 export async function itemsInPools(
   database: Database,
   courseId: string,
   pools: readonly ItemPool[],
   except: ReadonlySet<string> = new Set(),
-): Promise<(readonly VersionRef[])[]> {
+): Promise<PoolItems[]> {
   const distinct = [...new Map(pools.map((pool) => [JSON.stringify(pool), pool])).values()];
   const paths = new Set(distinct.map(({ category }) => joinNames(category)));
   // Pools below the same outermost category are read together. Different groups have no item in common.
   const groups = Map.groupBy(distinct, ({ category }) => pathsTo(category).find((path) => paths.has(path)));
-  const found = new Map<string, readonly VersionRef[]>();
+  const found = new Map<string, PoolItems>();
   for (const [path = "", group] of groups) {
     const [first] = group;
     const lists =
@@ -52,8 +55,9 @@ async function filterInMemory(
     group,
     except,
   }: { category: string[]; group: readonly ItemPool[]; except: ReadonlySet<string> },
-): Promise<VersionRef[][]> {
-  const all = await poolQuery(database, courseId, { category, tags: [] })
+): Promise<PoolItems[]> {
+  const type = group.every((pool) => pool.type === group[0]?.type) ? group[0]?.type : undefined;
+  const all = await poolQuery(database, courseId, { category, tags: [], type })
     .select(["id as itemId", "version", "category", "tags", "difficulty", "type"])
     .execute();
   const rows = all.filter(({ itemId }) => !except.has(itemId)).sort(byItemId);
@@ -76,13 +80,16 @@ async function filterInMemory(
     const matches = byPath
       .get(joinNames(pool.category))
       ?.map((word, at) => others.reduce((bits, bitmap) => bits & (bitmap?.[at] ?? 0), word));
-    // Allocated once, because this can run for millions of matches.
-    const items = new Array<VersionRef>(rows.length);
-    let count = 0;
+    const positions = new Uint32Array(rows.length);
+    let length = 0;
     for (let at = 0; at < rows.length; at++)
-      if (((matches?.[at >> 5] ?? 0) >>> (at & 31)) & 1) items[count++] = rows[at] as VersionRef;
-    items.length = count;
-    return items;
+      if (((matches?.[at >> 5] ?? 0) >>> (at & 31)) & 1) positions[length++] = at;
+    const found = positions.subarray(0, length);
+    return {
+      length,
+      at: (index) => rows[found[index] ?? -1],
+      slice: (start, end) => [...found.subarray(start, end)].map((at) => rows[at] as VersionRef),
+    };
   });
 }
 

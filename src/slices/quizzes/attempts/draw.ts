@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { fitTogether, itemsInPools, listedItems } from "#slices/items/api.ts";
+import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/items/api.ts";
 import { quizzesByIds, sectionsOf } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
@@ -115,7 +115,7 @@ export function distinctChoices<Item extends { readonly itemId: string }>(
 
 /** Up to `count` random items of a pool, those that the student has seen least often first. */
 function leastSeen(
-  pool: readonly Candidate[],
+  pool: PoolItems,
   { seen, random, count }: { seen: ReadonlyMap<string, number>; random: Bytes; count: number },
 ): Candidate[] {
   const timesSeen = ({ itemId }: Candidate) => seen.get(itemId) ?? 0;
@@ -129,12 +129,15 @@ function leastSeen(
 }
 
 /** Shuffles only as far as values are asked for (Fisher-Yates), because a pool can have thousands. */
-function* inRandomOrder<Value>(values: readonly Value[], random: Bytes): Generator<Value> {
+function* inRandomOrder<Value>(
+  values: Pick<readonly Value[], "length" | "at">,
+  random: Bytes,
+): Generator<Value> {
   /** The positions whose value was replaced by a later one, so that the pool needn't be copied. */
   const moved = new Map<number, number>();
   for (let left = values.length; left > 0; left--) {
     const at = random(4).reduce((number, byte) => number * 256 + byte, 0) % left;
-    yield values[moved.get(at) ?? at] as Value;
+    yield values.at(moved.get(at) ?? at) as Value;
     moved.set(at, moved.get(left - 1) ?? left - 1);
   }
 }

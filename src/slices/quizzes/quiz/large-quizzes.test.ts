@@ -47,7 +47,7 @@ eachCourse("large quizzes", [itemsSlice, quizzesSlice], (built) => {
       for (const some of [pools, pools.filter(({ category }) => category.length > 0)]) {
         const found = await itemsInPools(tablesOf(database).withPlugin(counter) as never, courseId, some);
         for (const [at, pool] of some.entries())
-          assert.deepEqual(ids(found[at] ?? []), ids(await itemsInPool(database, courseId, pool)));
+          assert.deepEqual(ids(found[at]?.slice() ?? []), ids(await itemsInPool(database, courseId, pool)));
       }
       assert.equal(queries, 1 + 3, "one for the whole bank, then one for each top category");
     });
