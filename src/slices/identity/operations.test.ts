@@ -62,6 +62,9 @@ const scenarios: readonly Scenario[] = [
         timeZone: "Europe/Vienna",
         sendsMail: true,
         closedSince: null,
+        questionBytesMax: 1e9,
+        tutorBytesMax: 1e9,
+        attemptBytesMax: 1e9,
       }),
   },
   { operation: "identity.getSchool", as: "forger", outcome: "unauthenticated" },
@@ -132,7 +135,7 @@ const scenarios: readonly Scenario[] = [
   {
     operation: "identity.updateSchool",
     as: "admin",
-    input: () => ({ version: 1, instructorsCreateCourses: false }),
+    input: () => ({ version: 1, instructorsCreateCourses: false, tutorBytesMax: 5e8 }),
     outcome: "done",
     output: (output) =>
       assert.deepEqual(output, {
@@ -141,6 +144,9 @@ const scenarios: readonly Scenario[] = [
         version: 2,
         timeZone: "Europe/Vienna",
         twoStepRequiredFor: "nobody",
+        questionBytesMax: 1e9,
+        tutorBytesMax: 5e8,
+        attemptBytesMax: 1e9,
       }),
     events: ["school.updated"],
   },
@@ -824,6 +830,7 @@ const scenarios: readonly Scenario[] = [
     outcome: "invalid_input",
   },
 
+  { operation: "identity.erasePrivateData", as: "admin", outcome: "forbidden" },
   ...adminOnly("identity.rotateKeys"),
   { operation: "identity.rotateKeys", as: "admin", outcome: "done", events: ["keys.rotated"] },
 
