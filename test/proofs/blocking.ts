@@ -130,7 +130,7 @@ async function callEverything(
 
   print(`${calls} calls with the largest inputs`);
   const addStudents = await studentCopier(school);
-  const scenes = await largeQuizzes(school);
+  const scenes = await largeQuizzes(school, isSample);
   print(`${scenes.length} attempts at large quizzes`);
   for (const [operation, input] of largest) {
     const bytes = JSON.stringify(input).length;

@@ -46,7 +46,7 @@ const largeQuestions: Readonly<Record<string, JsonObject>> = {
 };
 
 /** Fills the question bank, and makes the largest quizzes that the school accepts, each with attempts. */
-export async function largeQuizzes(school: MeasuredSchool): Promise<Scene[]> {
+export async function largeQuizzes(school: MeasuredSchool, isSample: boolean): Promise<Scene[]> {
   const { test, matrix } = school;
   const token = (name: string) => present(matrix.people[name], name).token;
   const must = (by: string, name: string, input: JsonObject) =>
@@ -87,7 +87,7 @@ export async function largeQuizzes(school: MeasuredSchool): Promise<Scene[]> {
   const { itemId = "" } = await must("teacher", "items.createItem", { courseId, content, tags });
   // Each question also has a category and tags of its own.
   const ownNames = (count: number) => times(count, (at) => `copy.value || '${at}' || char(10)`).join(" || ");
-  await copyItem(school, itemId, bankItemsMax - 2_000, {
+  await copyItem(school, itemId, isSample ? bankItemsMax / 4 : bankItemsMax - 2_000, {
     category: `char(10) || ${ownNames(8)}`,
     tags: `original.tags || ${ownNames(10)}`,
   });
