@@ -3,13 +3,14 @@ import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
 import { chunks } from "./chunks.ts";
+import { playBuild } from "./play-build.ts";
 import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 
 export default defineConfig({
   root,
-  plugins: [react(), chunks(), reloadIfIncomplete()],
+  plugins: [react(), chunks(), reloadIfIncomplete(), playBuild()],
   build: {
     outDir: "dist",
     emptyOutDir: true,

@@ -29,6 +29,8 @@ export async function pagesOf(
   );
   const decks = await demo.call<{ items: { deckId: string }[] }>("ines", "decks.listDecks", { courseId });
   const [deck, outline] = decks.items.map(({ deckId }) => deckId);
+  const { games } = await demo.call<{ games: { gameId: string }[] }>("ines", "games.listGames", { courseId });
+  const [liveGame, homeworkGame] = games.map(({ gameId }) => gameId);
   const unsubmittedId =
     assignments.items.find(({ title }) => title === "How far is the thumb?")?.assignmentId ?? "";
   const work = await demo.call<{ blobs: Record<string, { submissionId: string }> }>(
@@ -110,6 +112,11 @@ export async function pagesOf(
     { name: "proposals-mistakes", who: "ines", path: `${at}/proposals/${taskId}/mistakes` },
     { name: "proposals-similarity", who: "ines", path: `${at}/proposals/${taskId}/similarity` },
     ...(await quizPagesOf(demo, courseId)),
+    { name: "games", who: "mira", path: "/games" },
+    { name: "course-games", who: "ines", path: `${at}/quizzes/games` },
+    { name: "game-lobby", who: "ines", path: `${at}/quizzes/games/${liveGame}` },
+    { name: "game-report", who: "ines", path: `${at}/quizzes/games/${homeworkGame}` },
+    { name: "game-student", who: "mira", path: `${at}/quizzes/games/${homeworkGame}` },
     { name: "grades-student", who: "mira", path: `${at}/grades` },
     { name: "grades-instructor", who: "ines", path: `${at}/grades` },
     { name: "progress-student", who: "mira", path: `${at}/progress` },

@@ -1,4 +1,4 @@
-/** What signing in loads: small enough for a slow phone. */
+/** What signing in and playing a game load: small enough for a slow phone. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,16 +6,14 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { builtWeb } from "../../src/app/web-build.ts";
 
-const signInBytesMax = 110_000;
-
-test("signing in loads at most 110 kB of JavaScript, gzipped, all in all", async () => {
+/** The gzipped size of the files of these kinds that a page names, and of what they import before anything runs. */
+async function loadedBytes(page: string, extensions: readonly string[]): Promise<number> {
   const root = await builtWeb(() => {});
-  assert(root !== null);
-  const html = await readFile(join(root, "sign-in.html"), "utf8");
+  const html = await readFile(join(root, page), "utf8");
   const loaded = new Set<string>();
-  // What the page names, and what those files import before anything runs.
-  const toLoad = [...html.matchAll(/(?:src|href)="\/(assets\/[^"]+\.js)"/g)].map((match) => match[1] ?? "");
-  assert(toLoad.length > 0);
+  const toLoad = [...html.matchAll(/(?:src|href)="\/(assets\/[^"]+)"/g)]
+    .map((match) => match[1] ?? "")
+    .filter((path) => extensions.some((extension) => path.endsWith(extension)));
   let bytes = 0;
   for (let path = toLoad.pop(); path !== undefined; path = toLoad.pop()) {
     if (loaded.has(path)) continue;
@@ -25,6 +23,18 @@ test("signing in loads at most 110 kB of JavaScript, gzipped, all in all", async
     for (const [, name] of code.matchAll(/(?:import|from)\s*["']\.\/([^"']+\.js)["']/g))
       toLoad.push(`assets/${name}`);
   }
+  return bytes;
+}
+
+test("signing in loads at most 110 kB of JavaScript, gzipped, all in all", async () => {
+  const bytes = await loadedBytes("sign-in.html", [".js"]);
   assert(bytes > 60_000, "React is in there, so the count is of the real files");
-  assert(bytes <= signInBytesMax, `signing in loads ${bytes} bytes of JavaScript`);
+  assert(bytes <= 110_000, `signing in loads ${bytes} bytes of JavaScript`);
+});
+
+test("joining a game loads at most 50 kB of JavaScript and styles, gzipped", async (t) => {
+  const bytes = await loadedBytes("play.html", [".js", ".css"]);
+  t.diagnostic(`${bytes} bytes`);
+  assert(bytes > 20_000, "the count is of the real files");
+  assert(bytes <= 50_000, `joining a game loads ${bytes} bytes`);
 });

@@ -46,9 +46,15 @@ export async function addWebApp(
     page(request, reply) {
       if (!wantsPage(request)) return null;
       const path = request.url.split("?")[0] ?? "";
-      return reply.sendFile(path === "/sign-in" ? "sign-in.html" : "index.html");
+      return reply.sendFile(entryFile(path));
     },
   };
+}
+
+/** Signing in and playing a game have small pages of their own, which don't load the app. */
+function entryFile(path: string): string {
+  if (path === "/sign-in") return "sign-in.html";
+  return path === "/play" || path.startsWith("/play/") ? "play.html" : "index.html";
 }
 
 /** The code of the scripts that the build has put into the HTML. */

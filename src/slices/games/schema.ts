@@ -76,6 +76,7 @@ export const ListedGame = z
   .object({
     gameId: z.string(),
     courseId: z.string(),
+    courseTitle: z.string(),
     title: z.string(),
     settings: GameSettings,
     questionCount: z.int(),

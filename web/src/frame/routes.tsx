@@ -6,6 +6,7 @@ import { calendarRoutes } from "../calendar/routes.ts";
 import { clusterRoutes } from "../cluster/routes.ts";
 import { coursesRoutes } from "../courses/routes.ts";
 import { decksRoutes } from "../decks/routes.ts";
+import { gamesRoutes } from "../games/routes.ts";
 import { gradesRoutes } from "../grades/routes.ts";
 import { identityRoutes } from "../identity/routes.ts";
 import { bankRoutes } from "../items/bank/routes.ts";
@@ -57,6 +58,7 @@ const routes = [
   ...systemRoutes,
   ...tutorRoutes,
   ...decksRoutes,
+  ...gamesRoutes,
 ] as const;
 
 // The types of links only need the list. The router needs each route below its parent.

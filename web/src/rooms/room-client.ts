@@ -78,6 +78,11 @@ function guestStorage(room: string, address: RoomAddress) {
   };
 }
 
+/** Call it before a guest signs in. Otherwise they come back as the same guest. */
+export function forgetGuest(room: RoomName, address: RoomAddress): void {
+  guestStorage(room, address).remove();
+}
+
 /** Connects, and keeps reconnecting until the room ends the connection for good or `close` is called. */
 export function connectToRoom<Name extends RoomName>(
   room: Name,

@@ -5,7 +5,8 @@ import { changedBy, teachesCourse } from "#slices/courses/api.ts";
 import { gameAssigned } from "../events.ts";
 import { GamePoll, GameSettings, ListedGame, questionsMax, titleField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { insertGame, insertRefusals, listedGame } from "./games.ts";
+import { insertGame, insertRefusals } from "./games.ts";
+import { listedGame } from "./listed-games.ts";
 import { addSimulatedPlayers } from "./players.ts";
 import {
   chooseQuestions,
@@ -64,7 +65,7 @@ export const createGame = operation({
     });
     await addSimulatedPlayers(context, row);
     if (settings.pace === "homework") emit(gameAssigned, { gameId: row.id, courseId });
-    return listedGame(row, { canHost: true, own: undefined, now });
+    return listedGame(tx, row, { actor, now });
   },
 });
 

@@ -3,9 +3,8 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { gameCreated } from "../events.ts";
-import type { Result } from "../results/results.ts";
 import { type FrozenQuestion, isItem } from "../rules/questions.ts";
-import { codeDigits, type GameSettings, gamesMax, type ListedGame } from "../schema.ts";
+import { codeDigits, type GameSettings, gamesMax } from "../schema.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
 
 /** A game without its questions, which lists don't need. */
@@ -55,39 +54,6 @@ export function gameById(database: Database, id: string): Promise<GamesTable | u
     .selectAll()
     .where("id", "=", id)
     .executeTakeFirst();
-}
-
-/** A game as one person sees it in lists. */
-export function listedGame(
-  row: GameHead,
-  viewer: {
-    readonly canHost: boolean;
-    readonly own: Result | undefined;
-    readonly now: number;
-  },
-): ListedGame {
-  const { canHost, own, now } = viewer;
-  return {
-    gameId: row.id,
-    courseId: row.course_id,
-    title: row.title,
-    settings: settingsOf(row),
-    questionCount: row.question_count,
-    scoredCount: row.scored_count,
-    code: isOver(row, now) ? null : row.code,
-    hasStarted: row.phase !== "lobby",
-    isOver: isOver(row, now),
-    isGraded: row.graded === 1,
-    isPractice: row.practice_of !== null,
-    closesAt: row.closes_at,
-    createdAt: row.created_at,
-    version: row.version,
-    canHost,
-    own:
-      own === undefined
-        ? null
-        : { points: own.points, correct: own.hundredths / 100, isFinished: own.finishedAt !== null },
-  };
 }
 
 export const insertRefusals = { course_games_full: "failed_precondition" } as const;

@@ -1,10 +1,8 @@
 import { z } from "zod";
-import { changedBy, teaches } from "#slices/courses/api.ts";
 import { seesGame } from "../policy.ts";
-import { loadResults } from "../results/results.ts";
 import { gameIdField, ListedGame } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { listedGame } from "./games.ts";
+import { listedGame } from "./listed-games.ts";
 
 export const getGame = operation({
   name: "games.getGame",
@@ -13,9 +11,5 @@ export const getGame = operation({
   input: z.strictObject({ gameId: gameIdField }),
   output: ListedGame,
   policy: seesGame,
-  async handle({ found: { row, access }, actor, db, now }) {
-    const personId = changedBy(actor);
-    const own = (await loadResults(db, [row], [personId]))(row, personId);
-    return listedGame(row, { canHost: teaches(access), own, now });
-  },
+  handle: ({ found: { row }, actor, db, now }) => listedGame(db, row, { actor, now }),
 });

@@ -9,7 +9,7 @@ const thinkingMsMin = 1_200;
 const thinkingMsMax = 6_000;
 
 /** The name of simulated player number `index`, from 0. */
-export const simulatedName = (index: number): string => `🤖 ${names[index] ?? index}`;
+export const simulatedName = (index: number): string => `${names[index] ?? index} Bot`;
 
 /** What a simulated player answers, and after how long. Earlier players are right more often. */
 export function simulateAnswer(

@@ -6,6 +6,7 @@ import { useState } from "react";
 import { IfOpen, useIsOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { PlayLiveButton } from "../../games/game/create-game.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { CreateQuiz } from "../../quizzes/quiz/create-quiz.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -151,6 +152,12 @@ function Bank({ courseId }: { readonly courseId: string }) {
               <Button look="primary" onPress={() => setCreatingQuiz(true)}>
                 {text("quiz.create")}
               </Button>
+            )}
+            {!isArchived && (
+              <PlayLiveButton
+                courseId={courseId}
+                source={{ itemIds: selected.map(({ itemId }) => itemId) }}
+              />
             )}
             {actionsOf(selected).map(({ id, label, run }) => (
               <Button key={id} isDisabled={action.isPending} onPress={run}>

@@ -2,10 +2,12 @@
  * A picture in Markdown: `image:ID` in a page, or `image:MATERIAL/ID` in a quotation, which is fetched with the reader's
  * own rights. Any other picture appears as its description.
  */
-import { useRead } from "../../data.ts";
+import { lazy, Suspense } from "react";
 import { atNode } from "../../nodes.ts";
-import { useDocumentHtml } from "../documents/use-document-html.ts";
 import { PatientImage } from "../material/patient-image.tsx";
+
+/** Loaded when needed, so that small pages can show Markdown without the app's data layer. */
+const QuotedImage = lazy(async () => ({ default: (await import("./quoted-image.tsx")).QuotedImage }));
 
 export interface MarkdownImageProps {
   readonly address: string;
@@ -16,28 +18,14 @@ export interface MarkdownImageProps {
 export function MarkdownImage({ address, alt, imageUrl }: MarkdownImageProps) {
   const [, materialId, id = ""] = /^image:(?:([\w-]+)\/)?([\w-]+)$/.exec(address) ?? [];
   if (materialId === undefined) return <Picture url={imageUrl?.(id)} alt={alt} />;
-  const Quoted = id.startsWith(inDocument) ? FromDocument : FromPage;
-  return <Quoted materialId={materialId} id={id} alt={alt} />;
+  return (
+    <Suspense fallback={<em>{alt}</em>}>
+      <QuotedImage materialId={materialId} id={id} alt={alt} />
+    </Suspense>
+  );
 }
 
-/** The third picture of a document has the id `document-3`. */
-const inDocument = "document-";
-
-type QuotedProps = Readonly<Record<"materialId" | "id" | "alt", string>>;
-
-function FromPage({ materialId, id, alt }: QuotedProps) {
-  const page = useRead("materials.getPage", { materialId });
-  return <Picture url={imageUrlOf(page.data?.images ?? [])(id)} alt={alt} />;
-}
-
-function FromDocument({ materialId, id, alt }: QuotedProps) {
-  const found = useRead("materials.getMaterialDocument", { materialId });
-  const html = useDocumentHtml({ materialId }, found.data?.html ?? null).data ?? "";
-  const tag = html.split("<img")[Number(id.slice(inDocument.length))] ?? "";
-  return <Picture url={/^[^>]*? src="(data:image\/[^"]+)"/.exec(tag)?.[1]} alt={alt} />;
-}
-
-function Picture({ url, alt }: { readonly url: string | null | undefined; readonly alt: string }) {
+export function Picture({ url, alt }: { readonly url: string | null | undefined; readonly alt: string }) {
   return url ? <PatientImage className="markdown-image" src={url} alt={alt} /> : <em>{alt}</em>;
 }
 

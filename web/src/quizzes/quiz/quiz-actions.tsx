@@ -4,6 +4,7 @@ import { useState } from "react";
 import { read } from "../../client.ts";
 import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
+import { PlayLiveButton } from "../../games/game/create-game.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
@@ -53,6 +54,7 @@ export function QuizActions() {
         </PlaceLink>
       )}
       <IfOpen>
+        {quiz.itemCount > 0 && <PlayLiveButton courseId={courseId} source={{ quizId }} />}
         {!isPublished && quiz.itemCount > 0 && (
           <Button look="primary" onPress={() => setPublishing(true)}>
             {text("quiz.publish")}

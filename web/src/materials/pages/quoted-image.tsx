@@ -1,0 +1,25 @@
+/** A picture from a page or a document, in a quotation. */
+import { useRead } from "../../data.ts";
+import { useDocumentHtml } from "../documents/use-document-html.ts";
+import { imageUrlOf, Picture } from "./markdown-image.tsx";
+
+/** The third picture of a document has the id `document-3`. */
+const inDocument = "document-";
+
+type QuotedProps = Readonly<Record<"materialId" | "id" | "alt", string>>;
+
+export function QuotedImage(props: QuotedProps) {
+  return props.id.startsWith(inDocument) ? <FromDocument {...props} /> : <FromPage {...props} />;
+}
+
+function FromPage({ materialId, id, alt }: QuotedProps) {
+  const page = useRead("materials.getPage", { materialId });
+  return <Picture url={imageUrlOf(page.data?.images ?? [])(id)} alt={alt} />;
+}
+
+function FromDocument({ materialId, id, alt }: QuotedProps) {
+  const found = useRead("materials.getMaterialDocument", { materialId });
+  const html = useDocumentHtml({ materialId }, found.data?.html ?? null).data ?? "";
+  const tag = html.split("<img")[Number(id.slice(inDocument.length))] ?? "";
+  return <Picture url={/^[^>]*? src="(data:image\/[^"]+)"/.exec(tag)?.[1]} alt={alt} />;
+}
