@@ -13,7 +13,8 @@ export async function closedAmong(
   things: Iterable<{ readonly courseId: string }>,
 ): Promise<ClosedBook[]> {
   const courseIds = [...new Set(Array.from(things, ({ courseId }) => courseId))];
-  return courseIds.length === 0
+  // Jobs that write questions or slides read as Lyceum itself, which takes no exams.
+  return courseIds.length === 0 || asking.actor.kind !== "person"
     ? []
     : gather(closedBooks.of(asking.slices), (among) => among(asking, courseIds));
 }
