@@ -87,7 +87,7 @@ function withMarksOf(ours: string, theirs: string): string | null {
     if (mark === "bold" && !pattern.test(marked)) return null;
     marked = marked.replace(pattern, (found) => (mark === "code" ? `\`${text}\`` : `**${found}**`));
   }
-  return marked;
+  return marked.replace(/^[\p{L} -]{2,30}(?=: )/u, "**$&**");
 }
 
 /** Shares of terms: how many of ours it must keep, and how many of its own must be ours. */

@@ -113,10 +113,11 @@ function objectives(
   return topics.length > 1 ? entryOf("What you'll learn", [], "bullets", spread(topics, 8).join("\n")) : [];
 }
 
-/** The best point of each slide, or of those whose points are best. */
+/** The best point of each slide, or of those whose points are best. Points with a bold term come first. */
 function summary(body: readonly Candidate[]): OutlineEntry[] {
+  const hasTerm = ({ text }: Point) => Number(text.includes("**"));
   const best = (points: readonly Point[], count: number) =>
-    points.toSorted((a, b) => b.score - a.score).slice(0, count);
+    points.toSorted((a, b) => hasTerm(b) - hasTerm(a) || b.score - a.score).slice(0, count);
   const leads = body.flatMap((each) => best(each.points, 1));
   const points = leads.filter((point) => best(leads, listMax).includes(point));
   const passages = points.map(({ passage }) => passage);

@@ -150,7 +150,7 @@ test("a model's letters and marks don't show which option is the key", async () 
   const wrongAnswers = good.wrongAnswers.map((option, at) => `${"BCD"[at]}) ${option}`);
   for (const changes of [
     { answer: `A) ${good.answer}`, wrongAnswers },
-    ...["**X**", "X (correct)", "X ✓", "X.", "X\0\ud800"].map((form) => ({
+    ...["**X**", "X (correct)", "X ✓", "X.", "Because X", "X\0\ud800"].map((form) => ({
       answer: form.replace("X", good.answer),
     })),
   ]) {

@@ -23,8 +23,9 @@ export const questionsTrial = modelTrial({
     "A local variable only exists while its function runs. It cannot be used outside the function.",
     "Plants need light for photosynthesis, so a plant that is kept in the dark stops making sugar.",
     "Sound needs a medium such as air or water to travel through, so it cannot cross a vacuum.",
+    "When a magnet is cut in half, each half has its own north pole and south pole.",
   ],
-  mistakesMax: 2,
+  mistakesMax: 3,
   async check(text, { chat, signal }) {
     const passage = { sourceId: "", title: "", place: "", heading: "", text, markdown: text };
     const question = await askAbout(

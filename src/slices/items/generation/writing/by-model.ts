@@ -3,6 +3,7 @@ import { markdownToShortText, plainShortText } from "#base/short-text.ts";
 import type { ChatMessage, ChatModel } from "#engines/chat/port.ts";
 import { loadPrompt } from "#engines/chat/prompts.ts";
 import { defused } from "#engines/chat/untrusted.ts";
+import { capitalized } from "#engines/prose/statements.ts";
 import { numbersIn } from "#engines/prose/support.ts";
 import { sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import { type Flaw, flawOf } from "./checks.ts";
@@ -118,10 +119,17 @@ function readReply(reply: string): { text: string; key: string; wrong: string[] 
   const [, text = "", key = "", rest = ""] =
     /^Question:(.{1,800}?)^Correct:([^\n]{1,300})\n(.*?)(?:^Question:|$(?!\n))/ms.exec(labeled) ?? [];
   const wrong = Array.from(rest.matchAll(/^False:(.{1,300})$/gm), ([, option = ""]) => option);
-  const [right = "", ...others] = unmarkedOptions([key, ...wrong]).map(markdownToShortText);
+  const [right = "", ...others] = unmarkedOptions([key, ...wrong].map(withoutBecause)).map(
+    markdownToShortText,
+  );
   const isWhole =
     text.trim() !== "" && right !== "" && others.length >= distractorsMin && !others.includes("");
   return isWhole ? { text: text.trim(), key: right, wrong: others } : null;
+}
+
+/** Models start only the key with "Because", which gives it away. */
+function withoutBecause(option: string): string {
+  return option.replace(/^ ?Because (?!of )(.*)/, (_, rest: string) => capitalized(rest));
 }
 
 /** Whether one option starts with all the words of another. */
