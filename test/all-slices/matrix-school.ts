@@ -613,6 +613,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listTopics: { courseId },
       listAskedQuestions: { courseId },
       exportRatings: { courseId },
+      exportTrainingSet: {},
       listCourseAnswers: { courseId },
     },
     decks: await deckInputs(kernel, instructor, courseId),

@@ -29,6 +29,7 @@ export {
   optionalCoursePolicy,
 } from "./access/decide-in-course.ts";
 export { loadCourseAccess } from "./access/load-course-access.ts";
+export { type ApprovedAnswer, approvedAnswers } from "./contributions/approved-answers.ts";
 export {
   type CalendarQuestion,
   calendarDates,
@@ -231,6 +232,18 @@ export async function coursesOf(
       ? [{ courseId, role: roleInScope(role, actor.scope) }]
       : [];
   });
+}
+
+/** All courses that aren't in the trash or still being copied, oldest first. */
+export async function liveCourseIds(database: Database): Promise<string[]> {
+  const rows = await tablesOf<CoursesTables>(database)
+    .selectFrom("courses")
+    .select("id")
+    .where("trashed_at", "is", null)
+    .where("staged", "=", 0)
+    .orderBy("id")
+    .execute();
+  return rows.map(({ id }) => id);
 }
 
 /** The courses that a person teaches, as instructor or teaching assistant, newest first. For FacultyLogin. */

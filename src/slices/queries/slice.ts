@@ -1,8 +1,9 @@
 /** Everything that belongs to the queries slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
-import { lastActive, news, unansweredQuestions } from "#slices/courses/api.ts";
+import { approvedAnswers, lastActive, news, unansweredQuestions } from "#slices/courses/api.ts";
 import { announceAnswering } from "./answers/announce-answering.ts";
 import { answerQuery } from "./answers/answer-query.ts";
+import { approvedQueryAnswers } from "./answers/approved.ts";
 import { editAnswer } from "./answers/edit-answer.ts";
 import { endorseAnswer } from "./answers/endorse-answer.ts";
 import { askSameQuery } from "./ask-same-query.ts";
@@ -69,5 +70,6 @@ export const queriesSlice = {
     news({ kind: "answer", about: querySubject, since: answersSince }),
     unansweredQuestions(waitingQueries),
     lastActive(lastAsked),
+    approvedAnswers(approvedQueryAnswers),
   ],
 } as const satisfies Slice;

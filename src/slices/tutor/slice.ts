@@ -11,6 +11,7 @@ import { listConversations } from "./conversations/list-conversations.ts";
 import { rateAnswer } from "./conversations/rate-answer.ts";
 import { renameConversation } from "./conversations/rename-conversation.ts";
 import { storeTurn } from "./conversations/store-turn.ts";
+import { approvedCourseAnswers } from "./course-answers/course-answers.ts";
 import { createCourseAnswer } from "./course-answers/create-course-answer.ts";
 import { getCourseAnswer } from "./course-answers/get-course-answer.ts";
 import { indexedCourseAnswers } from "./course-answers/indexed.ts";
@@ -34,6 +35,7 @@ import { closedBooksAmong } from "./rules/tutor-rules.ts";
 import { updateCourseRules } from "./rules/update-course-rules.ts";
 import { updateSchoolRules } from "./rules/update-school-rules.ts";
 import { tutorTables } from "./tables.ts";
+import { exportTrainingSet } from "./training/export-training-set.ts";
 import { hintTrials } from "./trials/hints.ts";
 import { stageTrials } from "./trials/stages.ts";
 import { writingTrials } from "./trials/writing.ts";
@@ -67,6 +69,7 @@ export const tutorSlice = {
     listTopics,
     listAskedQuestions,
     exportRatings,
+    exportTrainingSet,
   ],
   migrations: [conversations, teaching],
   tables: tutorTables,
@@ -75,6 +78,7 @@ export const tutorSlice = {
   person: tutorPerson,
   contributes: [
     indexedCourseAnswers,
+    approvedCourseAnswers,
     closedBooks(closedBooksAmong),
     copyChoice({ name: "tutor", isDefault: true }),
     ...writingTrials,

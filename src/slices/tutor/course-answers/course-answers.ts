@@ -1,8 +1,9 @@
 /** Answers that instructors wrote or approved. Everyone in the course can read them, and the tutor cites them. */
 import { z } from "zod";
+import { tablesOf } from "#engines/store/port.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
+import { approvedAnswers, courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
 import { hasTeachingTables } from "../rules/stored-rules.ts";
 import type { CourseAnswersTable, TutorTables } from "../tables.ts";
 
@@ -46,6 +47,17 @@ export const answerRows = courseRow<TutorTables>()({
 });
 
 export const editsCourseAnswer = answerRows.policy("teaches the answer's course", onlyStaff);
+
+export const approvedCourseAnswers = approvedAnswers(async (database, courseId) => {
+  if (!(await hasTeachingTables(database))) return [];
+  const rows = await tablesOf<TutorTables>(database)
+    .selectFrom("course_answers")
+    .select(["question", "answer"])
+    .where("course_id", "=", courseId)
+    .orderBy("id")
+    .execute();
+  return rows.map((row) => ({ ...row, studentIds: [] }));
+});
 
 export const copiedAnswers = coursePartFor<TutorTables>()({
   choice: "tutor",

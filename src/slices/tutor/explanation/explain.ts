@@ -22,10 +22,10 @@ export interface Explaining extends Pick<Setting, "isForbidden"> {
 }
 
 /** About 350 tokens, which a processor reads in ten seconds. The large one fits the 4,096 that local servers allow. */
-const budgets = { small: { each: 750, all: 1_400 }, large: { each: 1_500, all: 6_500 } } satisfies Record<
-  string,
-  Budget
->;
+export const budgets = {
+  small: { each: 750, all: 1_400 },
+  large: { each: 1_500, all: 6_500 },
+} satisfies Record<string, Budget>;
 /** A passage further behind the best one would only distract a model. */
 const scoreShareMin = 0.6;
 const headingsMax = 5;

@@ -2,7 +2,13 @@
  * How every stage calls the model. The sources come first and the instruction last, so a server can reuse what it has
  * read for an earlier stage. Sections have plain labels, because small models imitate tags.
  */
-import { type ChatImage, type ChatModel, type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
+import {
+  type ChatImage,
+  type ChatModel,
+  type ChatRequest,
+  type Completion,
+  ModelFailure,
+} from "#engines/chat/port.ts";
 import { loadPrompt } from "#engines/chat/prompts.ts";
 import { defused } from "#engines/chat/untrusted.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
@@ -47,6 +53,11 @@ export interface Call {
 export const promptNamed = (name: string) => loadPrompt(new URL(`../prompts/${name}.md`, import.meta.url));
 
 export function requestFor({ signal, onQueued }: Model, call: Call): ChatRequest {
+  return { ...completionFor(call), signal, ...(onQueued && { onQueued }) };
+}
+
+/** What the model reads for a call. */
+export function completionFor(call: Call): Completion {
   const [rules, task] = [promptNamed("rules"), promptNamed(call.prompt)];
   const sections = Object.entries(labels).flatMap(([name, label]) => {
     const given = call.sections[name as keyof Sections] ?? "";
@@ -59,8 +70,6 @@ export function requestFor({ signal, onQueued }: Model, call: Call): ChatRequest
     system: rules.render(),
     messages: [{ role: "user", text: [...sections, task.render(call.values)].join("\n\n"), images }],
     tokensMax: call.tokensMax,
-    signal,
-    ...(onQueued && { onQueued }),
   };
 }
 

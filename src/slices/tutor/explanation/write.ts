@@ -5,7 +5,7 @@ import { traced } from "../pipeline/trace.ts";
 import type { Answering } from "./answering.ts";
 import { type Basis, unsupportedClaims } from "./assess.ts";
 import { checkedReply, type Statement } from "./output/checked-reply.ts";
-import { type Model, orElse, requestFor, UnusableReply } from "./request.ts";
+import { type Call, type Model, orElse, requestFor, UnusableReply } from "./request.ts";
 import { attachmentNote, citing, requireReadable, type Source } from "./sources.ts";
 
 /** A question that the student asked in another language than the course's. */
@@ -42,12 +42,18 @@ export function basisOf({ sources, earlier, work, question }: Writing): Basis {
   return { sources: sources.map(({ text }) => text).join("\n\n"), earlier, work, question };
 }
 
+/** The prompt for an explanation. The training set has the same one. */
+export function explanationCall(writing: Writing): Call {
+  const { prompt, foreign, isBrief } = writing;
+  const { words, tokensMax } = lengths[isBrief ? "brief" : "full"];
+  const values = { length: foreign === undefined ? words : `in ${foreign.language}, ${words}` };
+  return { prompt, values, sections: basisOf(writing), tokensMax };
+}
+
 /** The model's explanation, one checked statement at a time. */
 export function writtenAnswer(model: Model, writing: Writing): AsyncGenerator<Statement> {
-  const { prompt, foreign, question, earlier = "", work = "", background = "" } = writing;
-  const { words, tokensMax } = lengths[writing.isBrief ? "brief" : "full"];
-  const values = { length: foreign === undefined ? words : `in ${foreign.language}, ${words}` };
-  return checkedReply(model, requestFor(model, { prompt, values, sections: basisOf(writing), tokensMax }), {
+  const { foreign, question, earlier = "", work = "", background = "" } = writing;
+  return checkedReply(model, requestFor(model, explanationCall(writing)), {
     sources: writing.sources.map(({ text }) => text),
     context: [earlier, work, question, foreign?.question].join("\n"),
     background,

@@ -9,6 +9,7 @@ import { Form } from "../../ui/forms/form.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { ExportTrainingSet } from "../training/export-training-set.tsx";
 import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
 
 export function SchoolRulesPage() {
@@ -28,7 +29,14 @@ export function SchoolRulesPage() {
           </nav>
         }
       />
-      <Loaded of={rules}>{(data) => <RulesForm key={data.version} rules={data} />}</Loaded>
+      <Loaded of={rules}>
+        {(data) => (
+          <div className="stack">
+            <RulesForm key={data.version} rules={data} />
+            <ExportTrainingSet />
+          </div>
+        )}
+      </Loaded>
     </>
   );
 }

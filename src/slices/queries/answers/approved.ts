@@ -1,0 +1,40 @@
+/** Answered questions for the training set. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { ApprovedAnswer } from "#slices/courses/api.ts";
+import type { QueriesTables } from "../tables.ts";
+
+/** The latest, so that one course can't fill the memory. */
+const postsMax = 2_000;
+
+/**
+ * Each question that is shared with the class, with its first answer by an instructor or endorsed by one. Questions
+ * about assignments are left out, because the tutor must not learn their solutions.
+ */
+export async function approvedQueryAnswers(database: Database, courseId: string): Promise<ApprovedAnswer[]> {
+  const posts = await tablesOf<QueriesTables>(database)
+    .selectFrom("queries")
+    .innerJoin("answers", "answers.query_id", "queries.id")
+    .select(["queries.id", "title", "queries.body as question", "asker_id"])
+    .select(["answers.body as answer", "author_id", "author_role", "kind", "endorsed_by"])
+    .where("course_id", "=", courseId)
+    .where("visibility", "=", "class")
+    .where("assignment_id", "is", null)
+    .where("merged_into", "is", null)
+    .orderBy("queries.id", "desc")
+    .orderBy("answers.created_at")
+    .orderBy("answers.id")
+    .limit(postsMax)
+    .execute();
+  return [...Map.groupBy(posts, ({ id }) => id).values()].flatMap((thread) => {
+    // What comes after a follow-up answers that, and not the question.
+    const first = thread.find(
+      (post) => post.kind === "follow_up" || post.author_role === "staff" || post.endorsed_by !== null,
+    );
+    if (first?.kind !== "answer") return [];
+    return {
+      question: `${first.title}\n\n${first.question}`.trim(),
+      answer: first.answer,
+      studentIds: [first.asker_id, ...(first.author_role === "staff" ? [] : [first.author_id])],
+    };
+  });
+}
