@@ -89,6 +89,11 @@ async function present(page: Page): Promise<void> {
   const [speaker] = await Promise.all([page.waitForEvent("popup"), press(page, /second window/)]);
   await drawn(speaker, "What is up there");
   await speaker.keyboard.press("End");
+  await drawn(speaker, "Summary");
+  await drawn(page, "Summary");
+  await speaker.keyboard.press("ArrowLeft");
+  await drawn(page, "✓");
+  await page.keyboard.press("ArrowLeft");
   await press(page, "Show answer");
   await drawn(speaker, "✓");
   await speaker.close();
