@@ -64,6 +64,22 @@ eachCourse(
       assert.equal((await look(gameId)).stage.phase, "question");
     });
 
+    test("students can't get an exam's answers, or its title, by asking for practice", async () => {
+      const closesAt = built().test.clock.now() + dayMs;
+      const { gameId, itemIds } = await buildGame(built(), { settings, closesAt });
+      await play(gameId, "student", "0");
+      await wait(dayMs);
+      await buildQuiz(
+        built(),
+        itemIds.map((itemId) => ({ itemId })),
+      );
+      await assert.rejects(
+        call("games.practiceMissed", { gameId, revealsExam: true }, "student"),
+        /Ask an instructor/,
+      );
+      await assert.rejects(call("games.practiceMissed", { gameId }), /“Planets”/);
+    });
+
     test("homework shows the key only after the answer or the time, and ignores edits to the bank", async () => {
       const { gameId, itemIds } = await buildGame(built(), { settings });
       const [itemId = ""] = itemIds;

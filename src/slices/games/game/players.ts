@@ -103,7 +103,8 @@ export async function addSimulatedPlayers(
 ): Promise<void> {
   const settings = settingsOf(game);
   const isHomework = game.pace === "homework";
-  const players = Array.from({ length: settings.simulatedPlayers }, (_, index) =>
+  const fitting = isHomework ? Math.floor(rowsAtOnce / (game.question_count + 1)) : Infinity;
+  const players = Array.from({ length: Math.min(settings.simulatedPlayers, fitting) }, (_, index) =>
     newPlayerRow(game, {
       id: newId(),
       name: simulatedName(index),

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { connectMember, restartRooms, type TestMember } from "#kernel/rooms/testing/members.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
@@ -12,6 +13,8 @@ import { quizzesSlice } from "../../quizzes/slice.ts";
 import { buildGame } from "../fixtures.ts";
 import type { ListedGame } from "../schema.ts";
 import { gamesSlice } from "../slice.ts";
+import { loadGame } from "./load.ts";
+import { step } from "./step.ts";
 import type { LiveView, PersonalView } from "./views.ts";
 
 type Member = TestMember<LiveView, PersonalView>;
@@ -131,6 +134,43 @@ eachCourse("live games", [materialsSlice, itemsSlice, quizzesSlice, gamesSlice],
     await wait(0);
     assert.deepEqual([host.view.phase, slow.me.player?.points], ["reveal", 625]);
     assert.equal(await answer(guest, "11"), "too_late");
+  });
+
+  test("a slow connection costs no points, but pretending to have one gains little", async () => {
+    const { gameId, join, next } = await openGame();
+    const delays = new Map([
+      [await join("Near"), 0],
+      [await join("Far"), 400],
+      [await join("Liar"), 1_000],
+    ]);
+    await next();
+    const { value: game } = await built().test.kernel.store.read((database) =>
+      loadGame(tablesOf(database), gameId),
+    );
+    assert(game !== null);
+    const unused = () => {};
+    const context = { now: 0, newId: () => "", save: unused, broadcast: unused, kick: unused, flush: unused };
+    for (const [{ id }, roundTripMs] of delays) {
+      const receivedAt = game.row.phase_started_at + 10_000 + roundTripMs;
+      const data = { number: 1, optionIds: [], text: "11" };
+      step(game, { type: "answer", member: { id, profile: null }, data, receivedAt, roundTripMs }, context);
+    }
+    const elapsed = game.players.map(({ row, answer }) => [row.name, answer?.elapsedMs]);
+    assert.deepEqual(Object.fromEntries(elapsed), { Near: 10_000, Far: 10_000, Liar: 10_500 });
+  });
+
+  test("an answer can't bring its own clock or points", async () => {
+    const { join, next } = await openGame();
+    const guest = await join("Guest");
+    await next();
+    for (const forged of [{ elapsedMs: 0 }, { receivedAt: 0 }, { points: 1_000 }, { text: "1".repeat(101) }])
+      assert.equal(await send(guest, "answer", { number: 1, text: "11", ...forged }), "invalid_input");
+  });
+
+  test("no one can join a game in an archived course", async () => {
+    const { connect, courseId } = await openGame();
+    await call("courses.archiveCourse", { courseId });
+    for (const as of [null, "student"] as const) assert.notEqual((await connect(as)).ended, null);
   });
 
   test("a refresh or a second tab comes back to the same place", async () => {

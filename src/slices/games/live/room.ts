@@ -1,7 +1,7 @@
 /** The room of a live game: who may connect, and how its changes are saved. */
 import type { Policy } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { belongs, changedBy, loadCourseAccess, teaches } from "#slices/courses/api.ts";
+import { changedBy, teaches } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
 import { courseTimeFactor } from "#slices/quizzes/api.ts";
 import { gameFinished } from "../events.ts";
@@ -36,15 +36,14 @@ export const gameRoom = room({
   name: "games.game",
   messages: gameMessages,
   policy: entersGame,
-  async findByCode(db, code) {
+  async findByCode(db, code, now) {
     const game = await selectGames(db).where("code", "=", code).executeTakeFirst();
-    // Not even Lyceum belongs to a course in the trash.
-    if (
-      game === undefined ||
-      !belongs(await loadCourseAccess(db, { kind: "system", name: "games" }, game.course_id))
-    )
-      return null;
-    return { id: game.id, allowsGuests: settingsOf(game).allowsGuests };
+    if (game === undefined) return null;
+    // Guests pass no policy, so this keeps them out of a course that is archived or in the trash.
+    const actor = { kind: "system", name: "games" } as const;
+    const decision = await seesGame.decide({ actor, input: { gameId: game.id }, database: db, now });
+    if (!decision.allowed) return null;
+    return { id: game.id, allowsGuests: decision.closed === null && settingsOf(game).allowsGuests };
   },
   load: loadGame,
   step,

@@ -54,7 +54,11 @@ export const practiceMissed = operation({
     if (missed.length === 0) throw new Refusal("nothing_missed", "Most players got every question right.");
     const questions = frozenQuestions(found.row).filter((_, at) => missed.includes(at + 1));
     const isStaff = teaches(found.access);
-    requireNoExam(await examsAtRisk(tx, { courseId, questions, now }), isStaff && input.revealsExam);
+    const exams = await examsAtRisk(tx, { courseId, questions, now });
+    // Students mustn't learn which quiz asks these questions.
+    if (!isStaff && exams.inProgress.length + exams.upcoming.length > 0)
+      throw new Refusal("forbidden", "Ask an instructor to set up the practice for this game.");
+    requireNoExam(exams, input.revealsExam);
     const practice = await insertGame(context, {
       course_id: courseId,
       title: `Practice: ${title}`.slice(0, titleLengthMax).toWellFormed(),
