@@ -9,9 +9,10 @@ import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { Upload } from "tus-js-client";
 import { sampleImage } from "#slices/decks/fixtures.ts";
+import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
 import { findings } from "./axe.ts";
-import { type Demo, openDemo } from "./demo.ts";
+import { type Demo, demoPassword, openDemo } from "./demo.ts";
 
 const phone = { width: 390, height: 720 };
 const projector = { width: 1280, height: 720 };
@@ -148,7 +149,12 @@ test("a class plays a whole game, through refreshes, and the results count", asy
   await keys.getByText("Use only letters").waitFor();
   await look(keys, "04-name");
   await type(keys, "Kit");
-  const mira = await open("mira", `/play/${code}`, phone);
+  // She arrives as a guest, and signs in from there.
+  const mira = await open(null, `/play/${code}`, phone);
+  await mira.getByRole("link", { name: say("play.signInToCount") }).click();
+  await mira.getByLabel(say("signIn.email")).fill(people.mira.email);
+  await mira.getByLabel(say("signIn.password"), { exact: true }).fill(demoPassword);
+  await mira.keyboard.press("Enter");
   await button(mira, say("play.join")).click();
   await heading(mira, say("play.youAreIn", { name: "Mira" }));
   await look(mira, "05-lobby");

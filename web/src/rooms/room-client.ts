@@ -75,6 +75,7 @@ function guestStorage(room: string, address: RoomAddress) {
       return stored?.startsWith(prefix) ? stored.slice(prefix.length) : null;
     },
     set: (token: string) => attempt(() => localStorage.setItem(key, prefix + token)),
+    remove: () => attempt(() => localStorage.removeItem(key)),
   };
 }
 

@@ -70,7 +70,7 @@ export function CreateGame({
   const revealsExam = wasWarned || (preview?.upcomingExams.length ?? 0) > 0;
   return (
     <FormDialog
-      title={preview?.title ?? text("games.new")}
+      title={(given && preview?.title) ?? text("games.new")}
       submitLabel={text(revealsExam ? "games.anyway" : isHomework ? "games.assign" : "games.create")}
       draft={`game:new:${courseId}`}
       onClose={onClose}

@@ -167,7 +167,8 @@ export function Standings({
   readonly actions: ReactNode;
 }) {
   const isFinal = stage.phase === "podium";
-  const title = isFinal ? (player?.place === 1 ? "play.won" : "play.podium") : "play.leaderboard";
+  const hasWon = player?.place === 1 && player.points > 0 && player.playerCount > 1;
+  const title = isFinal ? (hasWon ? "play.won" : "play.podium") : "play.leaderboard";
   return (
     <Scene kind="standings" title={text(title)}>
       {player?.place != null && (

@@ -110,7 +110,7 @@ export function Podium({ top }: { readonly top: Standings }) {
 function confettiStyle(index: number): CSSProperties {
   return {
     insetInlineStart: `${100 * ((index * Math.SQRT2) % 1)}%`,
-    animationDelay: `${1.6 + ((index * Math.PI) % 1)}s`,
-    animationDuration: `${1.6 + ((index * Math.E) % 1)}s`,
+    animationDelay: `${1.6 + ((index * Math.sqrt(3)) % 1)}s`,
+    animationDuration: `${1.6 + ((index * Math.sqrt(13)) % 1)}s`,
   };
 }
