@@ -6,6 +6,7 @@ import { courses } from "#app/demo/school.ts";
 import { type ChatOptions, chatOf, evaluateChat } from "./chat.ts";
 import { stageTrials } from "./chat-stages.ts";
 import { evaluateCollection } from "./collection.ts";
+import { evaluateConversations } from "./conversations.ts";
 import type { Document } from "./course.ts";
 import { evaluateDistress } from "./distress.ts";
 import { type EmbeddingOptions, embedderToMeasure, requireWorking } from "./embedder.ts";
@@ -28,6 +29,7 @@ const options = new Command("npm run eval --")
   .option("--collection <dir>", "a collection in BEIR's layout", path)
   .option("--course <dir>", "a folder of course files", path)
   .option("--questions <file>", "JSON lines with question, kind and files, for --course", path)
+  .option("--conversations <file>", "JSON lines with question and isFollowUp, for --course", path)
   .option("--squad <file>", "a reading test in SQuAD's format", path)
   .option("--grading <file>", "a CSV file with the columns question, reference, answer and score", path)
   .option("--items [dir]", "generate questions from a folder of course files", path)
@@ -45,6 +47,7 @@ const options = new Command("npm run eval --")
     ).conflicts(["collection", "squad"]),
   )
   .option("--model <name>", "the model on that server", "default")
+  .option("--can <abilities...>", "what the model passed in its test, for --conversations", ["explain"])
   .option("--count <number>", "questions for each chat stage", Number, 20)
   .addOption(new Option("--stage <names...>", "only these chat stages").choices(Object.keys(stageTrials)))
   .option("--runs <number>", "how often a chat model grades each answer (default: 3)", Number)
@@ -57,6 +60,8 @@ const options = new Command("npm run eval --")
         collection?: string;
         course?: string;
         questions?: string;
+        conversations?: string;
+        can: string[];
         squad?: string;
         grading?: string;
         items?: string | true;
@@ -87,12 +92,14 @@ try {
 }
 
 async function* reports(): AsyncGenerator<Report> {
-  const { collection, course, questions, squad, grading, items, distress } = options;
-  if (Boolean(course) !== Boolean(questions)) throw new BadInput("Use --course and --questions together.");
+  const { collection, course, questions, conversations, squad, grading, items, distress } = options;
+  if (Boolean(course) !== Boolean(questions ?? conversations))
+    throw new BadInput("Use --course together with --questions or --conversations.");
   if (process.stderr.isTTY) console.error("New texts are embedded first. A book takes a few minutes.");
   if (collection) yield evaluateCollection(collection, embedder, rows);
   if (course && questions)
     yield evaluateCourse(basename(course), await readFolder(course, questions), questions);
+  if (course && conversations) yield evaluateMessages(course, conversations);
   if (squad) yield evaluateSquad(squad, embedder, rows);
   if (grading) yield evaluateGrades(grading);
   if (items) yield evaluateGenerated(items);
@@ -121,6 +128,15 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
     yield ["python-book", await evaluateCourse(basename(book), await readFolder(book, file), file)];
   const cranfield = resolve(root, "../shared/data/cranfield");
   if (existsSync(cranfield)) yield ["cranfield", await evaluateCollection(cranfield, embedder, rows)];
+}
+
+async function evaluateMessages(folder: string, file: string): Promise<Report> {
+  const chat = options.modelUrl === undefined ? null : chatOf(options);
+  const documents = await readFolder(folder, file);
+  return evaluateConversations(
+    { title: basename(folder), documents, file, chat, abilities: options.can },
+    embedder,
+  );
 }
 
 async function evaluateGenerated(folder: string | true): Promise<Report> {
