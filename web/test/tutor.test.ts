@@ -8,6 +8,8 @@ import { credentials, Metadata } from "@grpc/grpc-js";
 import { connect } from "#api/grpc/test-client.ts";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { protoFolder } from "#app/write.ts";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { passTrials } from "#slices/models/testing.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 
@@ -96,4 +98,28 @@ test("lyceum ask finds the course by its code, and prints the answer with links"
     stdout.includes("Sources:\n  [1] ") && stdout.includes(`${demo.url}/courses/${courseId}/materials/`),
     stdout,
   );
+});
+
+test("the quotation doesn't wait for the model, and a second student sees their place in line", async (t) => {
+  const said = "A near star seems to shift, and that is its parallax";
+  const mayAnswer = Promise.withResolvers<string>();
+  const server = await startModelServer(() => mayAnswer.promise);
+  t.after(() => server.close());
+  await passTrials(demo.kernel, { url: server.url, name: "test-model" }, ["judge_evidence"]);
+  await demo.call("rowan", "models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+  async function ask(who: "jonas" | "amina") {
+    const page = await demo.openAs(who, `/courses/${courseId}/tutor`);
+    await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
+    await page.keyboard.press("Enter");
+    await page.getByRole("blockquote").first().waitFor();
+    await page.getByText(say("chat.explanation")).waitFor();
+    return page;
+  }
+  const [first, second] = [await ask("jonas"), await ask("amina")];
+  await second.getByText(say("chat.next")).waitFor();
+  mayAnswer.resolve(`${said}.`);
+  for (const page of [first, second]) await page.getByRole("article").getByText(said).waitFor();
+  await first.getByRole("button", { name: say("chat.rating.helpful"), exact: true }).waitFor();
+  await first.reload();
+  await first.getByRole("article").getByText(said).waitFor();
 });

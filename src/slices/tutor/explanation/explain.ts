@@ -42,9 +42,12 @@ export async function* explain(answering: Answering, explaining: Explaining): Pi
   // A model that can tell useful sources from useless ones can be given more of them.
   const isBrief = !can("judge_evidence");
   const better = evidence && (yield* betterPassages(answering, evidence));
+  const budget = isBrief ? budgets.small : budgets.large;
+  // With the text around an example, a model explains one that the student can't see.
+  const each = message.wish === "example" ? 0 : budget.each;
   const writing = {
     ...taskFor(message, evidence, options),
-    sources: sourcesFrom(excerptsFor(quotation, better), isBrief ? budgets.small : budgets.large),
+    sources: sourcesFrom(excerptsFor(quotation, better), { ...budget, each }),
     background: [options.courseTitle, ...(evidence?.retrieved.passages ?? []).map(wholeText)].join("\n"),
     foreign: can("other_languages") ? explaining.foreign : undefined,
     isBrief,

@@ -117,4 +117,5 @@ test("the topic is what is left without the words of the wish", () => {
     readMessage("Summarize chapter 4", "summary"),
   ].map(({ topic }) => topic);
   assert.deepEqual(topics, ["nested loops", "for loop", "", "4"]);
+  assert.equal(readMessage("Explain “star”", "simpler").wish, "answer");
 });

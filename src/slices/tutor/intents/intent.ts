@@ -5,8 +5,9 @@ import { readExamples } from "#engines/classifier/examples.ts";
 import { wordsOf } from "#engines/prose/wording.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type Message, schoolTopics, type Tools, type Wish, wishes } from "../pipeline/tools.ts";
+import { plainQuestion } from "../quotation/evidence.ts";
 import { gate } from "../quotation/gate.ts";
-import { errorLine, spelledOut } from "../quotation/question.ts";
+import { errorLine, refersBack, spelledOut, subjectTerms } from "../quotation/question.ts";
 
 export const smallTalk = [
   "greeting",
@@ -62,7 +63,7 @@ export function isOneOf<Some extends Intent>(some: readonly Some[], intent: Inte
 
 /** Separates the topic from the words that make the wish. Those are the words of its examples. */
 export function readMessage(text: string, wish: Wish): Message {
-  if (wish === "answer" || wish === "check") return { text, wish, topic: spelledOut(text) };
+  if (wish === "answer" || wish === "check") return { ...plainQuestion(text), wish };
   // Students mix these: "another example, but simpler".
   const known = termsFor(isOneOf(followUps, wish) ? followUps : [wish]);
   const words = spelledOut(text).split(/\s+/);
@@ -71,8 +72,12 @@ export function readMessage(text: string, wish: Wish): Message {
     hasNewTerm(word, known) ||
     /^[=<>+*/%]/.test(word) ||
     (searchTerms(word).length === 0 && searchTerms(`${word} ${words[at + 1] ?? ""}`).includes(word));
-  const topic = words.slice(Math.max(0, words.findIndex(isTopic)), words.findLastIndex(isTopic) + 1);
-  return { text, wish, topic: topic.join(" ").replace(/[?.!,]$/, "") };
+  const kept = words.slice(Math.max(0, words.findIndex(isTopic)), words.findLastIndex(isTopic) + 1);
+  const topic = kept.join(" ").replaceAll(/[“”]|[?.!,]$/g, "");
+  // "Explain tides" is close to "Explain tides simply", but has no word that asks for more than an answer.
+  const isPlain =
+    topic !== "" && subjectTerms(text).length === subjectTerms(topic).length && !refersBack(text);
+  return isPlain && (wish === "simpler" || wish === "more") ? plainQuestion(text) : { text, wish, topic };
 }
 
 function hasNewTerm(text: string, known: ReadonlySet<string>): boolean {

@@ -33,7 +33,7 @@ const passagesForDefinitionMax = 40;
 const searchedCharactersMax = 1_000;
 /** A question with more words of its own needs no context. */
 const followUpTermsMax = 4;
-const knownShareMin = 0.5;
+const completeCoverageMin = 0.9;
 const errorWordsShareMin = 0.2;
 /** Hints are left out, or a later question could build on the graded task. */
 const aboutSubject: readonly (Outcome | undefined)[] = ["quoted", "written", "closest", "outside"];
@@ -85,8 +85,8 @@ export async function searchInContext(
   if (own.length > followUpTermsMax || (standsAlone && !isDependent)) return alone;
   const together = await search(`${asked} (${named || context})`);
   if (!isAboutTopic({ asked, own, isDependent, topic: named || context }, alone, together)) return alone;
-  // One vague word, as in "Why do I need it?", only blurs the topic.
-  const isBlurred = own.length === 1 && gate(together.retrieved, together.question) !== "answer";
+  // Vague words, as in "Do I always need it?", only blur the topic.
+  const isBlurred = own.length <= 2 && gate(together.retrieved, together.question) !== "answer";
   return { ...(isBlurred ? await search(named || context) : together), follows };
 }
 
@@ -97,7 +97,7 @@ interface Candidate {
   readonly topic: string;
 }
 
-/** "Is it raining?" only looks like a follow-up. A real one has its own words in the passages on the topic. */
+/** "Is it raining?" only looks like a follow-up. A real one has some words that the course has too. */
 function isAboutTopic({ asked, own, isDependent, topic }: Candidate, alone: Found, together: Found): boolean {
   if (/\b(?:he|she|his|her)\b/i.test(asked)) return true;
   const onTopic = together.retrieved.passages
@@ -107,10 +107,10 @@ function isAboutTopic({ asked, own, isDependent, topic }: Candidate, alone: Foun
   if (onTopic.some((terms) => own.every((term) => terms.has(term)))) return true;
   const related = own.filter((term) => onTopic.some((terms) => terms.has(term))).length;
   if (!isDependent) return related > own.length / 2;
-  if (related === 0 && alone.retrieved.coverage < knownShareMin) return false;
-  // It has words of the subject. Unless those are enough for an answer, it lacks a topic.
-  const isComplete = own.length >= (related > 0 ? followUpTermsMax : 3);
-  return !isComplete || gate(alone.retrieved, alone.question) !== "answer";
+  const { coverage } = alone.retrieved;
+  if (related === 0 && coverage === 0) return false;
+  // It lacks a topic, unless it's long and one passage has all of it.
+  return own.length < followUpTermsMax || coverage < completeCoverageMin;
 }
 
 /**

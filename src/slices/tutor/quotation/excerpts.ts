@@ -67,7 +67,8 @@ const givesReason = /\b(?:because|due to|caused by)\b/i;
 /** More words in bold are only emphasis. */
 const boldTerm = /(?<![\w*])\*\*[^\s*]{1,40}(?: [^\s*]{1,40}){0,3}\*\*/;
 const contrast = /\b(?:but|whereas|unlike|differ\w{0,5}|than)\b|, while\b/i;
-const leansBack =
+/** The start of a sentence that makes no sense without the one before. */
+export const leansBack =
   /^(?:this|that|these|those|it|its|they|their|he|his|she|her|here|so|then|thus|however|but|also|such|neither|both|ex|for example)\b/i;
 
 /** The best excerpt of each passage, best first. */

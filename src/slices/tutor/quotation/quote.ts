@@ -10,6 +10,7 @@ import { type CitationDraft, checkedCitations, hasQuote } from "../pipeline/cita
 import type { Choice, Citation, Outcome, Pieces, Verdict } from "../pipeline/pieces.ts";
 import { type AnswerOptions, canExplain, courseAnswerKind, type Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
+import { defines } from "./definitions.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf, lettersOnly } from "./excerpts.ts";
 import { closeness, missingName } from "./gate.ts";
@@ -205,7 +206,13 @@ function choose(ranked: readonly (readonly Excerpt[])[], { asked, question, gate
   for (const name of names.length > 1 ? names : []) {
     const mentions = ({ parts }: Excerpt) =>
       searchTerms(name).every((term) => parts.some(({ terms }) => terms.includes(term)));
-    if (!quoted.some(mentions)) add(good.find(mentions));
+    const surety = ({ parts, passage }: Excerpt) =>
+      Math.max(...parts.map((part) => defines(part, name, passage.heading)));
+    const [definition] = ranked
+      .flat()
+      .filter((each) => surety(each) > 0.5)
+      .sort((a, b) => surety(b) - surety(a));
+    if (!quoted.some(mentions)) add(definition ?? good.find(mentions));
   }
   if (asksHow(asked) && !isSameTopic && quoted.length === 1) add(exampleFor(quoted, good));
   // In a near tie, the second is almost as often the right one. Two definitions would only repeat each other.

@@ -9,7 +9,7 @@ import type { Pieces } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Message, OutlineEntry, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { subjectTurns } from "./context.ts";
-import type { Excerpt } from "./excerpts.ts";
+import { type Excerpt, leansBack } from "./excerpts.ts";
 import { reply } from "./nothing-found.ts";
 import { highlightOf, type Quotation } from "./quote.ts";
 
@@ -56,9 +56,10 @@ export async function* quoteSummary(
     return { verdict, citations: [], quoted: [], evidence: null };
   }
   const title = `“${asMarkdown(scope.title)}”`;
-  const points = quoted.map(
-    ({ parts }, at) => `> - ${blockQuote(parts).slice(2)} [${citations[at]?.number}]`,
-  );
+  const points = quoted.map(({ parts, passage }, at) => {
+    const from = scope.materials.length > 1 ? `*${asMarkdown(passage.title)}:* ` : "";
+    return `> - ${from}${blockQuote(parts).slice(2)} [${citations[at]?.number}]`;
+  });
   yield {
     text: own
       ? `This is how the course sums up ${title} [1]:\n\n${blockQuote(own.parts)}`
@@ -124,6 +125,7 @@ function keySentences(materials: readonly (readonly Passage[])[]): Excerpt[] {
             ({ kind, terms, text }) =>
               kind === "sentence" && terms.length >= sentenceTermsMin && !text.endsWith(":"),
           )
+          .filter(({ text }) => !leansBack.test(text))
           .map((part) => ({ passage, parts: [part], score: Number(introducesTerm(part)), isFiller: false })),
       );
       return sentences.find(({ score }) => score > 0) ?? sentences.slice(0, 1);
