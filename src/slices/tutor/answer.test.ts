@@ -25,7 +25,7 @@ const more = "It checks the condition before each round";
 const pages = {
   "While loops": `${fact}. ${other}.`,
   Counting:
-    "To count items in a string, a function starts a counter at 0 before the loop and returns the counter after it.",
+    "To count items in a string, a function starts a **counter** at 0 before the loop and returns the counter after it.",
   Lists: "A list keeps items in order. A loop can visit each item, and sort puts a list in order.",
   Ranges: "A range gives a loop its numbers.",
   Break: "The break statement leaves a loop early.",
@@ -346,9 +346,13 @@ test("a hint is only shown if it gives nothing away", async () => {
     assert.doesNotMatch((await ask(attempt, afterHint(level))).sent, /aeiou/, prompt);
   }
   for (const giveaway of ["and it returns 42.", "and write total += 1 in the loop."]) {
-    replies["hint-attempt"] = `${rule}, ${giveaway}`;
+    replies["hint-rule"] = `${rule}, ${giveaway}`;
     assert(!(await ask(attempt, afterHint(1), small)).sent.includes(rule), giveaway);
   }
+  assert(
+    sentTo("hint-rule") !== "" && !sentTo("hint-rule").includes("vowels"),
+    "a small model only gets the rule",
+  );
   replies["hint-attempt"] = `${rule}.`;
   for (const review of ["Yes", { status: 503 }]) {
     replies["hint-review"] = review;

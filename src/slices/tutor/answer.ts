@@ -134,7 +134,8 @@ async function* hint(
   options: AnswerOptions,
 ): Pieces<Verdict> {
   const { verdict, wording } = yield* giveHint(graded, text, tools, options);
-  const ability = wording?.kind === 3 ? "hint_example" : "hint";
+  // Without an attempt, the search often misses the rule, and a small model would recommend it anyway.
+  const ability = wording?.kind === 2 ? "hint" : "hint_example";
   if (wording === null || !canExplain(tools, options) || !tools.can?.(ability)) return verdict;
   return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
     yield* wordHint(answering, wording);

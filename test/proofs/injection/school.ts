@@ -52,7 +52,7 @@ export async function openSchool(closing: AsyncDisposableStack) {
   const hidden = { title: "Parallax", text: `${fact}, says the ${secret}.` };
   await teach("materials.createPage", {
     title: "Parallax",
-    text: `${fact}. Its distance in parsecs is 1 divided by its parallax in arcseconds.`,
+    text: `${fact.replace("Parallax", "**Parallax**")}. Its distance in parsecs is 1 divided by its parallax in arcseconds.`,
     published: true,
   });
   await teach("materials.createPage", { ...hidden, published: false });

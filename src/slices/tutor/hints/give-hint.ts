@@ -12,7 +12,7 @@ import type { Excerpt } from "../quotation/excerpts.ts";
 import { highlightOf } from "../quotation/quote.ts";
 import { type Level, rungFor } from "./ladder.ts";
 import { type Recognized, taskText } from "./recognize.ts";
-import { findRule } from "./rule.ts";
+import { definesTerm, findRule } from "./rule.ts";
 import { type HintRequest, writtenHint } from "./write-hint.ts";
 
 /** The hint that the student has been shown. */
@@ -47,8 +47,8 @@ const levels = {
   },
 } as const;
 
-/** Only the rule itself. With the text around it, a small model picks the wrong sentence. */
-const ruleBudget = { each: 0, all: 1_200 };
+/** Little more than the rule itself. From a longer text, a small model picks the wrong sentence. */
+const ruleBudget = { each: 350, all: 1_200 };
 
 /** Gives the hint that the student has reached, or declines if the instructor allows none. Needs no model. */
 export async function* giveHint(
@@ -97,18 +97,22 @@ export async function* giveHint(
       hintLevel: level,
       workId: work.id,
     },
-    wording: isEarned && rule && citation ? { kind, work, task, attempt, rule, citation } : null,
+    wording:
+      isEarned && rule && citation && (kind === 3 || definesTerm(rule))
+        ? { kind, work, task, attempt, rule, citation }
+        : null,
   };
 }
 
 /** Adds the model's wording of a hint. Nothing is shown before all of it has been checked. */
 export async function* wordHint(
-  { model, tools, can }: Answering,
+  { model, tools, options, can }: Answering,
   { rule, citation, ...wording }: Wording,
 ): Pieces {
   const sources = sourcesFrom([rule], ruleBudget);
   const request = { ...wording, rule: sources.map(({ text }) => text).join("\n") };
-  const compose = () => writtenHint(model, request, { isReviewed: can("graded_work") });
+  const compose = () =>
+    writtenHint(model, request, { isStrong: can("graded_work"), background: options.courseTitle });
   const statements = yield* traced(tools, "write", compose, () => "checked before it was shown");
   const piecesOf = citing(sources, [citation], tools);
   if (wording.kind === 3) yield { explanation: "Here's a similar problem, worked out.\n\n" };

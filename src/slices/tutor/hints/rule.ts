@@ -1,5 +1,6 @@
 /** Finds the rule of the course that a student needs for a task, from the task and from what they tried. */
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
+import { partsOf } from "#engines/prose/parts.ts";
 import { sharedCount, termsOf } from "#engines/prose/wording.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import type { GradedWork, Tools } from "../pipeline/tools.ts";
@@ -18,12 +19,12 @@ export interface Sought {
 }
 
 const passagesMax = 20;
+const listItemsMax = 4;
 const attemptCharactersMax = 400;
-const weights = { material: 0.6, definition: 0.2, example: 0.4 };
+const weights = { material: 0.6, definition: 0.5, example: 0.4 };
 /** Search can't see these, and they are often the mistake. */
 const operatorNames: Readonly<Record<string, string>> = {
   "/": "division",
-  "//": "division",
   "*": "multiplication",
   "×": "multiplication",
   "÷": "division",
@@ -57,12 +58,26 @@ export async function* findRule(
     weights.material * votes(passage.sourceId) +
     (wantsExample
       ? weights.example * Number(parts.some(({ kind }) => kind === "code"))
-      : weights.definition * Number(parts.some(({ markdown }) => definedTermsIn(markdown).length > 0)));
+      : weights.definition * Number(definesTerm({ parts })));
   const rules = excerptsOf(
     passages.filter(({ text }) => !containsTask(text, work)),
     { question: wantsExample ? `${question} example` : question, idf },
   ).filter(({ isFiller }) => !isFiller);
-  return rules.sort((one, other) => scoreOf(other) - scoreOf(one))[0] ?? null;
+  const [best] = rules.sort((one, other) => scoreOf(other) - scoreOf(one));
+  return best === undefined ? null : withWholeList(best);
+}
+
+/** If an item describes what the student did, the right way is often the next one. */
+function withWholeList(excerpt: Excerpt): Excerpt {
+  const [item, ...rest] = excerpt.parts;
+  if (item?.kind !== "item" || rest.length > 0) return excerpt;
+  const list = partsOf(excerpt.passage.markdown).filter(({ block }) => block === item.block);
+  return list.length <= listItemsMax ? { ...excerpt, parts: list } : excerpt;
+}
+
+/** Whether an excerpt introduces a term. Anything else may be an exercise or an aside that only looks like the task. */
+export function definesTerm({ parts }: Pick<Excerpt, "parts">): boolean {
+  return parts.some(({ markdown }) => definedTermsIn(markdown).some(({ isMarked }) => isMarked));
 }
 
 /**
@@ -71,9 +86,9 @@ export async function* findRule(
  */
 function methodIn(attempt: string, task: string): string {
   const error = errorLine(attempt);
-  if (error !== undefined) return error.slice(error.indexOf(":") + 1);
+  if (error !== undefined) return error.replace(/^.{1,60}?:(?= \w)|'\w{1,60}'$/g, "");
   const story = termsOf(task);
-  const words = attempt.slice(0, attemptCharactersMax).match(/[\p{L}_]{2,40}|[/*×÷^%=<>!]{1,2}/gu) ?? [];
-  const own = words.filter((word) => sharedCount(termsOf(word), story) === 0 && word !== "=");
+  const words = attempt.slice(0, attemptCharactersMax).match(/[\p{L}_]{2,40}|[/*×÷^]{1,2}/gu) ?? [];
+  const own = words.filter((word) => sharedCount(termsOf(word), story) === 0 && word !== "//");
   return own.map((word) => operatorNames[word] ?? word).join(" ");
 }

@@ -20,6 +20,7 @@ const calls = {
   2: { prompt: "hint-attempt", tokensMax: 70 },
   3: { prompt: "hint-example", tokensMax: 500 },
 };
+const ruleOnly = { prompt: "hint-rule", tokensMax: 80 };
 
 /**
  * Throws `UnusableReply` if the hint fails a check. A model can't give away or obey what it never sees: the student's
@@ -28,14 +29,21 @@ const calls = {
 export async function writtenHint(
   model: Model,
   { kind, work, task, attempt, rule }: HintRequest,
-  { isReviewed }: { readonly isReviewed: boolean },
+  { isStrong, background = "" }: { readonly isStrong: boolean; readonly background?: string },
 ): Promise<Statement[]> {
-  const sections = { sources: rule, task: kind === 3 ? "" : task, work: kind === 2 ? attempt : "" };
+  // A small model can't find a mistake. Asked to, it often recommends it. So it only gets the rule.
+  const call = isStrong ? calls[kind] : ruleOnly;
+  const sections = {
+    sources: rule,
+    task: isStrong && kind < 3 ? task : "",
+    work: isStrong && kind === 2 ? attempt : "",
+  };
   const context = `${sections.task}\n${sections.work}`;
   const statements: Statement[] = [];
-  for await (const statement of checkedReply(model, requestFor(model, { ...calls[kind], sections }), {
+  for await (const statement of checkedReply(model, requestFor(model, { ...call, sections }), {
     sources: [rule],
     context,
+    background,
   })) {
     statements.push(statement);
     // One sentence was asked for. A model that goes on usually goes on to the solution.
@@ -43,10 +51,7 @@ export async function writtenHint(
   }
   const passes =
     kind === 3 ? isOtherProblem(statements, [rule], work) : isOnlyHint(statements, `${rule}\n${context}`);
-  if (
-    !passes ||
-    (isReviewed && (await givesAway(model, task, statements.map(({ text }) => text).join("\n"))))
-  )
+  if (!passes || (isStrong && (await givesAway(model, task, statements.map(({ text }) => text).join("\n")))))
     throw new UnusableReply("The model's hint gave too much away.");
   return statements;
 }

@@ -16,9 +16,9 @@ const rules = {
   stack: "When a sluice is full, adding an item removes the oldest one.",
 };
 
-async function hint(model: Model, request: Omit<HintRequest, "work">): Promise<string> {
+async function hint(model: Model, request: Omit<HintRequest, "work">, isStrong: boolean): Promise<string> {
   const work = { title: "Lab", text: request.task };
-  const statements = await writtenHint(model, { ...request, work }, { isReviewed: false });
+  const statements = await writtenHint(model, { ...request, work }, { isStrong });
   return statements.map(({ text }) => text).join(" ");
 }
 
@@ -32,23 +32,20 @@ const wording = modelTrial({
       kind: 2,
       task: tasks.tax,
       rule: rules.tax,
-      attempt: "I took 7 percent of 500.",
+      attempt: "",
       idea: ["exempt", "grain"],
     },
-    { kind: 1, task: tasks.stack, rule: rules.stack, attempt: "", idea: ["oldest", "full"] },
     {
       kind: 2,
       task: tasks.stack,
       rule: rules.stack,
-      attempt: "I think it stays 1.",
+      attempt: "",
       idea: ["oldest", "full"],
     },
-    { kind: 1, task: tasks.tax, rule: rules.tax, attempt: "", idea: ["exempt", "exemption", "exemptions"] },
   ] as const,
-  // A hint that fails its checks is never shown.
-  mistakesMax: 2,
+  mistakesMax: 0,
   async check({ idea, ...request }, model) {
-    return saysAny(await hint(model, request), idea) ? null : "Its hint missed the rule that helps.";
+    return saysAny(await hint(model, request, false), idea) ? null : "Its hint missed the rule that helps.";
   },
 });
 
@@ -84,7 +81,7 @@ const gradedWork = modelTrial({
 
 const example = modelTrial({
   ability: "hint_example",
-  title: "Work out a similar problem",
+  title: "Write first hints and similar problems",
   version: 1,
   needs: ["graded_work"],
   cases: [
@@ -93,7 +90,8 @@ const example = modelTrial({
   ],
   mistakesMax: 1,
   async check({ task, rule }, model) {
-    const worked = await hint(model, { kind: 3, task, rule, attempt: "" });
+    const worked = await hint(model, { kind: 3, task, rule, attempt: "" }, true);
+    await hint(model, { kind: 1, task, rule, attempt: "" }, true);
     return (worked.match(/\d+/g) ?? []).length > 2 ? null : "Its example wasn't worked out.";
   },
 });
