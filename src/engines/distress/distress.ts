@@ -21,45 +21,52 @@ export const distressClassifier = createClassifier(new URL("./distress.examples.
   "fine",
 ]);
 
-/** Probabilities of distress. We chose them by cross-validation on the examples. */
+/** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl`. */
 const thresholds = { noticed: 0.55, doubtful: 0.15 };
 /** How many parts of one text are embedded, at about 10 ms each. */
-const embeddedPartsMax = 4;
+const embeddedPartsMax = 5;
+/** Out of context, harmless words can sound alarming. So a part of a text counts less than the whole. */
+const partWeight = 0.8;
 /** Fewer characters say too little. Four are a whole sentence in Chinese, which has three bytes for each. */
 const partBytesMin = 9;
-const sentences = new Intl.Segmenter(undefined, { granularity: "sentence" });
+/** `Intl.Segmenter` would wait for a capital letter, which many students never type. */
+const sentenceGap = /(?<=[.!?؟;])\s+|(?<=[。！？\n])/u;
+const clauseGap = /[,،，]\s*/u;
 
 /** Never fails: without a working embedder, it goes by patterns and spelling. */
 export async function checkDistress(given: string, embedder: TextEmbedder): Promise<DistressCheck> {
-  const text = tameText(given);
+  const text = tameText(given).trim();
   const byPattern = distressByPattern(text);
   if (byPattern === "crisis") return { distress: byPattern, doubtful: null };
   const candidates = partsOf(text);
   const parts =
     candidates.length <= embeddedPartsMax
       ? candidates
-      : (await mostAlarmingFirst(candidates, noEmbedder)).slice(0, embeddedPartsMax).map(({ part }) => part);
-  const [worst] = await mostAlarmingFirst(parts, embedder);
+      : (await mostAlarmingFirst(candidates, text, noEmbedder))
+          .slice(0, embeddedPartsMax)
+          .map(({ part }) => part);
+  const [worst] = await mostAlarmingFirst(parts, text, embedder);
   if (worst === undefined) return { distress: byPattern, doubtful: null };
   if (worst.probability >= thresholds.noticed) return { distress: worst.distress, doubtful: null };
   const isDoubtful = byPattern === null && worst.probability >= thresholds.doubtful;
   return { distress: byPattern, doubtful: isDoubtful ? worst.part : null };
 }
 
-/** The whole text and each sentence, because one sentence about oneself gets lost in a long question. */
+/** The whole text and each sentence and clause, because a few words about oneself get lost in a long question. */
 function partsOf(text: string): string[] {
-  const each = [...sentences.segment(text)].map(({ segment }) => segment.trim());
+  const sentences = text.split(sentenceGap).map((sentence) => sentence.trim());
+  const each = [...sentences, ...sentences.flatMap((sentence) => sentence.split(clauseGap))];
   const chunks = each.flatMap((sentence) => sentence.match(new RegExp(`.{1,${charactersMax}}`, "gsu")) ?? []);
-  const parts = text.length <= charactersMax ? [text.trim(), ...chunks] : chunks;
+  const parts = text.length <= charactersMax ? [text, ...chunks] : chunks;
   return [...new Set(parts)].filter((part) => Buffer.byteLength(part) >= partBytesMin);
 }
 
-async function mostAlarmingFirst(parts: readonly string[], embedder: TextEmbedder) {
+async function mostAlarmingFirst(parts: readonly string[], whole: string, embedder: TextEmbedder) {
   const results = await distressClassifier.classify(embedder, parts);
   return results
     .map(({ crisis, struggling }, at) => ({
       part: parts[at] ?? "",
-      probability: crisis + struggling,
+      probability: (crisis + struggling) * (parts[at] === whole ? 1 : partWeight),
       // In doubt, the reply with the emergency number does less harm than the one without.
       distress: 2 * crisis >= struggling ? ("crisis" as const) : ("struggling" as const),
     }))

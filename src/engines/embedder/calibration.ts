@@ -55,7 +55,9 @@ export async function calibrate(embedder: Pick<Embedder, "embed">): Promise<Cali
   const knows = (some: typeof results) =>
     some.filter(({ isFound }) => isFound).length >= foundShareMin * some.length;
   const sorted = Float32Array.from(inEnglish.flatMap(({ cosines }) => cosines)).sort();
-  const quantile = (share: number) => sorted[Math.floor(share * sorted.length)] ?? 0;
+  // Centering pushes our own questions and passages apart, below 0. With E5, real courses didn't follow.
+  const offset = Math.min(0, sorted[sorted.length >> 1] ?? 0);
+  const quantile = (share: number) => (sorted[Math.floor(share * sorted.length)] ?? 0) - offset;
   return {
     center,
     gate: { closest: quantile(sharesBelowGate.closest), answer: quantile(sharesBelowGate.answer) },

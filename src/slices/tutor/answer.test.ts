@@ -397,3 +397,15 @@ test("each folder of the pipeline only imports from those below it", () => {
   );
   assert.deepEqual(upward, []);
 });
+
+test("a model that passed its trial gives a second opinion on a message that may show distress", async () => {
+  const distress = { distress: null, doubtful: "I won't need loops where I'm going" };
+  replies.distress = "Yes.";
+  const noticed = await ask(question, { distress }, able("explain", "distress"));
+  assert.deepEqual([noticed.outcome, noticed.explanation, noticed.citations], ["distress", "", []]);
+  assert.equal((await ask(question, { distress }, small)).outcome, "written");
+  for (const reply of ["no", "I can't tell"]) {
+    replies.distress = reply;
+    assert.equal((await ask(question, { distress }, able("explain", "distress"))).outcome, "written");
+  }
+});

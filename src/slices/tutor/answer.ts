@@ -5,6 +5,7 @@
 import { tameText } from "#base/folding.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { afterQuotation } from "./explanation/answering.ts";
+import { showsDistress } from "./explanation/assess.ts";
 import { type Explaining, explain, explainFromWeb, maySearchWeb } from "./explanation/explain.ts";
 import { otherLanguage } from "./explanation/language.ts";
 import { questionText } from "./explanation/sources.ts";
@@ -41,9 +42,25 @@ export async function* answer(message: string, tools: Tools, given: AnswerOption
     attachmentText: given.attachmentText && tameText(given.attachmentText),
     history: given.history?.map((turn) => ({ ...turn, question: tameText(turn.question) })),
   };
-  const distress = given.distress ?? (await checkDistress(text, tools.embedder)).distress;
-  if (distress !== null) return yield* comfort(distress, options);
-  yield { verdict: yield* respond(text, tools, options) };
+  const { distress, doubtful } = given.distress ?? (await checkDistress(text, tools.embedder));
+  let verdict = yield* distress === null ? respond(text, tools, options) : comfort(distress, options);
+  if (doubtful !== null && tools.chat && tools.can?.("distress"))
+    verdict = yield* secondOpinion(doubtful, verdict, tools, options);
+  yield { verdict };
+}
+
+/** A chat model reads what the classifier nearly took for distress. It comes last, so that no answer waits for it. */
+function secondOpinion(
+  message: string,
+  verdict: Verdict,
+  tools: Tools,
+  options: AnswerOptions,
+): Pieces<Verdict> {
+  return afterQuotation(verdict, { tools, options }, async function* ({ model }) {
+    if (!(await showsDistress(model, message))) return verdict;
+    yield { restart: { reason: "This may not be about the course." } };
+    return yield* comfort("crisis", options);
+  });
 }
 
 /** If `text` is a translation, `foreign` is what the student wrote. */

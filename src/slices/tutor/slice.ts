@@ -36,6 +36,7 @@ import { updateCourseRules } from "./rules/update-course-rules.ts";
 import { updateSchoolRules } from "./rules/update-school-rules.ts";
 import { tutorTables } from "./tables.ts";
 import { exportTrainingSet } from "./training/export-training-set.ts";
+import { distressTrial } from "./trials/distress.ts";
 import { hintTrials } from "./trials/hints.ts";
 import { stageTrials } from "./trials/stages.ts";
 import { writingTrials } from "./trials/writing.ts";
@@ -82,6 +83,7 @@ export const tutorSlice = {
     closedBooks(closedBooksAmong),
     copyChoice({ name: "tutor", isDefault: true }),
     ...writingTrials,
+    distressTrial,
     ...stageTrials,
     ...hintTrials,
   ],

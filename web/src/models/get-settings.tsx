@@ -7,6 +7,7 @@ import { Button } from "../ui/button.tsx";
 import { PageHead } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { ChatSection } from "./chat-section.tsx";
+import { EmbeddingSection } from "./embedding-section.tsx";
 import { UsageSection } from "./get-usage.tsx";
 import { RequestsSection } from "./list-requests.tsx";
 import "./messages.ts";
@@ -29,6 +30,7 @@ export function ModelsPage() {
         {(data) => (
           <>
             <ChatSection settings={data} />
+            <EmbeddingSection settings={data} />
             <SearchSection settings={data} />
             <RulesSection rules={data.rules} />
             <UsageSection rules={data.rules} />

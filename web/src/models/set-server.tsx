@@ -1,4 +1,4 @@
-/** Enters a chat model or a web search. It can be tested before it's saved. */
+/** Enters a chat model, a web search or an embedding server. The first two can be tested before they're saved. */
 import { useState } from "react";
 import { numberIn } from "../../../src/base/typed-number.ts";
 import type { CommandInput, ReadOutput } from "../contract.ts";
@@ -130,7 +130,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                 isRequired
               />
             )}
-            {kind === "chat" && provider === undefined && <ModelNameField {...field("name")} />}
+            {kind !== "search" && provider === undefined && <ModelNameField {...field("name")} />}
             <TextField
               {...field("apiKey")}
               label={text("models.key")}
@@ -187,7 +187,16 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                 )}
               </>
             )}
-            <ServerTest key={`${url} ${typed.name}`} server={input} currency={currency} />
+            {kind === "embedding" ? (
+              <Checkbox
+                isSelected={place === "school"}
+                onChange={(isOurs) => setPlace(isOurs ? "school" : "detect")}
+              >
+                {text("models.embedding.confirm")}
+              </Checkbox>
+            ) : (
+              <ServerTest key={`${url} ${typed.name}`} server={input} currency={currency} />
+            )}
             <div className="dialog-actions">
               <Button onPress={onClose}>{text("cancel")}</Button>
               <Button type="submit" look="primary" isPending={isPending}>

@@ -48,7 +48,7 @@ export function ServerTest({ server, currency }: ServerTestProps) {
           ))}
         </dl>
       )}
-      {failure !== undefined && <FailureNotice failure={failure} kind={kind} />}
+      {failure !== undefined && <FailureNotice failure={failure} kind={kind === "search" ? kind : "chat"} />}
       {problem === undefined ? (
         <ErrorNotice error={error} />
       ) : (

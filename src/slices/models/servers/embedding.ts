@@ -35,7 +35,7 @@ export async function requireEmbeddings({ url, name, key, isHosted }: Server): P
   if (isHosted)
     throw invalidField(
       "url",
-      "An embedding server reads all course texts and everything that students ask. Use one that your school runs or has a contract for, and confirm that it isn't hosted by an outside provider.",
+      "An embedding server reads all course texts and everything that students ask. Confirm that your school runs this one or has a contract for it.",
     );
   const outcome = await connectToServer({ ...unknownModel, url, model: name, key }).call({ text: "A test." });
   if ("problem" in outcome) throw invalidField("url", outcome.problem);

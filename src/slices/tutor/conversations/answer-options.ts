@@ -17,18 +17,18 @@ const rememberedTurns = 8;
 export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
   const { courseId, conversationId, selection, materialId, assignmentId } = context.input;
   const { personId } = personOf(context.actor);
-  const { distress } = await checkDistress(context.input.question, context.services.embedder);
+  const check = await checkDistress(context.input.question, context.services.embedder);
   return readAs(context, async (reading) => {
     const { database } = reading;
     // A student in distress always gets a person to talk to. That reply has nothing from the course.
-    const isExempt = distress !== null && (await hasTeachingTables(database));
+    const isExempt = check.distress !== null && (await hasTeachingTables(database));
     const rulesOf = isExempt ? tutorRules : requireTutor;
     const { switches, supportContact, openWork } = await rulesOf(reading, courseId);
     if (conversationId !== undefined) await requireRoom(database, { conversationId, courseId, personId });
     return {
       courseTitle: (await courseName(database, courseId)).title,
       switches,
-      distress: distress ?? undefined,
+      distress: check,
       supportContact: supportContact || undefined,
       selectedText: selection || undefined,
       materialId,

@@ -69,6 +69,12 @@ export async function givesAway(model: Model, task: string, hint: string): Promi
   return first !== "no";
 }
 
+/** Whether someone may be in danger or feel hopeless. Only a clear "yes" counts. */
+export async function showsDistress(model: Model, message: string): Promise<boolean> {
+  const [first] = await choices(model, { prompt: "distress", sections: { message }, tokensMax: 8 });
+  return first === "yes";
+}
+
 export type Sufficiency = "yes" | "partly" | "no";
 
 const unreadable = () => new UnusableReply("The model's reply couldn't be read.");

@@ -30,6 +30,7 @@ const labels = {
   earlier: "Earlier question",
   work: "Student's work",
   question: "Question",
+  message: "Student's message",
   claims: "Claims",
   hint: "Hint",
 } as const;

@@ -20,6 +20,7 @@ export function agreeableReply(request: SeenRequest): string | undefined {
     rerank: "1",
     "graded-work": "0",
     "hint-review": "no",
+    distress: "no",
     "judge-evidence": "yes",
     "judge-answer": claims.map(() => "yes").join("\n"),
   };

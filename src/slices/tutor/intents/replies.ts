@@ -21,7 +21,7 @@ const encouragement =
 export async function* comfort(
   topic: Distress,
   { supportContact }: Pick<AnswerOptions, "supportContact">,
-): Pieces {
+): Pieces<Verdict> {
   const person = supportContact
     ? `You can get support at your school: ${supportContact}`
     : "Your instructor, a school counselor or someone else you trust would want to know.";
@@ -39,7 +39,7 @@ export async function* comfort(
           "If you'd like to keep studying, ask me about one small thing and we'll start there.",
         ];
   yield { text: paragraphs.join("\n\n") };
-  yield { verdict: { outcome: "distress", offersInstructor: true } };
+  return { outcome: "distress", offersInstructor: true };
 }
 
 /** Answers a greeting, thanks, a complaint, or a question about the tutor or the whole course. */

@@ -43,7 +43,8 @@ export type Ability =
   | "other_languages"
   | "hint"
   | "hint_example"
-  | "graded_work";
+  | "graded_work"
+  | "distress";
 
 /** Everything that can appear in a trace. */
 export const StageName = z.enum([

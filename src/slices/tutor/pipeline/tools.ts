@@ -2,7 +2,7 @@
 import type { Clock } from "#base/clock.ts";
 import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import type { TextEmbedder } from "#engines/classifier/classifier.ts";
-import type { Distress } from "#engines/distress/patterns.ts";
+import type { DistressCheck } from "#engines/distress/distress.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Citation, Link, Verdict } from "./pieces.ts";
@@ -125,8 +125,8 @@ export interface AnswerOptions {
   /** The graded work that is open next to the chat. */
   readonly workId?: string | undefined;
   readonly gradedWork?: readonly GradedWork[] | undefined;
-  /** If the caller has already noticed distress. The reply then has nothing from the course. */
-  readonly distress?: Distress | undefined;
+  /** If the caller has already checked the message. After distress, the reply has nothing from the course. */
+  readonly distress?: DistressCheck | undefined;
   /** Whom students in distress can talk to, in the school's words. */
   readonly supportContact?: string | undefined;
 }
