@@ -68,20 +68,11 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await press("retry");
   await page.getByRole("heading", { name: say("models.trials.title") }).waitFor(slow);
   assert(present(hub.offsets.at(-1), "it was downloaded") > 0, "the download continued where it was cut");
-  if (realFile !== undefined) {
-    await page
-      .getByRole("cell", { name: say("models.trials.on"), exact: true })
-      .first()
-      .waitFor(slow);
-    await look("testing");
-  }
-  const tested = () => page.getByText(beginningOf("models.trials.done")).waitFor(slow);
-  await tested();
-  await look("tested");
   const table = page.getByRole("region", { name: say("models.trials.title") });
-  for (const row of await table.getByRole("row").allInnerTexts())
-    print(row.replaceAll(/\s*[\t\n]\s*/g, " | "));
+  await table.waitFor(slow);
+  await look("testing");
 
+  // The rest of the test goes on, and the question comes before it in the queue.
   await askInNewCourse(page);
   await look("answer");
   const explanations = await page.locator(".chat-explanation").allInnerTexts();
@@ -89,6 +80,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   assert.equal(explanations.length, realFile === undefined ? 0 : 1);
 
   await page.goto("/models");
+  await page.getByText(beginningOf("models.trials.done")).waitFor(slow);
+  await look("tested");
+  for (const row of await table.getByRole("row").allInnerTexts())
+    print(row.replaceAll(/\s*[\t\n]\s*/g, " | "));
   if (realFile === undefined) {
     await press("models.adapter.add");
     await look("adapter");

@@ -4,7 +4,7 @@ import { useCommand } from "../data.ts";
 import { JobProgress } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
-import { Badge, DateTime } from "../ui/pieces.tsx";
+import { Badge, relativeText } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
 import { useText } from "../ui/text.ts";
 import { numberText } from "./amounts.ts";
@@ -20,21 +20,17 @@ export function ModelTest({ test, isOnServer }: { readonly test: Test; readonly 
   const { state, trials, failure, endedAt } = test;
   const passed = trials.filter(({ outcome }) => outcome === "passed").length;
   const tried = trials.filter(({ outcome }) => outcome === "passed" || outcome === "failed");
-  const names = (outcome: Trial["outcome"]) =>
-    trials.flatMap((trial) => (trial.outcome === outcome ? [trial.title] : [])).join(" · ");
   return (
     <>
       <div className="row row-apart">
         <div className="stack-tight">
           <h3>{text("models.trials.title")}</h3>
           <p className="soft" role="status">
-            {text(`models.trials.${state ?? "untested"}`, { passed, count: trials.length })}{" "}
-            {state === "done" && endedAt !== null && (
-              <span className="faint">
-                <DateTime at={endedAt} />
-              </span>
-            )}
+            {text(`models.trials.${state ?? "untested"}`, { passed, count: trials.length })}
           </p>
+          {state === "done" && endedAt !== null && (
+            <p className="faint">{text("models.trials.testedAt", { when: relativeText(endedAt) })}</p>
+          )}
         </div>
         {state !== "running" && (
           <Button icon="play" isPending={isPending} onPress={() => void run({}).catch(() => null)}>
@@ -46,11 +42,30 @@ export function ModelTest({ test, isOnServer }: { readonly test: Test; readonly 
       {state === "running" && <JobProgress job={test.job} label={text("models.test.running")} />}
       {failure !== null && <FailureNotice failure={failure} kind={isOnServer ? "chat" : "own"} />}
       {tried.length > 0 && <TrialTable trials={tried} />}
-      {names("skipped") !== "" && (
-        <p className="faint">{text("models.trials.skipped", { names: names("skipped") })}</p>
-      )}
-      {names(null) !== "" && <p className="faint">{text("models.trials.next", { names: names(null) })}</p>}
+      <OtherTrials trials={trials.filter(({ outcome }) => outcome === "skipped")} group="skipped" />
+      <OtherTrials trials={trials.filter(({ outcome }) => outcome === null)} group="next" />
     </>
+  );
+}
+
+function OtherTrials({
+  trials,
+  group,
+}: {
+  readonly trials: readonly Trial[];
+  readonly group: "skipped" | "next";
+}) {
+  const text = useText();
+  if (trials.length === 0) return null;
+  return (
+    <details className="model-more soft">
+      <summary>{text(`models.trials.${group}`, { count: trials.length })}</summary>
+      <ul>
+        {trials.map(({ ability, title }) => (
+          <li key={ability}>{title}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

@@ -58,7 +58,7 @@ function ModelRow({ model, kind, replaces }: OpenModelsProps & { readonly model:
   const action = state === "available" ? "download" : "use";
   return (
     <li>
-      <div className="grow model-text">
+      <div className="model-about model-text">
         <p className="item-title">
           {title} {model.isRecommended && <Badge tone="good">{text("models.open.recommended")}</Badge>}{" "}
           {state === "in_use" && <Badge tone="accent">{text("models.find.inUse")}</Badge>}
