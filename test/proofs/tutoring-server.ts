@@ -1,6 +1,7 @@
 /**
  * A school and its tutoring server, as real processes. A question goes from a helper process through the main process
  * and gRPC to a model. The tutoring server is killed in the middle of an answer, and the school quotes until it's back.
+ * Then the school has it download a model, and run that.
  */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -12,6 +13,8 @@ import { createInterface } from "node:readline";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { eventually, serveTwo } from "#app/testing/two-processes.ts";
 import { type SeenRequest, startModelServer } from "#engines/chat/testing/model-server.ts";
+import { tinyModel } from "#engines/chat/testing/tiny-model.ts";
+import { startHubMirror } from "#engines/model-files/testing/hub-mirror.ts";
 import { explainTrial } from "#slices/tutor/trials/writing.ts";
 import type { ProofOptions } from "./run.ts";
 
@@ -31,11 +34,18 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   };
   const model = await startModelServer(answers);
   cleanUp.defer(model.close);
+  const hub = cleanUp.adopt(await startHubMirror(), (each) => each.close());
+  await hub.add("maker/tiny/tiny.gguf", tinyModel());
 
   async function startTutor(port: number) {
     const child = spawn(process.execPath, [main, "serve", "--roles", "tutor", "--grpc-port", String(port)], {
       cwd: folder,
-      env: { ...bareEnvironment, LYCEUM_TUTOR_TOKEN: token, LYCEUM_MODEL_URL: model.url },
+      env: {
+        ...bareEnvironment,
+        LYCEUM_TUTOR_TOKEN: token,
+        LYCEUM_MODEL_URL: model.url,
+        HF_ENDPOINT: hub.url,
+      },
       stdio: ["ignore", "pipe", "inherit"],
     });
     cleanUp.defer(() => void child.kill("SIGKILL"));
@@ -85,7 +95,17 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   // An admin's test ends the pause after a failure.
   assert.match((await helper.post("models/test-server", {})).text, /"firstWordMs"/);
   await expect("written", "when it's back");
+  assert.deepEqual(await readdir(folder), [], "the tutoring server stores nothing of the school");
+
+  assert.equal((await helper.get("models/list-models")).json.machine.name, "Tutoring server");
+  await helper.post("models/pull-model", { name: "maker/tiny/tiny.gguf" });
+  const { trials } = await eventually(async () => {
+    const test = (await helper.get("models/get-test")).json;
+    return test.model === "tiny" && test.state === "done" ? test : null;
+  });
+  assert.equal(trials[0].outcome, "failed", "the tiny model only writes nonsense");
+  assert.equal((await readdir(join(folder, "data/models"))).length, 1);
+  print("the tutoring server downloaded a model, and it was tested there");
   child.kill("SIGTERM");
   assert.deepEqual(await once(child, "exit"), [0, null]);
-  assert.deepEqual(await readdir(folder), [], "the tutoring server stores nothing");
 }

@@ -120,7 +120,10 @@ async function followTest(hands: Hands): Promise<number> {
   line.end();
   hands.show(test, testText(test));
   if (test.failure !== null)
-    throw stopped("test_paused", `The test is paused. ${test.failure.message} ${test.failure.detail}`);
+    throw stopped(
+      "test_paused",
+      `The test is paused: the model didn't answer. ${test.failure.detail || test.failure.message}`,
+    );
   return 0;
 }
 

@@ -1,7 +1,9 @@
 /** The command line inside the test's process, because each start of the real program takes seconds. */
 import { PassThrough } from "node:stream";
+import { setTimeout } from "node:timers/promises";
 import { type CliParts, runCli } from "#api/cli/program.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
+import { modelCommands } from "../commands/models.ts";
 import { sessionOperations } from "../session-operations.ts";
 import { slices } from "../slices.ts";
 
@@ -35,12 +37,12 @@ export function runAt(terminal: Terminal, words: readonly string[]): Promise<num
     registry,
     version: "test",
     nodeCommands: [],
-    composedCommands: [],
+    composedCommands: modelCommands,
     agent: "lyceum-cli/test",
     fetch,
     sessions: sessionOperations,
     nodes: { operation: null, addressesIn: () => [] },
-    terminal: { ...terminal, wait: async () => {}, timeLimit: AbortSignal.timeout, now: Date.now },
+    terminal: { ...terminal, wait: () => setTimeout(20), timeLimit: AbortSignal.timeout, now: Date.now },
   };
   return runCli(parts, words);
 }

@@ -47,6 +47,8 @@ export interface TestClusterParts {
   /** Default: the system's clock. */
   readonly clock?: Clock;
   readonly log?: Log;
+  /** Settings for every node. */
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 /** Fast enough to notice problems, slow enough for a busy machine. */
@@ -80,7 +82,7 @@ export async function openTestCluster(parts: TestClusterParts = {}): Promise<Tes
         "grpc-port": "0",
         "peer-port": String(peerPort),
       };
-      return readConfig({ flags, environment: withoutModel, file: null }).config;
+      return readConfig({ flags, environment: { ...withoutModel, ...parts.environment }, file: null }).config;
     },
     async add(name) {
       const config = await cluster.configOf(name);

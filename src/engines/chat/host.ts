@@ -79,6 +79,7 @@ export function localHost(options: HostOptions): ModelHost {
     memoMethod: (_key, _stale, { context }) => createQueue({ clock })(openAiAdapter(context)),
   });
   const onServer = (server: OpenAiServer) => adapters.memo(JSON.stringify(server), { context: server });
+  let lastFingerprint: string | null = null;
   let model = options.modelName ?? undefined;
 
   async function defaultServer(signal: AbortSignal): Promise<OpenAiServer> {
@@ -107,6 +108,15 @@ export function localHost(options: HostOptions): ModelHost {
     return onFile({ model: storedPath(target.file), adapter: target.adapter && storedPath(target.adapter) });
   }
 
+  async function fingerprint(): Promise<string> {
+    if (modelFile === null) return JSON.stringify(await defaultServer(new AbortController().signal));
+    const found = await fileFingerprint(modelAdapter === null ? [modelFile] : [modelFile, modelAdapter]);
+    // Otherwise the test of a replaced file would run on the old one, which is still in memory.
+    if (found !== (lastFingerprint ?? found)) runner.unload(modelFile);
+    lastFingerprint = found;
+    return found;
+  }
+
   return {
     files,
     async *complete(target, completion, signal) {
@@ -121,11 +131,7 @@ export function localHost(options: HostOptions): ModelHost {
         each.status === "fulfilled" ? each.value : [],
       );
     },
-    fingerprint: () =>
-      (modelFile === null
-        ? defaultServer(new AbortController().signal).then((server) => JSON.stringify(server))
-        : fileFingerprint(modelAdapter === null ? [modelFile] : [modelFile, modelAdapter])
-      ).catch(() => null),
+    fingerprint: () => fingerprint().catch(() => null),
     close: runner.close,
   };
 }

@@ -64,6 +64,8 @@ async function answer(
       ...(grammar === undefined ? { functions } : { grammar }),
       maxTokens: tokensMax,
       temperature,
+      // Model servers apply none. A penalty would make the model avoid the very terms and code that it should repeat.
+      repeatPenalty: false,
       signal,
       // Without a graphics card, thinking first takes minutes.
       budgets: { thoughtTokens: 0 },
