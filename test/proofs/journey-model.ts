@@ -116,7 +116,7 @@ async function openFreshSchool(cleanUp: AsyncDisposableStack, hubUrl: string): P
   return page;
 }
 
-/** Returns when the whole answer is there. */
+/** Returns when the whole answer has arrived. */
 async function askInNewCourse(page: Page): Promise<void> {
   await page.goto("/");
   await page.getByRole("button", { name: say("courses.create") }).click();

@@ -1,5 +1,8 @@
-/** For nodes that don't need the embedding model. It would keep a core busy with everything that they store. */
-export const withoutModel = { LYCEUM_EMBEDDING_MODEL: "off" };
+/**
+ * For nodes that don't need the embedding model. It would keep a core busy with everything that they store. They also
+ * can't reach a hub, so that a test that tries every operation doesn't download gigabytes.
+ */
+export const withoutModel = { LYCEUM_EMBEDDING_MODEL: "off", HF_ENDPOINT: "http://127.0.0.1:1" };
 
 /**
  * The environment for a process that a test starts. It has none of the developer's settings, but shares the code that

@@ -34,7 +34,7 @@ export function guarded(
         stopWaiting();
         signal.throwIfAborted();
         if (piece.type === "queued") {
-          // If the server fails, everyone in the queue gives up, instead of timing out one after the other.
+          // If the server fails, everyone in the queue stops waiting, instead of timing out one after the other.
           leave(null);
           leave = breaker.enter();
           yield piece;

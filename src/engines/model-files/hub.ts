@@ -7,7 +7,7 @@ import type { Clock } from "#base/clock.ts";
 import { type ModelFile, ModelFileError, type ModelSource } from "./port.ts";
 
 export const defaultHub = "https://huggingface.co";
-/** A connection that sends nothing for this long is given up. */
+/** A connection that sends nothing for this long is closed. */
 export const stallMsMax = 30_000;
 const headMsMax = 8_000;
 const redirectsMax = 5;

@@ -3,7 +3,7 @@ import type { ReadOutput } from "../contract.ts";
 import { useCommand } from "../data.ts";
 import { JobProgress } from "../job.tsx";
 import { Button } from "../ui/button.tsx";
-import { ErrorNotice } from "../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { Badge, relativeText } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
 import { useText } from "../ui/text.ts";
@@ -39,6 +39,7 @@ export function ModelTest({ test, isOnServer }: { readonly test: Test; readonly 
         )}
       </div>
       <ErrorNotice error={error} />
+      {state === "done" && passed === 0 && <Notice tone="warm" title={text("models.trials.useless")} />}
       {state === "running" && <JobProgress job={test.job} label={text("models.test.running")} />}
       {failure !== null && <FailureNotice failure={failure} kind={isOnServer ? "chat" : "own"} />}
       {tried.length > 0 && <TrialTable trials={tried} />}

@@ -127,7 +127,7 @@ export function chatServerOf({ url, name, key, stored }: Server): ChatTarget {
   return url === "" ? (stored ?? null) : { url, model: name, key };
 }
 
-/** Hosted servers take many calls. This only keeps a rush from using up the provider's rate limit at once. */
+/** Hosted servers take many calls. This only keeps a rush from hitting the provider's rate limit. */
 const hostedParallelMax = 64;
 
 /** Calls the chat model through its queue, without consent, limits or redaction. */
