@@ -12,7 +12,7 @@ import { replyByKeyWords, seasonsRubric } from "#slices/proposals/fixtures.ts";
 import type { getTask } from "#slices/proposals/task/get-task.ts";
 import { say } from "../../web/test/app-text.ts";
 import { type Demo, openDemo } from "../../web/test/demo.ts";
-import { lookAt } from "../../web/test/look-at.ts";
+import { lookAt } from "./browser/look-at.ts";
 import { buildClass } from "./grading/class.ts";
 import type { ProofOptions } from "./run.ts";
 

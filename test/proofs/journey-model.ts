@@ -21,8 +21,8 @@ import { startHubMirror } from "#engines/model-files/testing/hub-mirror.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { catalog } from "#slices/models/files/catalog.ts";
 import { beginningOf, say } from "../../web/test/app-text.ts";
-import { lookAt } from "../../web/test/look-at.ts";
 import { openTabs } from "../../web/test/tabs.ts";
+import { lookAt } from "./browser/look-at.ts";
 import type { ProofOptions } from "./run.ts";
 
 const screenshots = join(import.meta.dirname, "../../tmp/model");

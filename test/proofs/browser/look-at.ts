@@ -1,7 +1,7 @@
 /** For proofs that walk through the app and keep screenshots. */
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { findings } from "./axe.ts";
+import { findings } from "../../../web/test/axe.ts";
 
 /** Saves a dark phone and a light desktop screenshot in `folder`, and returns what is wrong with the page. */
 export async function lookAt(page: Page, folder: string, name: string): Promise<string[]> {
