@@ -211,6 +211,7 @@ test("the web app has a label for every kind and tab, and declares the same kind
       .filter(({ person }) => Object.values(person.tables).some((table) => table !== "nobody"))
       .map(({ name }) => `data.area.${name}`),
     ...[...inWeb("tabs")].map((name) => `course.${name}`),
+    ...[...inWeb("pages")].map((name) => `page.${name}`),
     ...notification.of(product).flatMap(({ kind }) => [`notices.kind.${kind}`, `notices.reason.${kind}`]),
     ...searchable.of(product).flatMap(({ kind }) => [`kind.${kind}`, `search.kind.${kind}`]),
     ...courseContents.of(product).map(({ about }) => `kind.${about.kind}`),

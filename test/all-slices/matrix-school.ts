@@ -271,6 +271,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       updateAnnouncement: { announcementId, version: 1, title: "Hello!" },
       markAnnouncementsRead: { courseId },
       countUnreadAnnouncements: { courseId },
+      listFilledParts: { courseId },
       listAnnouncementReaders: { announcementId },
       addAnnouncementFile: { courseId, uploadId: "any" },
       getAnnouncementFile: { fileId },

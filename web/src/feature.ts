@@ -10,14 +10,28 @@ import type { Tone } from "./ui/pieces.tsx";
 
 type ByName<Value> = Readonly<Record<string, Value>>;
 
+/** The places of a course, in their order. `people` and `settings` stand apart from the six. Label: `place.<name>`. */
+export type Place = "home" | "content" | "work" | "study" | "discuss" | "grades" | "people" | "settings";
+
+export interface CourseTab {
+  /** Follows the course's own path. Pages below it belong to the same tab. */
+  readonly path: string;
+  readonly place: Place;
+  /** Within its place. A place opens with its first tab. */
+  readonly order: number;
+  /** `participants` are students and staff, without observers. */
+  readonly shownTo: "everyone" | "participants" | "staff" | "managers";
+  /** Only staff see it until one of these parts has something in it (`courseParts` on the server). */
+  readonly needs?: readonly string[];
+}
+
 export interface Feature {
-  /** Tabs of a course. `path` follows the course's own. Label: `course.<name>`. */
-  readonly tabs?: ByName<{
-    readonly path: string;
-    readonly order: number;
-    /** `participants` are students and staff, without observers. */
-    readonly shownTo: "everyone" | "participants" | "staff";
-  }>;
+  /** Tabs in the places of a course. Label: `course.<name>`. */
+  readonly tabs?: ByName<CourseTab>;
+  /** The places of its pages that aren't below a tab, by what follows the course's path. */
+  readonly coursePaths?: ByName<Place>;
+  /** Pages outside courses that the command palette offers. Label: `page.<name>`. */
+  readonly pages?: ByName<{ readonly path: string; readonly shownTo: "everyone" | "instructors" | "admins" }>;
   /** Its kinds of things. Label: `kind.<name>`. */
   readonly things?: ByName<{
     readonly icon?: IconName;

@@ -83,6 +83,8 @@ export async function pagesOf(
     { name: "trash", who: "ines", path: "/trash" },
     { name: "storage", who: "rowan", path: "/storage" },
     { name: "courses-admin", who: "rowan", path: "/courses" },
+    { name: "course-home-instructor", who: "ines", path: `${at}/home` },
+    { name: "course-home-student", who: "mira", path: `${at}/home` },
     { name: "contents-instructor", who: "ines", path: at },
     { name: "contents-student", who: "mira", path: at },
     { name: "reading", who: "ines", path: `${at}/reading` },

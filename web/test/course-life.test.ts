@@ -17,13 +17,13 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
   page.setDefaultTimeout(15_000);
   const confirm = (name: string) => page.getByRole("alertdialog").getByRole("button", { name }).click();
 
-  await page.locator(".tab-count").waitFor();
+  await page.locator(".course-places .nav-count").waitFor();
   const tops = await page
     .locator(".tab")
     .evaluateAll((tabs) => tabs.map((tab) => tab.getBoundingClientRect().top));
   assert.equal(new Set(tops).size, 1, "the tabs fit on one line");
 
-  await page.getByRole("link", { name: say("settings.link") }).click();
+  await page.getByRole("link", { name: say("place.settings"), exact: true }).click();
   await page.getByRole("button", { name: say("life.archive") }).click();
   await confirm(say("life.archive"));
   await page.getByText(say("settings.stateArchived")).waitFor();
@@ -79,7 +79,7 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
   assert(!page.url().includes(courseId));
   await page.getByText("Light as a messenger").first().waitFor();
 
-  await page.getByRole("link", { name: say("settings.link") }).click();
+  await page.getByRole("link", { name: say("place.settings"), exact: true }).click();
   await page.getByRole("button", { name: say("life.trash") }).click();
   await confirm(say("life.trash"));
   await page.getByRole("heading", { name: say("courses.trash") }).waitFor();

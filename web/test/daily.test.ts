@@ -2,10 +2,12 @@
  * An ordinary day in a course, in a real browser: something is announced and read, a question is asked, found to be asked
  * already, merged and answered once for all; the search finds it, the calendar shows it, and when all is over it is closed.
  */
+
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { goTo, placeLink } from "./navigation/go-to.ts";
 import { openSettled } from "./settled.ts";
 
 let demo: Demo;
@@ -19,7 +21,7 @@ after(() => demo?.close());
 test("the keyboard begins at the top of a course's page and keeps its place, and on a phone the open tab is in sight", async () => {
   const { courseId } = demo;
   const page = await demo.openAs("ines", `/courses/${courseId}/grades`, { width: 390 });
-  const tab = page.getByRole("link", { name: say("course.grades"), exact: true });
+  const tab = placeLink(page, "grades");
   await tab.waitFor();
   await page.getByRole("heading", { name: say("gradebook.title") }).waitFor();
   const box = await tab.boundingBox();
@@ -29,7 +31,7 @@ test("the keyboard begins at the top of a course's page and keeps its place, and
   assert.equal(await focused.textContent(), say("skip"));
 
   // The focus follows a material into another module, and stays in the list when the material is removed.
-  await page.getByRole("link", { name: say("course.contents") }).click();
+  await goTo(page, "contents");
   const name = say("actionsFor", { name: "Orion" });
   await page.getByRole("button", { name, exact: true }).press("Enter");
   await page
@@ -194,7 +196,10 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
   await page.getByRole("dialog").getByRole("heading").locator("math").waitFor({ state: "attached" });
   await press(say("cancel"));
 
-  await page.getByRole("link", { name: say("quiz.tab.settings") }).click();
+  await page
+    .locator(".page")
+    .getByRole("link", { name: say("quiz.tab.settings") })
+    .click();
   await page.getByLabel(say("quiz.field.opensAt")).fill("2099-01-01T09:00");
   await press(say("quiz.publish"));
   await press(say("quiz.unsaved.open"));

@@ -15,6 +15,7 @@ after(() => demo?.close());
 /** For each page, the reads that must wait for the person's role in the course. All others start immediately. */
 const secondRounds = {
   "home-student": [],
+  "course-home-student": ["get-course-progress"],
   "contents-student": ["list-recent-reading"],
   "assignment-to-do": ["get-my-submission", "get-student-grades"],
   "grades-instructor": ["get-gradebook", "list-gradebook-rows", "list-group-sets"],

@@ -8,6 +8,7 @@ import type { Page } from "playwright-core";
 import { placeAddress } from "../../src/base/place-address.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { goTo } from "./navigation/go-to.ts";
 
 let demo: Demo;
 before(async () => {
@@ -232,7 +233,7 @@ test("a teacher previews the course as a student, reading only, and comes back t
   await rowOf(page, "Writing your report").getByText(say("lock.afterMaterial")).waitFor();
   assert.equal(await page.getByRole("heading", { name: "How fast is a star?" }).count(), 0);
   assert.equal(await page.getByRole("button", { name: say("add.page") }).count(), 0);
-  await page.getByRole("link", { name: say("course.assignments") }).click();
+  await goTo(page, "assignments");
   await page.getByRole("link", { name: "How far is the thumb?" }).click();
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
   await banner.waitFor();

@@ -1,10 +1,12 @@
 /** Everything that belongs to the assignments slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { calendarDates, copyChoice, dueWork, gradeColumns } from "#slices/courses/api.ts";
 import { answerAppeal } from "./appeals/answer-appeal.ts";
 import { listAppeals } from "./appeals/list-appeals.ts";
 import { openAppeal } from "./appeals/open-appeal.ts";
 import { reopenAppeal } from "./appeals/reopen-appeal.ts";
+import { assignmentParts } from "./assignment/course-parts.ts";
 import { createAssignment } from "./assignment/create-assignment.ts";
 import { getAssignment } from "./assignment/get-assignment.ts";
 import { listAssignments } from "./assignment/list-assignments.ts";
@@ -146,6 +148,7 @@ export const assignmentsSlice = {
   course: assignmentsLife,
   person: assignmentsPerson,
   contributes: [
+    assignmentParts,
     ...assignmentsActs,
     ...assignmentsNotifications,
     indexedAssignments,

@@ -84,6 +84,7 @@ export {
   type ClosedBook,
   closedBooks,
 } from "./contributions/open-work.ts";
+export { courseParts } from "./contributions/parts.ts";
 export {
   courseReading,
   MaterialLock,

@@ -28,6 +28,7 @@ import { createCourse } from "./course/create-course.ts";
 import { emptyTrash } from "./course/empty-trash.ts";
 import { getCourse } from "./course/get-course.ts";
 import { listCourses } from "./course/list-courses.ts";
+import { announcementsAndGroups, listFilledParts } from "./course/list-filled-parts.ts";
 import { listTrashedCourses } from "./course/list-trashed-courses.ts";
 import { publishCourse } from "./course/publish-course.ts";
 import { reopenCourse } from "./course/reopen-course.ts";
@@ -128,6 +129,7 @@ export const coursesSlice = {
     updateAnnouncement,
     markAnnouncementsRead,
     countUnreadAnnouncements,
+    listFilledParts,
     listAnnouncementReaders,
     addAnnouncementFile,
     getAnnouncementFile,
@@ -215,6 +217,7 @@ export const coursesSlice = {
     ...coursesNotifications,
     indexedCourses,
     indexedAnnouncements,
+    announcementsAndGroups,
     calendarDates({ about: announcementSubject, between: announcementsBetween }),
     news({ kind: "announcement", about: announcementSubject, since: announcementsSince }),
     copyChoice({ name: "outline", isDefault: true, notes: ["groups_empty"] }),

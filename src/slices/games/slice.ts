@@ -1,5 +1,7 @@
 /** Quiz games, played live or as homework. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
+import { gameParts } from "./contributions/course-parts.ts";
 import { datedGames, gameActs, gameNotifications, gameThing, indexedGames } from "./contributions/places.ts";
 import { dueHomework, gameColumns, lastPlayed } from "./contributions/work.ts";
 import { gamesLife } from "./course-life.ts";
@@ -50,6 +52,7 @@ export const gamesSlice = {
   schedules: [closeOldGames],
   jobs: [dropPlayersJob],
   contributes: [
+    gameParts,
     ...gameNotifications,
     gameActs,
     indexedGames,

@@ -1,9 +1,11 @@
 /** Everything that belongs to the grades slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { actsOn } from "#kernel/declare/things.ts";
 import { gradebookFacts } from "#slices/courses/api.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
 import { gradesLife } from "./course-life.ts";
+import { gradeParts } from "./course-parts.ts";
 import { exportGradebook } from "./export-gradebook.ts";
 import { getGradebook } from "./get-gradebook.ts";
 import { getStudentGrades } from "./get-student-grades.ts";
@@ -59,6 +61,7 @@ export const gradesSlice = {
   course: gradesLife,
   person: gradesPerson,
   contributes: [
+    gradeParts,
     gradebookFacts({ excused: excusedIn, hiddenColumns, totals: totalsOfStudents }),
     actsOn({
       kind: "course",

@@ -1,7 +1,9 @@
 /** Everything that belongs to the materials slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { activityPositions, calendarDates, copyChoice, courseReading, news } from "#slices/courses/api.ts";
 import { addCaptions, getCaptions, removeCaptions } from "./captions/material-captions.ts";
+import { materialParts } from "./contents/course-parts.ts";
 import { getCourseContents } from "./contents/get-course-contents.ts";
 import { listActivities } from "./contents/list-activities.ts";
 import { listPlacedAssignments } from "./contents/list-placed-assignments.ts";
@@ -109,6 +111,7 @@ export const materialsSlice = {
   course: materialsLife,
   person: materialsPerson,
   contributes: [
+    materialParts,
     ...materialsActs,
     ...materialsNotifications,
     indexedMaterials,

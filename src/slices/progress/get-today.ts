@@ -2,7 +2,7 @@ import { z } from "zod";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
-import { type AttendedCourse, attendedCourses } from "#slices/courses/api.ts";
+import { type AttendedCourse, attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
 import { type Courses, dueItems, markOf, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
@@ -27,16 +27,19 @@ export const getToday = operation({
   summary:
     "Returns what is due, what is new since your last visit, where you stopped reading, and what is waiting for you.",
   kind: "read",
-  input: z.strictObject({}),
+  input: z.strictObject({ courseId: courseIdField.optional().meta({ description: "Only this course." }) }),
   output: Today,
   clockFields: ["now", "newsSince"],
   policy: signedIn,
   underView: "narrowed",
-  async handle({ actor, db, now, slices }) {
+  async handle({ input, actor, db, now, slices }) {
     const sources = { db, slices };
     const person = personOf(actor);
     const all = (await attendedCourses(db, actor)).filter(
-      (course) => !course.isArchived && isShown(actor, course),
+      (course) =>
+        !course.isArchived &&
+        isShown(actor, course) &&
+        (input.courseId ?? course.courseId) === course.courseId,
     );
     const courses = new Map(all.map((course) => [course.courseId, course]));
     const studied = all.filter(({ studies }) => studies).map(({ courseId }) => courseId);

@@ -1,4 +1,5 @@
 /** Quizzes, attempts and results. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { copyChoice } from "#slices/courses/api.ts";
 import { addTime, reopenJob } from "./accommodations/add-time.ts";
@@ -8,6 +9,7 @@ import { setAccommodation } from "./accommodations/set-accommodation.ts";
 import { submitOverdue } from "./attempts/finish.ts";
 import { attemptedQuizzes } from "./attempts/open-work.ts";
 import { attemptOperations } from "./attempts/operations.ts";
+import { quizParts } from "./contributions/course-parts.ts";
 import { gradableQuestions } from "./contributions/gradable.ts";
 import { quizColumns } from "./contributions/grades.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
@@ -71,6 +73,7 @@ export const quizzesSlice = {
   schedules: [submitOverdue],
   jobs: [regradeJob, reopenJob],
   contributes: [
+    quizParts,
     ...quizNotifications,
     quizActs,
     indexedQuizzes,

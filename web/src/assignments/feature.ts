@@ -2,7 +2,15 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: { assignments: { path: "/assignments", order: 30, shownTo: "everyone" } },
+  tabs: {
+    assignments: {
+      path: "/assignments",
+      place: "work",
+      order: 10,
+      shownTo: "everyone",
+      needs: ["assignments"],
+    },
+  },
   things: {
     assignment: { icon: "task", searchOrder: 30, beforeId: "/assignments/" },
     submission: { beforeId: "submission=" },

@@ -1,8 +1,10 @@
 /** What these pages load while the app is still loading. */
+import { loadCourseHeader } from "../courses/load-layout.ts";
 import { headStart } from "../head-start/head-start.ts";
 
 export const headStarts = [
   headStart("/courses/$courseId/assignments/$assignmentId", ({ courseId, assignmentId }, { read }) => [
+    ...loadCourseHeader(courseId, { read }),
     read("courses.getCourse", { courseId }).then(async ({ myRole }) => {
       if (myRole === "student")
         await Promise.all([

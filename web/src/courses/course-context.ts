@@ -9,9 +9,9 @@ export function isOpen({ state }: Pick<Course, "state">): boolean {
   return state !== "archived";
 }
 
-/** Only works inside `CourseLayout`. */
+/** Only works inside `CoursePage`. */
 export function useCourse(): Course {
   const course = useContext(CourseContext);
-  if (course === null) throw new Error("useCourse stands outside of CourseLayout");
+  if (course === null) throw new Error("useCourse is for pages inside CoursePage");
   return course;
 }

@@ -2,11 +2,27 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: {
-    announcements: { path: "/announcements", order: 20, shownTo: "everyone" },
-    people: { path: "/people", order: 50, shownTo: "staff" },
-    groups: { path: "/groups", order: 60, shownTo: "participants" },
+  pages: {
+    courses: { path: "/courses", shownTo: "everyone" },
+    join: { path: "/join", shownTo: "everyone" },
+    trash: { path: "/trash", shownTo: "instructors" },
+    terms: { path: "/terms", shownTo: "admins" },
+    storage: { path: "/storage", shownTo: "admins" },
   },
+  tabs: {
+    overview: { path: "/home", place: "home", order: 10, shownTo: "everyone" },
+    announcements: {
+      path: "/announcements",
+      place: "home",
+      order: 20,
+      shownTo: "everyone",
+      needs: ["announcements"],
+    },
+    people: { path: "/people", place: "people", order: 10, shownTo: "staff" },
+    groups: { path: "/groups", place: "people", order: 20, shownTo: "participants", needs: ["groups"] },
+    settings: { path: "/settings", place: "settings", order: 10, shownTo: "managers" },
+  },
+  coursePaths: { "/copy": "settings" },
   things: {
     course: { icon: "book", searchOrder: 10, beforeId: "/courses/" },
     announcement: { icon: "bell", searchOrder: 40 },

@@ -51,6 +51,11 @@ export const coursesRoutes = [
   }),
   createRoute({
     getParentRoute: () => course,
+    path: "home",
+    component: lazyRouteComponent(() => import("./course/course-home.tsx"), "CourseHomePage"),
+  }),
+  createRoute({
+    getParentRoute: () => course,
     path: "announcements",
     component: lazyRouteComponent(
       () => import("./announcements/list-announcements.tsx"),

@@ -2,7 +2,7 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: { decks: { path: "/slides", order: 15, shownTo: "staff" } },
+  tabs: { decks: { path: "/slides", place: "content", order: 20, shownTo: "staff" } },
   things: { deck: { icon: "slides" } },
   notifications: {
     deck_written: { icon: "slides", role: "teacher" },

@@ -1,15 +1,17 @@
 /** The frame of every page: menus, banners and messages. */
 
-import { Link, Outlet } from "@tanstack/react-router";
+import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { Fragment, useEffect, useState, useSyncExternalStore } from "react";
 import { command } from "../client.ts";
 import { connection, onConnection } from "../connection.ts";
 import { hueOf } from "../courses/course/spine.tsx";
 import { ArchivedBanner } from "../courses/if-open.tsx";
+import { PlaceLinks } from "../courses/places/place-links.tsx";
+import { mainPlaces } from "../courses/places/places.ts";
+import { useCoursePlaces } from "../courses/places/use-places.ts";
 import { usePages, useRead } from "../data.ts";
 import { openDraftsOf } from "../drafts.ts";
 import { countMax, useReadNotices } from "../notices/use-read-notices.ts";
-import { SearchBox } from "../search/search-box.tsx";
 import { renewInMs } from "../session.ts";
 import { TutorDock } from "../tutor/chat/dock.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
@@ -22,13 +24,15 @@ import { useKeptFocus } from "./kept-focus.ts";
 import { Loaded } from "./loaded.tsx";
 import { type Me, MeContext, useMe } from "./me.ts";
 import { otherNodes, rememberNodes } from "./other-nodes.ts";
+import { Palette } from "./palette/palette.tsx";
+import { PaletteButton } from "./palette/palette-button.tsx";
 import { SecondStepBanner } from "./second-step-banner.tsx";
 import { SignInAgain } from "./sign-in-again.tsx";
 import { ViewBanner } from "./view-banner.tsx";
 
 const courseLinksMax = 12;
 const otherNodesMax = 4;
-const phonePlacesMax = 6;
+const phoneItemsMax = 6;
 /** Browsers fire timers with a longer delay immediately. */
 const timerMsMax = 2 ** 31 - 1;
 
@@ -77,17 +81,17 @@ function FrameOf({ me }: { readonly me: Me }) {
       <header className="rail">
         <Link to="/" className="brand">
           <Mark />
-          {me.school.name}
+          <bdi className="nav-name">{me.school.name}</bdi>
         </Link>
-        <SearchBox />
+        <PaletteButton />
         <nav className="nav" aria-label={text("nav.main")}>
-          <PlaceLinks places={placesOnRail(me)} className="nav-link" />
+          <SchoolLinks items={railItems(me)} className="nav-link" />
         </nav>
         <CourseLinks />
         <div className="rail-foot">
           <Link to="/account" className="nav-link">
             <Avatar name={me.person.name} />
-            <span className="person-text">{me.person.name}</span>
+            <bdi className="person-text nav-name">{me.person.name}</bdi>
             <span className="visually-hidden">{text("nav.account")}</span>
           </Link>
         </div>
@@ -103,20 +107,34 @@ function FrameOf({ me }: { readonly me: Me }) {
         </main>
       </div>
       <TutorDock />
-      <nav className="bar" aria-label={text("nav.bar")}>
-        {/* The account is behind the picture at the top. */}
-        <PlaceLinks places={placesOnPhone(me)} className="bar-link" />
-      </nav>
+      <BottomMenu />
+      <Palette />
       <Toasts />
       <SignInAgain />
     </div>
   );
 }
 
-function PlaceLinks(props: { readonly places: readonly NavigationItem[]; readonly className: string }) {
+/** Only phones show it. In a course, it has the course's places. */
+function BottomMenu() {
   const text = useText();
-  const { places, className } = props;
-  return places.map(({ to, icon, label }) => (
+  const me = useMe();
+  const places = useCoursePlaces();
+  return (
+    <nav className="bar" aria-label={text("nav.bar")}>
+      {places === null ? (
+        <SchoolLinks items={phoneItems(me)} className="bar-link" />
+      ) : (
+        <PlaceLinks of={places} places={mainPlaces} className="bar-link" />
+      )}
+    </nav>
+  );
+}
+
+function SchoolLinks(props: { readonly items: readonly NavigationItem[]; readonly className: string }) {
+  const text = useText();
+  const { items, className } = props;
+  return items.map(({ to, icon, label }) => (
     <Link key={to} to={to} className={className} activeOptions={{ exact: to === "/", includeSearch: false }}>
       <Icon name={icon} />
       {text(label)}
@@ -131,8 +149,8 @@ interface NavigationItem {
   readonly label: MessageKey;
 }
 
-function placesOf(me: Me): readonly NavigationItem[] {
-  const places: NavigationItem[] = [
+function schoolItems(me: Me): readonly NavigationItem[] {
+  const items: NavigationItem[] = [
     { to: "/", icon: "home", label: "nav.home" },
     { to: "/courses", icon: "book", label: "nav.courses" },
     { to: "/calendar", icon: "calendar", label: "nav.calendar" },
@@ -140,22 +158,22 @@ function placesOf(me: Me): readonly NavigationItem[] {
     { to: "/notices", icon: "bell", label: "nav.notices" },
   ];
   if (me.roles.includes("admin"))
-    places.push(
+    items.push(
       { to: "/people", icon: "people", label: "nav.people" },
       { to: "/school", icon: "school", label: "nav.school" },
     );
-  return places;
+  return items;
 }
 
 /** The menu lists the person's courses by name, so only admins need the page with all courses. */
-function placesOnRail(me: Me): readonly NavigationItem[] {
-  return placesOf(me).filter(({ to }) => to !== "/courses" || me.roles.includes("admin"));
+function railItems(me: Me): readonly NavigationItem[] {
+  return schoolItems(me).filter(({ to }) => to !== "/courses" || me.roles.includes("admin"));
 }
 
 /** A phone only has room for 6 items. Admins have 7, and can open the calendar from their home page. */
-function placesOnPhone(me: Me): readonly NavigationItem[] {
-  const places = placesOf(me);
-  return places.length <= phonePlacesMax ? places : places.filter(({ to }) => to !== "/calendar");
+function phoneItems(me: Me): readonly NavigationItem[] {
+  const items = schoolItems(me);
+  return items.length <= phoneItemsMax ? items : items.filter(({ to }) => to !== "/calendar");
 }
 
 function UnreadCount() {
@@ -175,6 +193,7 @@ function CourseLinks() {
   const courses = usePages("courses.listCourses", {});
   const shown = courses.data?.pages[0]?.items.slice(0, courseLinksMax) ?? [];
   const { person } = useMe();
+  const openId = useParams({ strict: false, select: ({ courseId }) => courseId });
   if (shown.length === 0) return null;
   return (
     <nav className="nav" aria-label={text("nav.courses")} key={person.id}>
@@ -182,12 +201,13 @@ function CourseLinks() {
       {shown.map((course) => (
         <Link
           key={course.courseId}
-          to="/courses/$courseId"
+          to="/courses/$courseId/home"
           params={{ courseId: course.courseId }}
           className="nav-link"
+          aria-current={course.courseId === openId ? "true" : undefined}
         >
           <span className="nav-spine" style={{ background: `var(--hue-${hueOf(course.code)})` }} />
-          {course.title}
+          <bdi className="nav-name">{course.title}</bdi>
         </Link>
       ))}
     </nav>

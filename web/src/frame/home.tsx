@@ -1,4 +1,4 @@
-/** The home page: what needs attention, then the person's courses. */
+/** The home page: the person's courses, what needs attention, and what is new. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { ComingUp } from "../calendar/coming-up.tsx";
@@ -8,11 +8,11 @@ import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { AdminModelHint } from "../models/admin-hint.tsx";
-import { type Today, TodayLists } from "../progress/get-today.tsx";
+import { News, ToDo, type Today } from "../progress/get-today.tsx";
 import { Button } from "../ui/button.tsx";
 import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
-import { Loaded, Paged } from "./loaded.tsx";
+import { Loaded } from "./loaded.tsx";
 import { mayCreateCourses, useMe } from "./me.ts";
 
 // Loaded separately, because few people are observers.
@@ -23,6 +23,8 @@ const ObservedStudents = lazyPart(
 const UsePairingCode = lazyPart(
   async () => (await import("../observers/redeem-pairing-code.tsx")).UsePairingCode,
 );
+
+const coursesMax = 12;
 
 export function Home() {
   const text = useText();
@@ -41,33 +43,57 @@ export function Home() {
         lead={today.data !== undefined && hasCourses && <Lead today={today.data} />}
       />
       <AdminModelHint place="home" />
-      <Loaded of={today}>{(data) => hasCourses && <TodayLists today={data} />}</Loaded>
-      {hasCourses && <ComingUp />}
-      {observes && <ObservedStudents students={observed} />}
-      {!(observes && isInNone) && (
-        <section className="section" aria-labelledby="courses">
+      <div className="stack-wide">
+        {!(observes && isInNone) && <Courses courses={courses} />}
+        <Loaded of={today}>
+          {(data) =>
+            hasCourses && (
+              <div className="today">
+                <div className="stack-wide">
+                  <ToDo today={data} />
+                </div>
+                <div className="stack-wide">
+                  {data.studies && <News today={data} />}
+                  <ComingUp />
+                </div>
+              </div>
+            )
+          }
+        </Loaded>
+        {observes && <ObservedStudents students={observed} />}
+      </div>
+    </>
+  );
+}
+
+/** One row of cards, so that what needs attention is on the first screen too. */
+function Courses({ courses }: { readonly courses: ReturnType<typeof usePages<"courses.listCourses">> }) {
+  const text = useText();
+  return (
+    <Loaded
+      of={{ ...courses, data: courses.data?.pages[0]?.items, refetch: courses.refetch as never }}
+      lines={2}
+    >
+      {(items) => (
+        <section className="section home-courses" aria-labelledby="courses">
           <div className="row row-apart">
             <h2 id="courses">{text("home.courses")}</h2>
-            {hasCourses && <Link to="/courses">{text("home.allCourses")}</Link>}
+            {items.length > 0 && <Link to="/courses">{text("home.allCourses")}</Link>}
           </div>
-          <Paged of={courses}>
-            {(items) =>
-              items.length === 0 ? (
-                <NoCourses />
-              ) : (
-                <ul className="courses">
-                  {items.map((course) => (
-                    <li key={course.courseId}>
-                      <CourseCard course={course} />
-                    </li>
-                  ))}
-                </ul>
-              )
-            }
-          </Paged>
+          {items.length === 0 ? (
+            <NoCourses />
+          ) : (
+            <ul className="courses">
+              {items.slice(0, coursesMax).map((course) => (
+                <li key={course.courseId}>
+                  <CourseCard course={course} />
+                </li>
+              ))}
+            </ul>
+          )}
         </section>
       )}
-    </>
+    </Loaded>
   );
 }
 

@@ -1,6 +1,8 @@
 /** What a page can be shown in. Each route names one of these as its parent. */
+
 import { createRootRoute, createRoute, Link, lazyRouteComponent, Outlet } from "@tanstack/react-router";
 import { useEffect } from "react";
+import { CourseHeader } from "../courses/places/course-header.tsx";
 import { Gate } from "../identity/gate.tsx";
 import { useText } from "../ui/text.ts";
 import { Frame } from "./frame.tsx";
@@ -11,10 +13,10 @@ export const root = createRootRoute({ component: Outlet, notFoundComponent: Lost
 /** Pages that use the full width next to the menu, such as the reader. */
 export const frame = createRoute({ getParentRoute: () => root, id: "frame", component: Frame });
 
-/** Pages of normal width. */
+/** Pages of normal width. In a course, they get its header. */
 export const column = createRoute({ getParentRoute: () => frame, id: "column", component: Column });
 
-/** Pages below the tabs of a course. */
+/** Pages in the tabs of a course. The course's name is their heading. */
 export const course = createRoute({
   getParentRoute: () => column,
   path: "courses/$courseId",
@@ -23,9 +25,12 @@ export const course = createRoute({
 
 function Column() {
   return (
-    <div className="page">
-      <Outlet />
-    </div>
+    <>
+      <CourseHeader />
+      <div className="page">
+        <Outlet />
+      </div>
+    </>
   );
 }
 

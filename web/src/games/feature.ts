@@ -1,7 +1,11 @@
-/** What this feature adds to shared pages. Games have no tab: they are under Quizzes. */
+/** What this feature adds to shared pages. */
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
+  tabs: {
+    games: { path: "/quizzes/games", place: "work", order: 30, shownTo: "participants", needs: ["games"] },
+  },
+  pages: { games: { path: "/games", shownTo: "everyone" } },
   things: { game: { icon: "play", searchOrder: 37, beforeId: "/games/" } },
   notifications: {
     game_assigned: { icon: "play", role: "student" },

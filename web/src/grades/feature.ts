@@ -2,6 +2,8 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: { grades: { path: "/grades", order: 70, shownTo: "participants" } },
+  tabs: {
+    grades: { path: "/grades", place: "grades", order: 10, shownTo: "participants", needs: ["grades"] },
+  },
   news: { grade: { tone: "good" } },
 };

@@ -2,5 +2,11 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
+  pages: {
+    account: { path: "/account", shownTo: "everyone" },
+    people: { path: "/people", shownTo: "admins" },
+    peopleImport: { path: "/people/imports", shownTo: "admins" },
+    school: { path: "/school", shownTo: "admins" },
+  },
   things: { person: { beforeId: "/people/" } },
 };

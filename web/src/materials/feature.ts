@@ -2,7 +2,16 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: { contents: { path: "", order: 10, shownTo: "everyone" } },
+  tabs: {
+    contents: {
+      path: "",
+      place: "content",
+      order: 10,
+      shownTo: "everyone",
+      needs: ["materials", "assignments", "quizzes"],
+    },
+  },
+  coursePaths: { "/materials": "content", "/reading": "content" },
   things: { material: { icon: "file", searchOrder: 20, beforeId: "/materials/" } },
   copyChoices: { materials: { order: 20, isDefault: true } },
   notifications: { material_published: { icon: "book", role: "student" } },

@@ -2,5 +2,13 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: { progress: { path: "/progress", order: 80, shownTo: "participants" } },
+  tabs: {
+    progress: {
+      path: "/progress",
+      place: "grades",
+      order: 20,
+      shownTo: "participants",
+      needs: ["materials", "assignments", "quizzes"],
+    },
+  },
 };

@@ -1,31 +1,33 @@
 /** The home page's lists: what's due, what's new, what to continue reading, and what instructors need to do. */
-import { type ReactNode, useEffect, useState } from "react";
+import { useEffect } from "react";
 import { command } from "../client.ts";
 import type { ReadOutput } from "../contract.ts";
 import { newsKinds } from "../features.ts";
 import { PlaceLink, places } from "../materials/material/place-link.tsx";
-import { Button } from "../ui/button.tsx";
 import { Badge, dateTimeText, relativeText } from "../ui/pieces.tsx";
 import { labelOf, useText } from "../ui/text.ts";
 import { DueList } from "./due-list.tsx";
+import { Line, ShortList } from "./short-list.tsx";
 import "./messages.ts";
 import "./progress.css";
 
 export type Today = ReadOutput<"progress.getToday">;
 
-export function TodayLists({ today }: { readonly today: Today }) {
+interface ListProps {
+  readonly today: Today;
+  /** Leaves out the code of the course. */
+  readonly isInCourse?: boolean;
+}
+
+/** The main column of a home page. */
+export function ToDo({ today, isInCourse = false }: ListProps) {
   useVisit(today.recordsVisit);
   return (
-    <div className="today">
-      {today.studies && (
-        <div className="stack-wide">
-          <DueList today={today} />
-          <Continue today={today} />
-        </div>
-      )}
-      {today.teaches && <Waiting today={today} />}
-      {today.studies && <News today={today} />}
-    </div>
+    <>
+      {today.teaches && <Waiting today={today} isInCourse={isInCourse} />}
+      {today.studies && <Continue today={today} isInCourse={isInCourse} />}
+      {today.studies && <DueList today={today} isInCourse={isInCourse} />}
+    </>
   );
 }
 
@@ -36,126 +38,88 @@ function useVisit(isNew: boolean): void {
   }, [isNew]);
 }
 
-function Continue({ today: { reading } }: { readonly today: Today }) {
+function Continue({ today: { reading, teaches }, isInCourse }: ListProps) {
   const text = useText();
   if (reading.length === 0) return null;
   return (
     <section className="section" aria-labelledby="continue">
       <h2 id="continue">{text("today.continue")}</h2>
       <ul className="list">
-        {reading.map(({ materialId, courseId, courseCode, title, place, pages, openedAt }) => (
-          <li key={materialId}>
-            <Line
-              href={`${places.material(courseId, materialId)}${pages !== null && place !== null ? `#page=${place}` : ""}`}
-              title={title}
-            >
-              {courseCode} ·{" "}
-              {pages !== null && place !== null && `${text("today.continueAt", { page: place, pages })} · `}
-              {text("today.opened", { when: relativeText(openedAt) })}
-            </Line>
-          </li>
-        ))}
+        {reading.map(({ materialId, courseId, courseCode, title, place, pages, openedAt }, at) => {
+          const isPaged = pages !== null && place !== null;
+          const href = `${places.material(courseId, materialId)}${isPaged ? `#page=${place}` : ""}`;
+          const facts = [
+            !isInCourse && courseCode,
+            isPaged && text("today.continueAt", { page: place, pages }),
+            text("today.opened", { when: relativeText(openedAt) }),
+          ];
+          return (
+            <li key={materialId}>
+              <Line href={href} title={title} facts={facts} />
+              {at === 0 && (
+                <PlaceLink href={href} look={teaches ? "plain" : "primary"}>
+                  {text("today.act.continue")}
+                </PlaceLink>
+              )}
+            </li>
+          );
+        })}
       </ul>
     </section>
   );
 }
 
-/** A button shows the rest, so that the list doesn't bury what's below. */
-const newsShownMax = 7;
-
-function News({ today: { news, newsSince } }: { readonly today: Today }) {
+export function News({ today: { news, newsSince }, isInCourse }: ListProps) {
   const text = useText();
-  const [isWhole, setWhole] = useState(false);
-  const when = dateTimeText(newsSince, true);
-  const shown = isWhole ? news : news.slice(0, newsShownMax);
   return (
     <section className="section" aria-labelledby="news">
-      <h2 id="news">{text("today.news", { when })}</h2>
-      {news.length === 0 ? (
-        <p className="soft">{text("today.newsNone")}</p>
-      ) : (
-        <ul className="list">
-          {shown.map((item) => {
-            const tone = newsKinds.get(item.kind)?.tone;
-            return (
-              <li key={`${item.kind} ${item.subjectId}`}>
-                <Line href={item.path} title={item.title}>
-                  {item.courseCode} · {relativeText(item.at)}
-                </Line>
-                <Badge {...(tone === undefined ? {} : { tone })}>{labelOf(`today.kind.${item.kind}`)}</Badge>
-              </li>
-            );
-          })}
-        </ul>
-      )}
-      {shown.length < news.length && (
-        <div>
-          <Button onPress={() => setWhole(true)}>{text("today.newsAll", { count: news.length })}</Button>
-        </div>
-      )}
+      <h2 id="news">{text("today.news", { when: dateTimeText(newsSince, true) })}</h2>
+      <ShortList none={text("today.newsNone")}>
+        {news.map(({ kind, subjectId, path, title, courseCode, at }) => (
+          <li key={`${kind} ${subjectId}`}>
+            <Line href={path} title={title} facts={[!isInCourse && courseCode, relativeText(at)]} />
+            <Badge tone={newsKinds.get(kind)?.tone}>{labelOf(`today.kind.${kind}`)}</Badge>
+          </li>
+        ))}
+      </ShortList>
     </section>
   );
 }
 
-function Waiting({ today: { grading, queries } }: { readonly today: Today }) {
+/** Everything that waits for an instructor, longest first. */
+function Waiting({ today: { grading, queries }, isInCourse }: ListProps) {
   const text = useText();
+  const tasks = [
+    ...grading.map(({ path, toGrade, toRelease, ...work }) => ({
+      ...work,
+      href: path,
+      act: toGrade > 0 ? ("grade" as const) : ("release" as const),
+      facts: [
+        toGrade > 0 && text("today.toGrade", { count: toGrade }),
+        toRelease > 0 && text("today.toRelease", { count: toRelease }),
+        text("today.since", { when: relativeText(work.waitingSince) }),
+      ],
+    })),
+    ...queries.map((query) => ({
+      ...query,
+      href: `/courses/${query.courseId}/queries/${query.queryId}`,
+      act: "answer" as const,
+      facts: [text("today.asked", { when: relativeText(query.waitingSince) })],
+    })),
+  ].sort((one, other) => one.waitingSince - other.waitingSince);
   return (
     <section className="section" aria-labelledby="waiting">
       <h2 id="waiting">{text("today.waiting")}</h2>
-      {grading.length + queries.length === 0 && <p className="soft">{text("today.waitingNone")}</p>}
-      {queries.length > 0 && (
-        <>
-          <h3>{text("today.queries")}</h3>
-          <ul className="list">
-            {queries.map(({ queryId, courseId, courseCode, title, waitingSince }) => (
-              <li key={queryId}>
-                <Line href={`/courses/${courseId}/queries/${queryId}`} title={title}>
-                  {courseCode} · {text("today.asked", { when: relativeText(waitingSince) })}
-                </Line>
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-      {grading.length > 0 && (
-        <>
-          <h3>{text("today.grading")}</h3>
-          <ul className="list">
-            {grading.map(({ assignmentId, path, courseCode, title, toGrade, toRelease, waitingSince }) => (
-              <li key={assignmentId}>
-                <Line href={path} title={title}>
-                  {courseCode} · {text("today.since", { when: relativeText(waitingSince) })}
-                </Line>
-                <span className="row today-counts">
-                  {toGrade > 0 && <Badge tone="warm">{text("today.toGrade", { count: toGrade })}</Badge>}
-                  {toRelease > 0 && (
-                    <Badge tone="accent">{text("today.toRelease", { count: toRelease })}</Badge>
-                  )}
-                </span>
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
+      <ShortList none={text("today.waitingNone")}>
+        {tasks.map(({ href, title, courseCode, facts, act }, at) => (
+          <li key={href}>
+            <Line href={href} title={title} facts={[!isInCourse && courseCode, ...facts]} />
+            <PlaceLink href={href} look={at === 0 ? "primary" : "plain"}>
+              {text(`today.act.${act}`)}
+            </PlaceLink>
+          </li>
+        ))}
+      </ShortList>
     </section>
-  );
-}
-
-export function Line({
-  href,
-  title,
-  children,
-}: {
-  readonly href: string;
-  readonly title: string;
-  readonly children: ReactNode;
-}) {
-  return (
-    <div className="grow">
-      <PlaceLink className="item-title" href={href}>
-        {title}
-      </PlaceLink>
-      <p className="faint">{children}</p>
-    </div>
   );
 }

@@ -2,6 +2,7 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
+  coursePaths: { "/proposals": "work" },
   things: { grading_task: { icon: "grade" } },
   notifications: {
     proposals_ready: { icon: "grade", role: "teacher" },

@@ -2,7 +2,8 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: { queries: { path: "/queries", order: 40, shownTo: "participants" } },
+  pages: { queries: { path: "/queries", shownTo: "everyone" } },
+  tabs: { queries: { path: "/queries", place: "discuss", order: 10, shownTo: "participants" } },
   things: { query: { icon: "query", searchOrder: 50, beforeId: "/queries/" } },
   news: { answer: { tone: "accent" } },
   notifications: {

@@ -2,7 +2,9 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: { quizzes: { path: "/quizzes", order: 35, shownTo: "participants" } },
+  tabs: {
+    quizzes: { path: "/quizzes", place: "work", order: 20, shownTo: "participants", needs: ["quizzes"] },
+  },
   things: { quiz: { icon: "check", searchOrder: 35, beforeId: "/quizzes/" } },
   copyChoices: { quizzes: { order: 36, isDefault: true } },
   notifications: {

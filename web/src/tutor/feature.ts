@@ -2,7 +2,13 @@
 import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
-  tabs: { tutor: { path: "/tutor", order: 35, shownTo: "participants" } },
+  pages: { tutorRules: { path: "/tutor-rules", shownTo: "admins" } },
+  tabs: {
+    tutor: { path: "/tutor", place: "study", order: 10, shownTo: "participants" },
+    tutorAnswers: { path: "/tutor/answers", place: "study", order: 60, shownTo: "participants" },
+    tutorInsights: { path: "/tutor/insights", place: "study", order: 70, shownTo: "staff" },
+    tutorRules: { path: "/tutor/rules", place: "study", order: 80, shownTo: "managers" },
+  },
   things: { course_answer: { icon: "tutor", searchOrder: 60 } },
   copyChoices: { tutor: { order: 35, isDefault: true } },
 };

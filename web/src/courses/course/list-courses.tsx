@@ -105,8 +105,12 @@ export function CourseCard({ course }: { readonly course: Course }) {
       <Spine code={course.code} />
       <div className="course-card-text">
         <h3>
-          <Link to="/courses/$courseId" params={{ courseId: course.courseId }} className="course-card-link">
-            {course.title}
+          <Link
+            to="/courses/$courseId/home"
+            params={{ courseId: course.courseId }}
+            className="course-card-link"
+          >
+            <bdi>{course.title}</bdi>
           </Link>
         </h3>
         {course.summary !== "" && <p className="course-card-summary">{plainText(course.summary)}</p>}

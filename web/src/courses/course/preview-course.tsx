@@ -1,7 +1,7 @@
 /** Shows instructors their course as a student sees it. A banner lets them go back. */
 import { useState } from "react";
 import { command } from "../../client.ts";
-import { Button } from "../../ui/button.tsx";
+import { IconButton } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import "../messages.ts";
@@ -21,8 +21,6 @@ export function PreviewCourse({ courseId }: { readonly courseId: string }) {
     }
   }
   return (
-    <Button icon="people" isPending={isPending} onPress={() => void begin()}>
-      {text("preview.begin")}
-    </Button>
+    <IconButton icon="eye" label={text("preview.begin")} isPending={isPending} onPress={() => void begin()} />
   );
 }

@@ -1,32 +1,11 @@
 /** Games in a list, each with its state and the link that opens it for playing or hosting. */
-import { useRead } from "../../data.ts";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge, dateTimeText } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
 import type { Game } from "../game-types.ts";
-import { gamePath, gamesPath, homeworkPath, hostPath, joinPath } from "../paths.ts";
+import { gamePath, homeworkPath, hostPath, joinPath } from "../paths.ts";
 import "../messages.ts";
-
-const shownWithQuizzesMax = 3;
-
-/** The games that can be played now, below a course's quizzes. */
-export function CurrentGames({ courseId }: { readonly courseId: string }) {
-  const text = useText();
-  const games = useRead("games.listGames", { courseId }).data?.games ?? [];
-  const current = games.filter(({ isOver }) => !isOver).slice(0, shownWithQuizzesMax);
-  return (
-    <section className="section" aria-labelledby="games">
-      <div className="row row-apart">
-        <h2 id="games">{text("games.title")}</h2>
-        <PlaceLink look="plain" href={gamesPath(courseId)}>
-          {text("games.all")}
-        </PlaceLink>
-      </div>
-      {current.length > 0 && <GameList games={current} />}
-    </section>
-  );
-}
 
 export function GameList({
   games,

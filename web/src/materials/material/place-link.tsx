@@ -1,7 +1,9 @@
 /** Links to other pages of the app, which open without a reload. */
+
 import { useRouter } from "@tanstack/react-router";
 import type { MouseEvent, ReactNode } from "react";
 import { Icon, type IconName } from "../../ui/icon.tsx";
+import { isPlainClick } from "../../ui/plain-click.ts";
 
 /** The addresses of pages about materials and assignments. */
 export const places = {
@@ -47,9 +49,7 @@ export function PlaceLink({ href, children, className, look, icon, onClick }: Pl
   const router = useRouter();
   function follow(event: MouseEvent<HTMLAnchorElement>) {
     onClick?.();
-    const isPlain =
-      event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey;
-    if (!isPlain || event.defaultPrevented) return;
+    if (!isPlainClick(event)) return;
     event.preventDefault();
     router.history.push(href);
   }

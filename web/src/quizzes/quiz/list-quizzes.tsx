@@ -1,10 +1,9 @@
-/** The quizzes and games of a course. Instructors also reach the question bank and accommodations from here. */
+/** The quizzes of a course. Instructors also reach accommodations from here. */
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
-import { CurrentGames } from "../../games/game/game-list.tsx";
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
@@ -15,15 +14,6 @@ import { quizPath } from "./quiz-context.ts";
 import { factsText, QuizBadges } from "./quiz-facts.tsx";
 
 export function QuizzesPage() {
-  return (
-    <div className="stack-wide">
-      <Quizzes />
-      <CurrentGames courseId={useCourse().courseId} />
-    </div>
-  );
-}
-
-function Quizzes() {
   const text = useText();
   const course = useCourse();
   const { courseId, mayTeach } = course;
@@ -52,9 +42,6 @@ function Quizzes() {
         <h2 id="quizzes">{text("quiz.all")}</h2>
         {mayTeach && (
           <div className="row">
-            <PlaceLink look="plain" href={`/courses/${courseId}/items`}>
-              {text("quiz.bank")}
-            </PlaceLink>
             {list.data?.pages[0]?.items.length !== 0 && create}
             <Menu label={text("moreActions")} actions={more} />
           </div>

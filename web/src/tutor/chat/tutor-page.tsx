@@ -7,7 +7,6 @@ import { AdminModelHint } from "../../models/admin-hint.tsx";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { TutorNav } from "../tutor-nav.tsx";
 import { Chat } from "./chat.tsx";
 import { Conversations } from "./list-conversations.tsx";
 import { showPanel } from "./opening.ts";
@@ -16,7 +15,6 @@ import { useChatSession } from "./session.ts";
 export function TutorPage() {
   return (
     <div className="stack">
-      <TutorNav />
       <AdminModelHint place="tutor" />
       <ChatWithHistory />
     </div>

@@ -10,8 +10,9 @@ import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { TutorNav } from "../tutor-nav.tsx";
 import { AnswerDialog } from "./answer-dialog.tsx";
+import "../teaching-messages.ts";
+import "../teaching.css";
 
 export function CourseAnswerPage() {
   const text = useText();
@@ -28,7 +29,6 @@ export function CourseAnswerPage() {
   }
   return (
     <div className="stack">
-      <TutorNav />
       <Loaded of={answer}>
         {(found) => (
           <article className="card stack" aria-labelledby="question">

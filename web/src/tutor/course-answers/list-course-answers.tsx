@@ -6,9 +6,10 @@ import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { Button } from "../../ui/button.tsx";
 import { DateTime, EmptyState } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
-import { TutorNav } from "../tutor-nav.tsx";
+import { labelOf, useText } from "../../ui/text.ts";
 import { AnswerDialog } from "./answer-dialog.tsx";
+import "../teaching-messages.ts";
+import "../teaching.css";
 
 export function CourseAnswersPage() {
   const text = useText();
@@ -19,7 +20,7 @@ export function CourseAnswersPage() {
   return (
     <div className="stack">
       <div className="row row-apart">
-        <TutorNav />
+        <h2>{labelOf("course.tutorAnswers")}</h2>
         {mayTeach && isOpen(course) && (
           <Button look="primary" icon="plus" onPress={() => setAdding(true)}>
             {text("courseAnswers.add")}
@@ -35,7 +36,7 @@ export function CourseAnswersPage() {
               hint={text(mayTeach ? "courseAnswers.noneForStaff" : "courseAnswers.noneForStudents")}
             />
           ) : (
-            <ul className="list" aria-label={text("tutorNav.answers")}>
+            <ul className="list" aria-label={labelOf("course.tutorAnswers")}>
               {items.map(({ courseAnswerId, question, updatedAt }) => (
                 <li key={courseAnswerId}>
                   <Link

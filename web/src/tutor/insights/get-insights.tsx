@@ -8,10 +8,11 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
-import { locale, useText } from "../../ui/text.ts";
-import { TutorNav } from "../tutor-nav.tsx";
+import { labelOf, locale, useText } from "../../ui/text.ts";
 import { AskedQuestions } from "./list-asked-questions.tsx";
 import { Topics } from "./list-topics.tsx";
+import "../teaching-messages.ts";
+import "../teaching.css";
 
 const periods = ["week", "month", "year"] as const;
 const views = ["topics", "unanswered", "unhelpful", "all"] as const;
@@ -26,7 +27,7 @@ export function InsightsPage() {
   return (
     <div className="stack">
       <div className="row row-apart">
-        <TutorNav />
+        <h2>{labelOf("course.tutorInsights")}</h2>
         <Segments
           label={text("insights.period")}
           options={periods.map((value) => ({ value, label: text(`insights.period.${value}`) }))}

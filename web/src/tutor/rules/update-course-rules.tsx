@@ -10,9 +10,10 @@ import { Notice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { TutorNav } from "../tutor-nav.tsx";
 import { ChangeWorkMode } from "./set-work-mode.tsx";
 import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
+import "../teaching-messages.ts";
+import "../teaching.css";
 
 export function CourseRulesPage() {
   const text = useText();
@@ -22,7 +23,6 @@ export function CourseRulesPage() {
   const work = useRead("tutor.listWorkModes", { courseId });
   return (
     <div className="stack">
-      <TutorNav />
       <fieldset className="bare stack-wide" disabled={!course.mayManage || !isOpen(course)}>
         <section className="section" aria-labelledby="work">
           <h2 id="work">{text("workMode.list")}</h2>

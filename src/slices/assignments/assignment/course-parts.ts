@@ -1,0 +1,16 @@
+import { tablesOf } from "#engines/store/port.ts";
+import { courseParts } from "#slices/courses/api.ts";
+import { visibleToStudents } from "#slices/materials/api.ts";
+import type { AssignmentsTables } from "../tables.ts";
+
+/** Hiding a module hides its assignments, but not their grades. */
+export const assignmentParts = courseParts(async (database, courseId) => {
+  const published = await tablesOf<AssignmentsTables>(database)
+    .selectFrom("assignments")
+    .select(["id", "course_id", "published"])
+    .where("course_id", "=", courseId)
+    .where("published", "=", 1)
+    .execute();
+  const visible = await visibleToStudents(database, published);
+  return { assignments: visible.length > 0, grades: published.length > 0 };
+});

@@ -1,0 +1,45 @@
+import { z } from "zod";
+import { tablesOf } from "#engines/store/port.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { courseParts } from "../contributions/parts.ts";
+import { belongsToCourse } from "../policy.ts";
+import { courseIdField } from "../schema.ts";
+import { type CoursesTables, operation } from "../tables.ts";
+
+/** Lists the parts of a course that have something for students. It's the same for everyone, and drafts don't count. */
+export const listFilledParts = operation({
+  name: "courses.listFilledParts",
+  summary: "Lists the parts of a course that have something for students.",
+  kind: "read",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: z.object({
+    parts: z.array(z.string()).meta({ description: "Such as `materials`, `quizzes` or `grades`." }),
+  }),
+  policy: belongsToCourse,
+  async handle({ input, db, slices }) {
+    const parts = await gather(await courseParts.ready(db, slices), async (ask) =>
+      Object.entries(await ask(db, input.courseId)).flatMap(([name, isFilled]) => (isFilled ? name : [])),
+    );
+    return { parts: [...new Set(parts)].sort() };
+  },
+});
+
+export const announcementsAndGroups = courseParts(async (database, courseId) => {
+  const db = tablesOf<CoursesTables>(database);
+  const announcement = await db
+    .selectFrom("announcements")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where("posted", "=", 1)
+    .where("removed_at", "is", null)
+    .limit(1)
+    .executeTakeFirst();
+  const groupSet = await db
+    .selectFrom("group_sets")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where("removed_at", "is", null)
+    .limit(1)
+    .executeTakeFirst();
+  return { announcements: announcement !== undefined, groups: groupSet !== undefined };
+});

@@ -1,0 +1,16 @@
+import { tablesOf } from "#engines/store/port.ts";
+import { courseParts } from "#slices/courses/api.ts";
+import type { GradesTables } from "./tables.ts";
+
+/** Columns that instructors fill in by hand. Other slices answer for their own. */
+export const gradeParts = courseParts(async (database, courseId) => {
+  const column = await tablesOf<GradesTables>(database)
+    .selectFrom("grade_columns")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where("assignment_id", "is", null)
+    .where("posted", "=", 1)
+    .limit(1)
+    .executeTakeFirst();
+  return { grades: column !== undefined };
+});

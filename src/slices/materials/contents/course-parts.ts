@@ -1,0 +1,16 @@
+import { tablesOf } from "#engines/store/port.ts";
+import { courseParts } from "#slices/courses/api.ts";
+import type { MaterialsTables } from "../tables.ts";
+
+/** Locked materials count too, because students see them in the list. */
+export const materialParts = courseParts(async (database, courseId) => {
+  const material = await tablesOf<MaterialsTables>(database)
+    .selectFrom("materials")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where("published", "=", 1)
+    .where("removed_at", "is", null)
+    .limit(1)
+    .executeTakeFirst();
+  return { materials: material !== undefined };
+});

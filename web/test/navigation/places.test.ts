@@ -1,0 +1,91 @@
+/** Getting around: the places of a course, and the command palette. */
+import assert from "node:assert/strict";
+import { after, afterEach, before, test } from "node:test";
+import type { Page } from "playwright-core";
+import { say } from "../app-text.ts";
+import { findings } from "../axe.ts";
+import { type Demo, openDemo } from "../demo.ts";
+import { openSettled } from "../settled.ts";
+import { goTo, placeLink } from "./go-to.ts";
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+const placesShown = (page: Page) =>
+  page.locator(".course-places, .bar").locator(".place-name:visible").allTextContents();
+const scrollsSideways = (page: Page) => page.evaluate("document.documentElement.scrollWidth > innerWidth");
+
+test("students see a place once it has something for them, and a long name keeps the header on one line", async () => {
+  const title = `علم الفلك ${"W".repeat(190)}`;
+  const { courseId, joinCode } = await demo.call<{ courseId: string; joinCode: string }>(
+    "ines",
+    "courses.createCourse",
+    { title, code: "NEW-1", term: "Spring" },
+  );
+  await demo.call("mira", "courses.joinCourse", { joinCode });
+  const page = await demo.tabOf("mira");
+  await openSettled(page, `/courses/${courseId}/home`);
+  assert.deepEqual(await placesShown(page), ["Home", "Study", "Discuss"]);
+  const assignment = { courseId, instructions: "", pointsMax: 10 };
+  await demo.call("ines", "assignments.createAssignment", {
+    ...assignment,
+    title: "Draft",
+    published: false,
+  });
+  assert.deepEqual(await demo.call("mira", "courses.listFilledParts", { courseId }), { parts: [] });
+  await demo.call("ines", "assignments.createAssignment", { ...assignment, title: "First", published: true });
+  await placeLink(page, "work").waitFor();
+  assert.deepEqual(await placesShown(page), ["Home", "Content", "Work", "Study", "Discuss", "Grades"]);
+
+  // 320 × 200 is a laptop at 400% zoom.
+  for (const size of [
+    { width: 900, height: 700 },
+    { width: 320, height: 200 },
+  ]) {
+    await page.setViewportSize(size);
+    assert.equal(await scrollsSideways(page), false);
+    assert(((await page.locator(".course-line").boundingBox())?.height ?? 0) < 60);
+  }
+  await page.goto("/");
+  await page.getByRole("region", { name: say("today.due") }).waitFor();
+  assert.equal(await scrollsSideways(page), false);
+});
+
+test("on a phone, the places stay one tap away inside an assignment, and the tutor gets most of the screen", async () => {
+  const page = await demo.tabOf("mira", { width: 390, height: 844 });
+  await openSettled(page, `/courses/${demo.courseId}/home`);
+  await goTo(page, "assignments");
+  await page.getByRole("link", { name: "How far is the thumb?" }).click();
+  await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
+  assert.equal(await placeLink(page, "work").getAttribute("aria-current"), "page");
+  await goTo(page, "tutor");
+  assert(((await page.locator(".chat").boundingBox())?.height ?? 0) > 0.75 * 844);
+  await page.getByRole("link", { name: say("nav.courses"), exact: true }).click();
+  await page.waitForURL("**/courses");
+});
+
+test("the palette reaches tabs, things and pages by name, and only those that one may open", async () => {
+  const page = await demo.tabOf("ines");
+  await openSettled(page, "/");
+  const open = async (typed: string, name: RegExp) => {
+    await page.keyboard.press("Control+k");
+    await page.getByRole("combobox").fill(typed);
+    await page.getByRole("option", { name, selected: true }).waitFor();
+    await page.keyboard.press("Enter");
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+  };
+  await open("sky question bank", /Question bank/);
+  await page.waitForURL(`**/courses/${demo.courseId}/items`);
+  await open("how far is the thu", /^How far is the thumb/);
+  await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
+  await open("audit", /^Search everything/);
+  await page.waitForURL("**/search?*");
+  assert.equal(await page.locator("#search-field").inputValue(), "audit");
+  await page.keyboard.press("Control+k");
+  await page.getByRole("listbox").waitFor();
+  assert.deepEqual(await findings(page), []);
+});
