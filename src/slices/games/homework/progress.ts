@@ -1,4 +1,4 @@
-/** Where a student stands in a game that they play on their own. The phase is calculated from the clock, never stored. */
+/** How far a student is in a game that they play on their own. The phase is calculated from the clock, never stored. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";

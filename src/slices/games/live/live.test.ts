@@ -167,12 +167,6 @@ eachCourse("live games", [materialsSlice, itemsSlice, quizzesSlice, gamesSlice],
       assert.equal(await send(guest, "answer", { number: 1, text: "11", ...forged }), "invalid_input");
   });
 
-  test("no one can join a game in an archived course", async () => {
-    const { connect, courseId } = await openGame();
-    await call("courses.archiveCourse", { courseId });
-    for (const as of [null, "student"] as const) assert.notEqual((await connect(as)).ended, null);
-  });
-
   test("a refresh or a second tab comes back to the same place", async () => {
     const { connect, join, next, answer } = await openGame();
     const [guest] = [await join("Guest"), await join("Other")];
@@ -248,5 +242,12 @@ eachCourse("live games", [materialsSlice, itemsSlice, quizzesSlice, gamesSlice],
     await call("games.deleteGame", { gameId });
     await guest.until(() => false);
     assert.notEqual(guest.ended, null);
+  });
+
+  // Last, because the tests share their course.
+  test("no one can join a game in an archived course", async () => {
+    const { connect, courseId } = await openGame();
+    await call("courses.archiveCourse", { courseId });
+    for (const as of [null, "student"] as const) assert.notEqual((await connect(as)).ended, null);
   });
 });
