@@ -137,6 +137,9 @@ export class Player {
     if (Number.parseInt(seq, 10) !== Number.parseInt(this.seq, 10)) card.resumedAt = now();
     this.seq = seq;
     this.#failures = 0;
+    // A player who was away at the reveal gets their points with the leaderboard.
+    if (view?.phase === "leaderboard" && this.view?.phase === "question")
+      this.#listener.entered(this, { ...view, phase: "reveal" });
     this.view = view ?? this.view;
     const points = me?.player?.points ?? card.points;
     if (points < card.points || (points > card.points && !isNewPhase)) card.pointChanges++;

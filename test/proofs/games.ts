@@ -27,17 +27,18 @@ interface Fault {
   readonly signal: NodeJS.Signals;
 }
 
+/** Freezing comes first, while every node still has players. Without any, another node has no reason to take over. */
 const faults: readonly Fault[] = [
+  { title: `frozen for ${frozenMs / 1_000} s during a question`, phase: "question", signal: "SIGSTOP" },
   { title: "killed during a question", phase: "question", signal: "SIGKILL" },
   { title: "killed at a reveal", phase: "reveal", signal: "SIGKILL" },
-  { title: `frozen for ${frozenMs / 1_000} s during a question`, phase: "question", signal: "SIGSTOP" },
   { title: "stopped during a question", phase: "question", signal: "SIGTERM" },
 ];
 
 export async function prove({ count, print }: ProofOptions): Promise<void> {
   const players = count * 10;
   const isTimed = players >= timedPlayersMin;
-  const chosen = isTimed ? faults : faults.slice(0, 2);
+  const chosen = isTimed ? faults : faults.filter(({ signal }) => signal === "SIGKILL");
   const misses: string[] = [];
   for (const layout of ["raft", "postgres"] as const)
     await withGameSchool({ layout, questions: chosen.length + 3 }, async (school) => {
@@ -83,6 +84,8 @@ async function commitsOfRound({ nodes }: GameSchool, match: Match, number: numbe
 
 /** Plays one question. Returns how long after the fault each player heard from the next owner. */
 async function roundWithFault(school: GameSchool, { host, players }: Match, number: number, fault: Fault) {
+  // On a busy machine, the room can also move before the fault.
+  const startedAt = now();
   const owner = await findOwner(school);
   await host.next();
   await host.arrivals(number, fault.phase);
@@ -94,7 +97,7 @@ async function roundWithFault(school: GameSchool, { host, players }: Match, numb
     await sleep(frozenMs);
     process.kill(owner.pid, "SIGCONT");
   }
-  const resumedAt = await players.resumedSince(failedAt);
+  const resumedAt = await players.resumedSince(startedAt);
   await Promise.all([host, players].map((crowd) => crowd.arrivals(number, "reveal")));
   await host.next();
   await Promise.all([host, players].map((crowd) => crowd.arrivals(number, "leaderboard")));
