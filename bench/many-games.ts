@@ -42,6 +42,7 @@ export async function bench({ sample, players: wanted, print }: BenchOptions): P
         `${games * playersPerGame} players and ${games} hosts joined in ${seconds(now() - before.at)}, ` +
           `with ${((cpuMsOf(pids) - before.cpuMs) / sockets).toFixed(2)} ms of server CPU each`,
       );
+      print(`memory: servers ${megabytes(pids)} MB, clients ${megabytes(crowds.pids)} MB`);
       const askedAt = await crowds.next();
       const asked = await crowds.arrivals(1, "question");
       print(`all games asked together: the question took ${seconds(quantile(asked, 0.99) - askedAt)} (p99)`);

@@ -16,6 +16,7 @@ import { serverForTests } from "#engines/store/testing/postgres-server.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { gamesMax } from "#slices/games/schema.ts";
 import { setUpToken } from "#slices/identity/api.ts";
+import { sessionsPerPersonMax } from "#slices/identity/schema.ts";
 import { correctOption } from "./crowd.ts";
 import type { Report } from "./crowds.ts";
 
@@ -24,8 +25,8 @@ export const question = {
   options: [correctOption, "Venus", "Mars", "Jupiter"],
 };
 
-/** As many as one session may have in one process. */
-const gamesPerSession = 50;
+/** As many as one session may have in one process. With more, hosts try until they reach a process with a place. */
+const gamesPerSessionMin = 50;
 const shared = { "embedding-model": "off" };
 
 export interface SchoolOptions {
@@ -156,10 +157,15 @@ async function createGames(kernel: Kernel, { games: count = 1, questions }: Scho
   }));
   const content = { type: "single_choice", text: question.text, options };
   const settings = { scoring: "accuracy", seconds: null, countdownSeconds: 0 };
+  // One more session would end the oldest.
+  const gamesPerSession = Math.max(gamesPerSessionMin, Math.ceil(count / sessionsPerPersonMax));
   const games: Game[] = [];
   let source = { courseId: "", itemIds: [] as string[] };
+  let placesInCourse = 0;
   while (games.length < count) {
-    if (games.length % gamesMax === 0) {
+    const adding = Math.min(gamesPerSession, count - games.length);
+    if (adding > placesInCourse) {
+      placesInCourse = gamesMax;
       const course = { code: `GAME-${games.length}`, term: "Autumn", title: "Astronomy", summary: "" };
       const { courseId } = await call(token, "courses.createCourse", course);
       source = { courseId, itemIds: [] };
@@ -168,10 +174,9 @@ async function createGames(kernel: Kernel, { games: count = 1, questions }: Scho
     }
     if (games.length > 0) ({ token } = await call(null, "identity.signIn", { email, password }));
     const created = await Promise.all(
-      Array.from({ length: Math.min(gamesPerSession, count - games.length) }, () =>
-        call(token, "games.createGame", { ...source, settings }),
-      ),
+      Array.from({ length: adding }, () => call(token, "games.createGame", { ...source, settings })),
     );
+    placesInCourse -= adding;
     games.push(...created.map(({ gameId, code }) => ({ gameId, code, session: token })));
   }
   return games;

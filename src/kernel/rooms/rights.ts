@@ -58,7 +58,9 @@ export class Rights {
     const { store, clock, authenticator } = this.#parts;
     const claims = await authenticator.verify(request.session, clock.now());
     if (this.#checks.countOf(claims.sessionId) >= sessionConnectionsMax)
-      throw new Refusal("rate_limited", "You have too many rooms open. Close some tabs.");
+      throw new Refusal("rate_limited", "You have too many rooms open. Close some tabs.", {
+        retryAfterMs: 5_000,
+      });
     this.#unsubscribe ??= store.onChange((changes) => {
       if (changes === null) this.#tracer = new Tracer();
       this.#checks.changed(changes);

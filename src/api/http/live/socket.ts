@@ -77,6 +77,8 @@ export class SocketTransport implements Transport {
     if (this.#pingedAt !== null) return false;
     this.#pingedAt = this.#clock.monotonic();
     this.#extraFrames = 0;
+    // The heartbeat that follows goes out in the same write.
+    if (this.stream.writableCorked === 0) this.stream.cork();
     this.#socket.ping();
     return true;
   }
