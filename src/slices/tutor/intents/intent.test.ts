@@ -25,6 +25,7 @@ const examples: Record<Intent, readonly string[]> = {
     "am i missing any assignments",
     "how much time do i have left for the essay",
     "When is it due?",
+    "What is due?",
     "when's the thumb assignment due",
     "What is due this week?",
     "What's the deadline for lab 2?",

@@ -44,6 +44,8 @@ export async function recognizeIntent(
   if (line.length > charactersMax || /^\w{1,40}\(\)\W?$/.test(line) || errorLine(message) !== undefined)
     return "answer";
   if (wordsOf(line).length === 0) return /[👍🙏👌]/u.test(line) ? "thanks" : "answer";
+  const listed = listedIntent(line);
+  if (listed !== undefined) return listed;
   const [probabilities] = await intentClassifier.classify(tools.embedder, [line]);
   const probability = (intent: Intent) => probabilities?.[intent] ?? 0;
   const best = intents.reduce((one, other) => (probability(other) > probability(one) ? other : one));
@@ -55,6 +57,18 @@ export async function recognizeIntent(
   // No list of examples knows that this course teaches "due process" or "earliest deadline first".
   const retrieved = await tools.retrieve(line, 1);
   return retrieved.coverage >= coverageMin && gate(retrieved, line) === "answer" ? "answer" : best;
+}
+
+let labelsByWords: ReadonlyMap<string, string> | undefined;
+
+/** The classifier generalizes, so it can get one of its own examples wrong. Adding a message must always fix it. */
+function listedIntent(line: string): Intent | undefined {
+  const key = (text: string) => wordsOf(text).join(" ");
+  labelsByWords ??= new Map(
+    readExamples(fileURLToPath(examples)).map(({ text, label }) => [key(text), label]),
+  );
+  const label = labelsByWords.get(key(line));
+  return intents.find((intent) => intent === label);
 }
 
 export function isOneOf<Some extends Intent>(some: readonly Some[], intent: Intent): intent is Some {
