@@ -27,6 +27,7 @@ import { type Kernel, openKernel } from "#kernel/kernel.ts";
 import { admit, sealedAuthorityIn } from "#slices/cluster/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { backUp } from "./backup/back-up.ts";
+import { lastBackupAt } from "./backup/last-backup.ts";
 import { aboutAlone } from "./cluster/about.ts";
 import { createAnnouncer } from "./cluster/announce.ts";
 import { createCheckup } from "./cluster/checkup.ts";
@@ -201,6 +202,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       group,
       diskSpace: () => diskSpaceOf(paths.data),
       certificateExpiresAt: () => certificate?.expiresAt() ?? null,
+      lastBackupAt: () => lastBackupAt(paths),
       logArchive: config.logArchive === null ? null : { keepMs: logArchiveKeepMs(config) },
     });
     opened.push(() => kernel.close());

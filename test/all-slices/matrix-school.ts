@@ -547,6 +547,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     },
     system: {
       getRestore: {},
+      getBackup: {},
       openSchool: {},
       checkFiles: {},
       listJobs: {},

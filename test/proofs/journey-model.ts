@@ -55,9 +55,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const press = (key: string, values = {}) =>
     page.getByRole("button", { name: say(key, values), exact: true }).click();
 
-  await page.getByText(say("models.hint.title")).waitFor();
+  await page.getByText(say("admin.noModel")).waitFor();
   await look("home");
-  await page.getByRole("link", { name: say("models.hint.choose") }).click();
+  await page.getByRole("link", { name: say("admin.step.model") }).click();
   await page.getByText(model.summary).waitFor();
   await look("choose");
 

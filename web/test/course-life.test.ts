@@ -1,8 +1,10 @@
 /** The life of a course in a real browser: archive, reopen, copy to the next term, delete, restore. */
+
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { goTo } from "./navigation/go-to.ts";
 
 let demo: Demo;
 
@@ -50,7 +52,7 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
 
   const student = await demo.openAs("mira", `/courses/${courseId}`);
   await student.getByText(say("ask.archived")).waitFor();
-  await student.getByRole("link", { name: say("copy.assignments") }).click();
+  await goTo(student, "assignments");
   await student.getByText("How far is the thumb?").waitFor();
   const states = student.getByRole("listitem").getByText(say("assignments.mine.to_do"), { exact: true });
   assert.equal(await states.count(), 0, "nothing is left to do");

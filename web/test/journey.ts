@@ -159,7 +159,7 @@ async function walk({
   await step("submits a large file and gets a receipt with the file's fingerprint", async () => {
     await student.goto(`${courseAt}/assignments`);
     await student.getByRole("link", { name: "One page, slowly" }).click();
-    await student.getByText(/Sat, 4 May 2030, 19:00 CEST \(17:00 UTC\)/).waitFor();
+    await student.getByText(/Sat, 4 May 2030, 19:00 CEST/).waitFor();
     await student.getByLabel(say("submit.answer")).fill("Read **slowly**.");
     await student.getByText(beginningOf("submit.savedAt")).waitFor();
     await student.locator('input[type="file"]').setInputFiles(work);

@@ -1,4 +1,5 @@
 /** `lyceum backup <file>`: everything except the master key in one file. The node can be running or stopped. */
+
 import { createWriteStream, existsSync } from "node:fs";
 import { mkdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
@@ -9,6 +10,7 @@ import { systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { backUp } from "../backup/back-up.ts";
+import { noteBackup } from "../backup/last-backup.ts";
 import { checkBackup } from "../backup/restore.ts";
 import { backupOfRunningNode } from "../control-socket.ts";
 import { exits } from "../lifecycle/run-node.ts";
@@ -44,6 +46,7 @@ export async function backup(config: Config, file: string, say: (text: string) =
     );
     const manifest = await checkBackup(draft, (bytes) => progress.show(`Checking ${sizeText(bytes)}`));
     await rename(draft, target);
+    await noteBackup(paths, manifest.createdAt);
     progress.end();
     const rows = Object.values(manifest.rows).reduce((sum, count) => sum + count, 0);
     say(

@@ -24,6 +24,8 @@ export function dataPathsOf(config: Config) {
     cluster,
     /** Only exists if the node is a member of a cluster. */
     clusterNote: join(cluster, "node.json"),
+    /** Has the time of the last backup that was written and checked. */
+    lastBackup: join(data, "last-backup"),
     demoPassword: join(data, "demo-password"),
     demoUnfinished: join(data, "demo-unfinished"),
   };

@@ -114,6 +114,7 @@ async function factsOf(
     embedder: parts.embedder ?? noEmbedder,
     files: present(blobs ?? null, `${operation.name} runs where there are files`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
+    lastBackupAt: parts.lastBackupAt,
     defaultModel: parts.languageModels?.defaultName ?? null,
     modelFiles() {
       const { nodeFiles, host } = present(

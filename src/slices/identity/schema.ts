@@ -1,7 +1,9 @@
 /** The API's types for identity, and all limits. Times are milliseconds UTC. */
+
 import { z } from "zod";
 import { cleanAddress, cleanLine } from "#base/folding.ts";
 import { schoolRoles } from "#kernel/declare/actor.ts";
+import { Branding } from "./school/branding.ts";
 
 export const nameLengthMax = 200;
 export const emailLengthMax = 254;
@@ -108,6 +110,7 @@ export const School = z
         "When the school was restored from a backup, while only admins can sign in. Otherwise null.",
     }),
     ...StorageLimits.shape,
+    ...Branding.shape,
   })
   .meta({ id: "School" });
 

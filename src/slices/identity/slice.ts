@@ -34,6 +34,7 @@ import { erasedAccounts } from "./migrations/0011-erased-accounts.ts";
 import { erasureRemains } from "./migrations/0012-erasure-remains.ts";
 import { limitedTokens } from "./migrations/0013-limited-tokens.ts";
 import { storageLimits } from "./migrations/0014-storage-limits.ts";
+import { branding } from "./migrations/0015-branding.ts";
 import { addPasskey } from "./passkeys/add-passkey.ts";
 import { beginPasskey } from "./passkeys/begin-passkey.ts";
 import { beginPasskeySignIn } from "./passkeys/begin-passkey-sign-in.ts";
@@ -191,6 +192,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       erasureRemains,
       limitedTokens,
       storageLimits,
+      branding,
     ],
     tables: identityTables,
     things: identityThings,

@@ -24,6 +24,9 @@ export interface SchoolTable {
   question_bytes_max?: number | null | undefined;
   tutor_bytes_max?: number | null | undefined;
   attempt_bytes_max?: number | null | undefined;
+  /** See `Branding`. Null until they are first set, and missing during the upgrade that adds them. */
+  color?: string | null | undefined;
+  logo?: string | null | undefined;
 }
 
 export interface PeopleTable {

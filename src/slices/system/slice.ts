@@ -5,6 +5,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { cancelJob } from "./cancel-job.ts";
 import { checkFiles } from "./check-files.ts";
 import { exportAuditEntries } from "./export-audit-entries.ts";
+import { getBackup } from "./get-backup.ts";
 import { getRestore } from "./get-restore.ts";
 import { listAuditEntries } from "./list-audit-entries.ts";
 import { listJobs } from "./list-jobs.ts";
@@ -22,6 +23,7 @@ export const systemSlice = {
     listAuditEntries,
     exportAuditEntries,
     getRestore,
+    getBackup,
     openSchool,
     checkFiles,
   ],

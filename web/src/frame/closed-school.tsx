@@ -12,7 +12,7 @@ import { useText } from "../ui/text.ts";
 import { useMe } from "./me.ts";
 
 /** The only page for everyone except admins. */
-export function ClosedSchool({ school }: { readonly school: string }) {
+export function ClosedSchool() {
   const text = useText();
   const [error, setError] = useState<unknown>(null);
 
@@ -26,7 +26,7 @@ export function ClosedSchool({ school }: { readonly school: string }) {
   }
 
   return (
-    <Gate school={school}>
+    <Gate>
       <h1>{text("closed.title")}</h1>
       <p>{text("closed.why")}</p>
       <ErrorNotice error={error} />

@@ -15,7 +15,7 @@ import { countMax, useReadNotices } from "../notices/use-read-notices.ts";
 import { renewInMs } from "../session.ts";
 import { TutorDock } from "../tutor/chat/dock.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
-import { Mark } from "../ui/mark.tsx";
+import { SchoolMark } from "../ui/mark.tsx";
 import { Avatar, Skeleton } from "../ui/pieces.tsx";
 import { type MessageKey, useText } from "../ui/text.ts";
 import { Toasts } from "../ui/toast.tsx";
@@ -55,8 +55,7 @@ export function Frame() {
         )}
       </main>
     );
-  if (data.school.closedSince !== null && !data.roles.includes("admin"))
-    return <ClosedSchool school={data.school.name} />;
+  if (data.school.closedSince !== null && !data.roles.includes("admin")) return <ClosedSchool />;
   return (
     <MeContext value={data}>
       {/* The key resets the page when another person signs in or someone starts viewing as them. */}
@@ -80,7 +79,7 @@ function FrameOf({ me }: { readonly me: Me }) {
       </a>
       <header className="rail">
         <Link to="/" className="brand">
-          <Mark />
+          <SchoolMark school={me.school} />
           <bdi className="nav-name">{me.school.name}</bdi>
         </Link>
         <PaletteButton />

@@ -7,7 +7,6 @@ import { CourseCard } from "../courses/course/list-courses.tsx";
 import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
-import { AdminModelHint } from "../models/admin-hint.tsx";
 import { News, ToDo, type Today } from "../progress/get-today.tsx";
 import { Button } from "../ui/button.tsx";
 import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
@@ -20,6 +19,7 @@ const ObservedStudents = lazyPart(
   async () => (await import("../observers/observed-students.tsx")).ObservedStudents,
   <Skeleton />,
 );
+const AdminHome = lazyPart(async () => (await import("../system/admin-home.tsx")).AdminHome, <Skeleton />);
 const UsePairingCode = lazyPart(
   async () => (await import("../observers/redeem-pairing-code.tsx")).UsePairingCode,
 );
@@ -34,6 +34,7 @@ export function Home() {
   const observed = usePages("progress.listObservedStudents", {});
   const observes = (observed.data?.pages[0]?.items.length ?? 0) > 0;
   const isInNone = courses.data?.pages[0]?.items.length === 0;
+  const isAdmin = me.roles.includes("admin");
   const hasCourses = today.data?.studies === true || today.data?.teaches === true;
   return (
     <>
@@ -42,8 +43,8 @@ export function Home() {
         documentTitle={text("nav.home")}
         lead={today.data !== undefined && hasCourses && <Lead today={today.data} />}
       />
-      <AdminModelHint place="home" />
       <div className="stack-wide">
+        {isAdmin && isInNone && <AdminHome />}
         {!(observes && isInNone) && <Courses courses={courses} />}
         <Loaded of={today}>
           {(data) =>
@@ -60,6 +61,7 @@ export function Home() {
             )
           }
         </Loaded>
+        {isAdmin && isInNone === false && <AdminHome />}
         {observes && <ObservedStudents students={observed} />}
       </div>
     </>

@@ -1,23 +1,25 @@
 /** The layout of all pages before sign-in: the logo on one side, a form on the other. */
+
 import { type ReactNode, useEffect, useState } from "react";
 import { read } from "../client.ts";
-import { Mark } from "../ui/mark.tsx";
+import type { School } from "../contract.ts";
+import { SchoolMark } from "../ui/mark.tsx";
 import { useText } from "../ui/text.ts";
 import "./sessions/sign-in.css";
 
 export interface GateProps {
-  /** The school's name, if the page knows it. Empty until then. Without this, it is loaded. */
-  readonly school?: string;
+  /** The school, if the page loads it. Null until then. Without this, it is loaded. */
+  readonly school?: School | null;
   readonly children: ReactNode;
 }
 
 export function Gate({ school: known, children }: GateProps) {
   const text = useText();
-  const [loaded, setLoaded] = useState("");
+  const [loaded, setLoaded] = useState<School | null>(null);
   useEffect(() => {
     if (known !== undefined) return;
     read("identity.getSchool", {}).then(
-      ({ name }) => setLoaded(name),
+      setLoaded,
       // The page works without the name.
       () => {},
     );
@@ -28,8 +30,8 @@ export function Gate({ school: known, children }: GateProps) {
       <header className="gate-art">
         <Arches />
         <span className="brand">
-          <Mark />
-          {school === "" ? "Lyceum" : school}
+          <SchoolMark school={school} />
+          {school?.name || "Lyceum"}
         </span>
         <p className="gate-motto">{text("signIn.motto")}</p>
       </header>

@@ -4,6 +4,6 @@ import { lazyPart } from "../lazy-part.ts";
 
 const ModelHint = lazyPart(async () => (await import("./model-hint.tsx")).ModelHint);
 
-export function AdminModelHint({ place }: { readonly place: "home" | "tutor" }) {
-  return useMe().roles.includes("admin") && <ModelHint place={place} />;
+export function AdminModelHint() {
+  return useMe().roles.includes("admin") && <ModelHint />;
 }

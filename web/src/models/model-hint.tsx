@@ -7,10 +7,10 @@ import { Notice } from "../ui/notice.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
 
-/** Each `place` remembers on this device that the hint was hidden there. */
-export function ModelHint({ place }: { readonly place: "home" | "tutor" }) {
+/** Remembers on this device that the hint was hidden. */
+export function ModelHint() {
   const text = useText();
-  const key = `lyceum-model-hint:${place}`;
+  const key = "lyceum-model-hint:tutor";
   const [isHidden, setHidden] = useState(() => localStorage.getItem(key) !== null);
   const test = useRead("models.getTest", {}, { enabled: !isHidden }).data;
   if (isHidden || test?.model !== null) return null;

@@ -1,7 +1,6 @@
 /** The person's notifications. Opening one marks it as read. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { Button as AriaButton } from "react-aria-components/Button";
 import { Dialog, DialogTrigger } from "react-aria-components/Dialog";
 import { Popover } from "react-aria-components/Popover";
 import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
@@ -10,9 +9,9 @@ import { useCommand, usePages, useRead } from "../data.ts";
 import { notificationKinds } from "../features.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { PlaceLink } from "../materials/material/place-link.tsx";
-import { Button } from "../ui/button.tsx";
+import { Button, IconButton } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { DateTime, EmptyState, PageHead } from "../ui/pieces.tsx";
+import { dateTimeText, EmptyState, PageHead, relativeText } from "../ui/pieces.tsx";
 import { Segments } from "../ui/segments.tsx";
 import { labelOf, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
@@ -99,24 +98,18 @@ function NoticeRow({ notice }: { readonly notice: Notice }) {
     if (readAt === null) void run({ noticeIds: [noticeId] });
   };
   const lines = (
-    <>
-      <span className="notice-kind soft">
-        {readAt === null && (
-          <span className="notice-dot">
-            <span className="visually-hidden">{text("notices.isUnread")}</span>
-          </span>
-        )}
-        {labelOf(`notices.kind.${kind}`)}
-      </span>
-      <span className="notice-title">{title ?? text("notices.gone")}</span>
-    </>
+    <span className="notice-title">
+      {readAt === null && <span className="visually-hidden">{text("notices.isUnread")} </span>}
+      <span className="notice-kind">{labelOf(`notices.kind.${kind}`)}: </span>
+      <bdi>{title ?? text("notices.gone")}</bdi>
+    </span>
   );
   return (
     <li className="list-row notice-row" {...(readAt === null ? { "data-unread": "" } : {})}>
       <span className="notice-icon">
         <Icon name={notificationKinds.get(kind)?.icon ?? "bell"} />
       </span>
-      <span className="grow stack-tight">
+      <span className="grow">
         {path === null ? (
           <span className="notice-lines">{lines}</span>
         ) : (
@@ -124,15 +117,15 @@ function NoticeRow({ notice }: { readonly notice: Notice }) {
             {lines}
           </PlaceLink>
         )}
-        {due !== null && (
-          <span className="soft">{text("notices.dueAt", { when: dateTimeIn(due.at, due.timeZone) })}</span>
-        )}
-        <span className="faint row">
-          {course.code !== "" && <span>{course.code}</span>}
-          <DateTime at={createdAt} />
-          <Why kind={kind} />
+        <span className="faint">
+          {course.code !== "" && `${course.code} · `}
+          <time dateTime={new Date(createdAt).toISOString()} title={dateTimeText(createdAt)}>
+            {relativeText(createdAt)}
+          </time>
+          {due !== null && ` · ${text("notices.dueAt", { when: dateTimeIn(due.at, due.timeZone) })}`}
         </span>
       </span>
+      <Why kind={kind} />
     </li>
   );
 }
@@ -141,7 +134,7 @@ function Why({ kind }: { readonly kind: Notice["kind"] }) {
   const text = useText();
   return (
     <DialogTrigger>
-      <AriaButton className="link-button">{text("notices.why")}</AriaButton>
+      <IconButton icon="more" label={text("notices.why")} />
       <Popover className="popover notice-why">
         <Dialog aria-label={text("notices.why")} className="stack-tight">
           <p>{labelOf(`notices.reason.${kind}`)}</p>

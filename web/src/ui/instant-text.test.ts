@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { instantText } from "./instant-text.ts";
+import { instantText, shortInstantText } from "./instant-text.ts";
 
 const due = Date.UTC(2026, 11, 23, 23, 59);
 
@@ -20,4 +20,10 @@ test("a due time is on the reader's clock, with the course's in brackets where i
 test("hours of the twelve-hour clock have no leading zero", () => {
   const text = instantText(Date.UTC(2026, 0, 5, 9, 5), { own: "UTC", locale: "en-US" });
   assert.equal(text.replaceAll("\u202f", " "), "Mon, Jan 5, 2026, 9:05 AM UTC");
+});
+
+test("the short form only has the year and the zone where they're needed", () => {
+  const clocks = { own: "Europe/Berlin", locale: "en-GB" };
+  assert.match(shortInstantText(due, clocks, due), /^Thu,? 24 Dec, 0?0:59$/);
+  assert.match(shortInstantText(due, { ...clocks, course: "UTC" }, 0), /^Thu,? 24 Dec 2026, 0?0:59 CET$/);
 });

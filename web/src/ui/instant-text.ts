@@ -21,3 +21,21 @@ export function instantText(at: number, { own, course = own, locale }: Clocks): 
   const isSameDay = write(own, date) === write(course, date);
   return `${text} (${write(course, isSameDay ? time : { weekday: "short", ...time })})`;
 }
+
+const halfYearMs = 183 * 86_400_000;
+
+/** `Wed 23 Dec, 18:59`. The year only appears if it's far from `now`, and the zone if the course's clock differs. */
+export function shortInstantText(
+  at: number,
+  { own, course = own, locale }: Clocks,
+  now = Date.now(),
+): string {
+  const wall = (timeZone: string) => new Date(at).toLocaleString("en", { timeZone });
+  return new Intl.DateTimeFormat(locale, {
+    ...date,
+    ...time,
+    year: Math.abs(at - now) > halfYearMs ? "numeric" : undefined,
+    timeZoneName: course !== own && wall(own) !== wall(course) ? "short" : undefined,
+    timeZone: own,
+  }).format(at);
+}

@@ -1,7 +1,7 @@
 /** Small components that many pages use, and functions that format dates and sizes. */
 import { type ReactNode, useEffect, useRef } from "react";
 import { Icon, type IconName } from "./icon.tsx";
-import { instantText } from "./instant-text.ts";
+import { instantText, shortInstantText } from "./instant-text.ts";
 import { locale, text, useText } from "./text.ts";
 
 export type Tone = "accent" | "warm" | "good" | "danger";
@@ -109,14 +109,21 @@ export function PageTitle(props: Pick<PageHeadProps, "title" | "documentTitle">)
   );
 }
 
-/** A date and time in the reader's time zone. */
+/** A date and time in the reader's time zone. Its tooltip has the year and the zone. */
 export function DateTime({ at, dateOnly = false }: { readonly at: number; readonly dateOnly?: boolean }) {
-  return <time dateTime={new Date(at).toISOString()}>{dateTimeText(at, dateOnly)}</time>;
+  return (
+    <time dateTime={new Date(at).toISOString()} title={instantText(at, ownClock())}>
+      {dateTimeText(at, dateOnly)}
+    </time>
+  );
+}
+
+function ownClock() {
+  return { own: new Intl.DateTimeFormat().resolvedOptions().timeZone, locale };
 }
 
 export function dateTimeText(at: number, dateOnly = false): string {
-  if (!dateOnly)
-    return instantText(at, { own: new Intl.DateTimeFormat().resolvedOptions().timeZone, locale });
+  if (!dateOnly) return shortInstantText(at, ownClock());
   return new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", year: "numeric" }).format(at);
 }
 

@@ -68,6 +68,23 @@ test("on a phone, the places stay one tap away inside an assignment, and the tut
   await page.waitForURL("**/courses");
 });
 
+test("an admin sees what is left to set up, and gives the school a logo and a color", async () => {
+  const page = await demo.openAs("rowan", "/");
+  await page
+    .getByRole("region", { name: say("admin.health") })
+    .getByText(say("admin.noBackup"))
+    .waitFor();
+  await page.getByRole("link", { name: say("admin.step.branding") }).click();
+  const buffer = await page.screenshot();
+  await page.locator("input[type=file]").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer });
+  await page.locator(".school-logo").waitFor();
+  await page.locator("input[type=color]").fill("#ffdd00");
+  await page.getByRole("button", { name: say("branding.apply") }).click();
+  await page.waitForFunction(() => document.documentElement.style.getPropertyValue("--accent") !== "");
+  await openSettled(page, "/");
+  assert.deepEqual(await findings(page), []);
+});
+
 test("the palette reaches tabs, things and pages by name, and only those that one may open", async () => {
   const page = await demo.tabOf("ines");
   await openSettled(page, "/");

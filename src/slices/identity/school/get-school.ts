@@ -3,6 +3,7 @@ import { anyone } from "#kernel/declare/policy.ts";
 import { withRoles } from "../people/people.ts";
 import { School } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { branding } from "./branding.ts";
 import { findSchool } from "./school.ts";
 import { storageLimits } from "./storage-limits.ts";
 
@@ -37,6 +38,7 @@ export const getSchool = operation({
         timeZone: "UTC",
         closedSince,
         ...storageLimits(null),
+        ...branding(null),
       };
     const demoRows =
       school.demo === 0
@@ -62,6 +64,7 @@ export const getSchool = operation({
       timeZone: school.time_zone,
       closedSince,
       ...storageLimits(school),
+      ...branding(school),
     };
   },
 });

@@ -7,6 +7,7 @@ import { demandSignIn } from "../access-tokens/admins-by-token.ts";
 import { schoolUpdated } from "../events.ts";
 import { nameField, StorageLimits, twoStepRequirementField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { Branding } from "./branding.ts";
 import { findSchool, schoolId } from "./school.ts";
 import { storageLimits } from "./storage-limits.ts";
 
@@ -22,6 +23,7 @@ export const updateSchool = operation({
     timeZone: timeZoneField.optional(),
     twoStepRequiredFor: twoStepRequirementField.optional(),
     ...StorageLimits.partial().shape,
+    ...Branding.partial().shape,
   }),
   output: z.object({
     name: z.string(),
@@ -68,6 +70,8 @@ export const updateSchool = operation({
         question_bytes_max: input.questionBytesMax,
         tutor_bytes_max: input.tutorBytesMax,
         attempt_bytes_max: input.attemptBytesMax,
+        color: input.color,
+        logo: input.logo,
         version,
       })
       .where("id", "=", schoolId)

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
-import { dateTimeIn } from "./course-dates.ts";
+import { fullDateTimeIn } from "./course-dates.ts";
 import { clockChangeAt, fieldOf, instantOf } from "./course-time.ts";
 import "../messages.ts";
 
@@ -25,7 +25,7 @@ export function CourseDateField({ name, label, hint, at, timeZone, isRequired }:
   const said =
     change === null || meant === null
       ? (hint ?? text("assignments.courseTime", { zone: timeZone }))
-      : text(`assignments.clocks.${change}`, { when: dateTimeIn(meant, timeZone) });
+      : text(`assignments.clocks.${change}`, { when: fullDateTimeIn(meant, timeZone) });
   return (
     <TextField
       label={label}

@@ -5,12 +5,12 @@ import { Notice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { dateTimeIn } from "../deadlines/course-dates.ts";
+import { fullDateTimeIn } from "../deadlines/course-dates.ts";
 
 export function Receipt(props: { readonly receipt: SubmissionReceipt; readonly timeZone: string }) {
   const text = useText();
   const { receipt, timeZone } = props;
-  const when = dateTimeIn(receipt.receivedAt, timeZone);
+  const when = fullDateTimeIn(receipt.receivedAt, timeZone);
   return (
     <Notice tone="good" title={text("submit.receipt")}>
       <p className="soft">{text("submit.receiptLine", { attempt: receipt.attempt, when })}</p>

@@ -41,7 +41,7 @@ function Enrol({ token }: { readonly token: string }) {
   }, [token, text]);
 
   return (
-    <Gate school={look?.opened.schoolName ?? ""}>
+    <Gate>
       <h1>{look === null ? text("enrol.title") : look.opened.title}</h1>
       {token === "" && <Notice tone="warm">{text("enrol.noToken")}</Notice>}
       {error !== null && <Broken error={error} />}

@@ -41,7 +41,7 @@ function Invited({ token }: { readonly token: string }) {
 
   if (invitation !== null)
     return (
-      <Gate school={invitation.schoolName}>
+      <Gate>
         <AcceptForm token={token} invitation={invitation} />
       </Gate>
     );

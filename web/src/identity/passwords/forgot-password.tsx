@@ -30,7 +30,7 @@ export function ForgotPasswordPage() {
   }
 
   return (
-    <Gate school={school?.name ?? ""}>
+    <Gate school={school}>
       <h1>{title}</h1>
       <ErrorNotice error={error} />
       {school !== null && !school.sendsMail && <Notice tone="warm">{text("forgot.noMail")}</Notice>}

@@ -51,7 +51,7 @@ function Reset({ token }: { readonly token: string }) {
   }
 
   return (
-    <Gate school={opened?.schoolName ?? ""}>
+    <Gate>
       <h1>{title}</h1>
       {token === "" ? (
         <Notice tone="warm" title={text("reset.brokenTitle")}>

@@ -29,7 +29,7 @@ export function SetUpPage() {
   }, []);
 
   return (
-    <Gate school={school?.name ?? ""}>
+    <Gate school={school}>
       <h1>{title}</h1>
       <ErrorNotice error={error} />
       {school?.isSetUp === true ? (

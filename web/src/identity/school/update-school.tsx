@@ -16,6 +16,7 @@ import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { timeZoneText } from "../../ui/time-zone-text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { BrandingSection } from "./branding.tsx";
 import { StorageFields, storageChanges, storageFields, storageTexts } from "./storage-fields.tsx";
 import "../../courses/messages.ts";
 import "../messages.ts";
@@ -41,6 +42,7 @@ export function SchoolPage() {
     <>
       <PageHead title={text("school.title")} />
       <Loaded of={school}>{(data) => <Settings school={data} onReload={() => school.refetch()} />}</Loaded>
+      {school.data && <BrandingSection school={school.data} />}
       <section className="section" aria-labelledby="behind">
         <h2 id="behind">{text("school.behind")}</h2>
         <ul className="list">
@@ -89,7 +91,8 @@ function Settings({ school, onReload }: SettingsProps) {
     setOutdated(false);
     try {
       const saved = await update.run({
-        version: start.version,
+        // A new logo or color also raises the version, but is no conflict.
+        version: hasSameSettings(school, start) ? Math.max(school.version, start.version) : start.version,
         ...(name === start.name ? {} : { name }),
         ...(mayCreate === start.instructorsCreateCourses ? {} : { instructorsCreateCourses: mayCreate }),
         ...(timeZone === start.timeZone ? {} : { timeZone }),
@@ -186,4 +189,15 @@ function Settings({ school, onReload }: SettingsProps) {
       </div>
     </section>
   );
+}
+
+function hasSameSettings(one: School, other: School): boolean {
+  const fields = [
+    "name",
+    "instructorsCreateCourses",
+    "timeZone",
+    "twoStepRequiredFor",
+    ...storageFields,
+  ] as const;
+  return fields.every((field) => one[field] === other[field]);
 }

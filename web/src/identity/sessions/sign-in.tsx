@@ -88,12 +88,12 @@ export function SignIn({ lead, onSignedIn }: SignInProps) {
 
   if (due !== null)
     return (
-      <Gate school={school?.name ?? ""}>
+      <Gate school={school}>
         <SecondStep {...due} onSignedIn={enter} onAgain={() => setDue(null)} />
       </Gate>
     );
   return (
-    <Gate school={school?.name ?? ""}>
+    <Gate school={school}>
       <h1>{school?.name ? text("signIn.welcome", { school: school.name }) : title}</h1>
       {lead !== undefined && <Notice title={lead} />}
       <ErrorNotice error={error} />

@@ -15,7 +15,7 @@ import { useChatSession } from "./session.ts";
 export function TutorPage() {
   return (
     <div className="stack">
-      <AdminModelHint place="tutor" />
+      <AdminModelHint />
       <ChatWithHistory />
     </div>
   );
