@@ -90,7 +90,8 @@ export interface KernelParts {
   /** When the TLS certificate expires, in milliseconds UTC. Null without one. */
   readonly certificateExpiresAt?: () => number | null;
   /** The log archive from the settings, if there is one. */
-  readonly lastBackupAt?: Services["lastBackupAt"];
+  /** When this node was last backed up, in milliseconds UTC. Null if never. */
+  readonly lastBackupAt?: () => Promise<number | null>;
   readonly logArchive?: Services["logArchive"];
   /** Only in a helper process, which runs no commands and no background work. */
   readonly mainProcess?: MainProcess;
@@ -187,7 +188,6 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     command: async ({ name }, input) =>
       (await kernel.callAs({ kind: "system", name: "job" }, name, input as JsonValue)).output as never,
     leaveNoTraceOf: (deletedAt) => store.leaveNoTraceOf(deletedAt),
-    lastBackupAt: parts.lastBackupAt ?? (async () => null),
     logArchive: parts.logArchive ?? null,
     restoredCopy: { closedSince: restoredCopy.closedSince, copyId: copyIdOf(store) },
     slices: parts.slices,

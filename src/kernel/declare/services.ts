@@ -89,8 +89,6 @@ export interface Services {
   readonly lastUse: LastUse;
   /** Removes all traces of deleted data from this node's files at its next start. See the store's port. */
   readonly leaveNoTraceOf: (deletedAt: number) => void;
-  /** When this node was last backed up, in milliseconds UTC. Null if never. */
-  readonly lastBackupAt: () => Promise<number | null>;
   /** This node's log archive, and how long it's kept (null for forever). Null if there is none. */
   readonly logArchive: { readonly keepMs: number | null } | null;
   /** Whether the school was restored and is still closed, and which copy it is. */

@@ -53,6 +53,7 @@ export interface ReadParts {
   readonly embedder?: Embedder | undefined;
   readonly blobs?: Pick<BlobStore, "unfinishedUploads" | "open"> | null;
   readonly slices: readonly Slice[];
+  readonly lastBackupAt?: () => Promise<number | null>;
   readonly languageModels?: Pick<Models, "defaultName" | "host" | "nodeFiles">;
   /** Missing in a separate process, which sends nothing. */
   readonly mailer?: Pick<Mailer, "kind">;
@@ -114,7 +115,7 @@ async function factsOf(
     embedder: parts.embedder ?? noEmbedder,
     files: present(blobs ?? null, `${operation.name} runs where there are files`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
-    lastBackupAt: parts.lastBackupAt,
+    lastBackupAt: parts.lastBackupAt ?? (async () => null),
     defaultModel: parts.languageModels?.defaultName ?? null,
     modelFiles() {
       const { nodeFiles, host } = present(
