@@ -2,7 +2,7 @@
 import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge, dateTimeText } from "../../ui/pieces.tsx";
-import { text, useText } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamePath, homeworkPath, hostPath, joinPath } from "../paths.ts";
 import "../messages.ts";
