@@ -62,6 +62,8 @@ const scenarios: readonly Scenario[] = [
         timeZone: "Europe/Vienna",
         sendsMail: true,
         closedSince: null,
+        color: "",
+        logo: "",
         questionBytesMax: 1e9,
         tutorBytesMax: 1e9,
         attemptBytesMax: 1e9,

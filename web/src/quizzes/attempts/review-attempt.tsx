@@ -106,7 +106,12 @@ function Receipt({ review }: { readonly review: Review }) {
               <DateTime at={review.submittedAt} /> {review.ranOutOfTime && `(${text("take.automatically")})`}
             </dd>
             <dt>{text("take.receipt")}</dt>
-            <dd className="mono">{review.attemptId}</dd>
+            <dd>
+              <details>
+                <summary>{text("show")}</summary>
+                <span className="mono">{review.attemptId}</span>
+              </details>
+            </dd>
           </>
         )}
       </dl>
