@@ -9,7 +9,7 @@ import { refuseIfUpdating } from "../run/during-update.ts";
 import { Codes } from "./codes.ts";
 import { Guesses } from "./guesses.ts";
 import type { RoomRequest } from "./protocol.ts";
-import { Rights, type RightsParts } from "./rights.ts";
+import { Rights, type RightsListener, type RightsParts } from "./rights.ts";
 
 /** No other part of Lyceum opens tokens with this purpose. */
 const guestPurpose = "room-guest";
@@ -52,12 +52,12 @@ export class Admission {
     this.#codes = new Codes(parts);
   }
 
-  /** Throws like a call. `onRevoked` is called if a person loses access later. */
-  async admit(hello: Hello, visitor: Visitor, onRevoked: (error: unknown) => void): Promise<Admitted> {
+  /** Throws like a call. `listener` is called if a person's rights change later. */
+  async admit(hello: Hello, visitor: Visitor, listener: RightsListener): Promise<Admitted> {
     const room = this.#rooms.get(hello.room);
     if (room === undefined) throw new Refusal("not_found", "There is no room with this name.");
     try {
-      return await this.#admit(room, hello, visitor, onRevoked);
+      return await this.#admit(room, hello, visitor, listener);
     } catch (error) {
       return refuseIfUpdating(this.#parts, error);
     }
@@ -72,7 +72,7 @@ export class Admission {
     room: Room,
     { token, id, code }: Hello,
     { session, address }: Visitor,
-    onRevoked: (error: unknown) => void,
+    listener: RightsListener,
   ): Promise<Admitted> {
     const { clock } = this.#parts;
     const guest = token === undefined ? null : await this.#returningGuest(room, token);
@@ -94,7 +94,7 @@ export class Admission {
       throw new Refusal("invalid_input", "Name the room with a token, an id or a code.");
     if (session === null || wantedId === undefined) throw new Refusal("unauthenticated", "Sign in first.");
     try {
-      const person = await this.#rights.watch({ room, id: wantedId, session, onRevoked });
+      const person = await this.#rights.watch({ room, id: wantedId, session, listener });
       this.#guesses.know(address, `${room.name}/${wantedId}`);
       return { ...person, id: wantedId, token: null };
     } catch (error) {

@@ -9,6 +9,7 @@ import { type Rate, takeToken } from "./guesses.ts";
 import type { Sent } from "./link.ts";
 import type { Outbox, RoomWire } from "./outbox.ts";
 import { type RoomMessage, RoomRequest } from "./protocol.ts";
+import type { RightsListener } from "./rights.ts";
 
 export const requestRate: Rate = { burst: 60, everyMs: 50 };
 export const pendingMax = 32;
@@ -34,7 +35,7 @@ export interface Client extends Visitor {
 
 const noMember: Member = { id: "", profile: null };
 
-export class RoomConnection implements Attendee {
+export class RoomConnection implements Attendee, RightsListener {
   roomId = "";
   member = noMember;
   readonly pending = new Map<string, Sent>();
@@ -105,6 +106,11 @@ export class RoomConnection implements Attendee {
     this.closed();
   }
 
+  changed(member: Member): void {
+    this.member = member;
+    this.#parts.gateway.rejoin(this);
+  }
+
   /** Call this when the client is gone. */
   closed(): void {
     if (this.isEnded) return;
@@ -121,7 +127,7 @@ export class RoomConnection implements Attendee {
     this.#client = null;
     // Clients send their hello as soon as they have our answer to the handshake.
     this.measured(clock.monotonic() - this.#openedAt);
-    const { id, member, token, release } = await admission.admit(hello, client, this.failed.bind(this));
+    const { id, member, token, release } = await admission.admit(hello, client, this);
     if (this.isEnded) return release?.();
     this.#release = release;
     this.roomId = `${hello.room}/${id}`;

@@ -83,6 +83,15 @@ export class Gateway {
     this.#seat(room, attendee);
   }
 
+  /** Tells the owner that the attendee has another profile. */
+  rejoin(attendee: Attendee): void {
+    const { roomId, number } = attendee;
+    const room = this.#rooms.get(roomId);
+    if (room?.attendees.delete(number) !== true) return;
+    room.link?.send({ type: "leave", room: roomId, connection: number });
+    this.#seat(room, attendee);
+  }
+
   send({ roomId, number }: Attendee, sent: Sent): void {
     this.#rooms.get(roomId)?.link?.send({ type: "send", room: roomId, connection: number, sent });
   }

@@ -1,4 +1,5 @@
 /** Asks a room's policy about a person, and again whenever their session or their rights change. */
+import { isDeepStrictEqual } from "node:util";
 import type { Clock } from "#base/clock.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { Authenticator, SessionClaims } from "../access/authenticator.ts";
@@ -23,11 +24,19 @@ export interface RightsParts {
   readonly restoredCopy: RestoredCopy;
 }
 
+/** Hears what happens to a person's rights after they were admitted. */
+export interface RightsListener {
+  /** They have lost access. */
+  failed(error: unknown): void;
+  /** The policy still allows them, but with another profile. */
+  changed(member: Member): void;
+}
+
 interface Request {
   readonly room: Room;
   readonly id: string;
   readonly session: string;
-  readonly onRevoked: (error: unknown) => void;
+  readonly listener: RightsListener;
 }
 
 class RightsCheck extends Check {
@@ -66,9 +75,14 @@ export class Rights {
       this.#checks.changed(changes);
     });
     const first = Promise.withResolvers<Member>();
+    const { listener } = request;
+    let last: Member | null = null;
     const check: RightsCheck = new RightsCheck(claims, async (found) => {
-      first.resolve(await this.#decide(request, found));
-      check.failed = request.onRevoked;
+      const member = await this.#decide(request, found);
+      if (last === null) first.resolve(member);
+      else if (!isDeepStrictEqual(member, last)) listener.changed(member);
+      last = member;
+      check.failed = (error) => listener.failed(error);
       this.#checks.touchAfter(check, Math.max(0, Math.min(recheckMsMax, claims.expiresAt - clock.now())));
     });
     const release = () => this.#checks.end(check);

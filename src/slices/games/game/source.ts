@@ -80,12 +80,26 @@ async function readSource(
   };
 }
 
-/** The titles of the graded quizzes whose answers these questions would reveal. */
+/** Titles of graded quizzes. */
+export interface ExamsAtRisk {
+  readonly inProgress: string[];
+  readonly upcoming: string[];
+}
+
+interface PlannedGame {
+  readonly courseId: string;
+  readonly questions: readonly FrozenQuestion[];
+  readonly now: number;
+  /** Leaves out the upcoming quizzes that haven't changed since this time, because the host knows of those. */
+  readonly changedAfter?: number;
+}
+
+/** The graded quizzes whose answers these questions would reveal. */
 export async function examsAtRisk(
   database: Database,
-  { courseId, questions, now }: { courseId: string; questions: readonly FrozenQuestion[]; now: number },
-): Promise<{ inProgress: string[]; upcoming: string[] }> {
-  const asked = { courseId, itemIds: itemIdsIn(questions), now };
+  { questions, ...game }: PlannedGame,
+): Promise<ExamsAtRisk> {
+  const asked = { ...game, itemIds: itemIdsIn(questions) };
   return {
     inProgress: await examsInProgress(database, asked),
     upcoming: await upcomingExams(database, asked),
@@ -99,7 +113,7 @@ export const examRefusals = {
 
 /** Refuses while someone is taking such a quiz. If they only could, the instructor decides. */
 export function requireNoExam(
-  { inProgress: [running], upcoming: [upcoming] }: Awaited<ReturnType<typeof examsAtRisk>>,
+  { inProgress: [running], upcoming: [upcoming] }: ExamsAtRisk,
   revealsExam: boolean,
 ): void {
   if (running !== undefined)

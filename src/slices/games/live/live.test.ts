@@ -9,6 +9,7 @@ import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { itemsSlice } from "../../items/slice.ts";
 import { materialsSlice } from "../../materials/slice.ts";
+import { buildAttempt, buildQuiz } from "../../quizzes/fixtures.ts";
 import { quizzesSlice } from "../../quizzes/slice.ts";
 import { buildGame } from "../fixtures.ts";
 import type { ListedGame } from "../schema.ts";
@@ -205,6 +206,47 @@ eachCourse("live games", [materialsSlice, itemsSlice, quizzesSlice, gamesSlice],
     assert.equal((await connect("student")).me.player?.name, "Ada");
     for (const _ of ["click", "double click"]) await send(host, "next", { phase: "lobby", number: 0 });
     assert.deepEqual([host.view.phase, host.me.host?.playerCount], ["question", 1]);
+  });
+
+  test("the host can remove a player whose name grew longer when it was normalized", async () => {
+    const { host, join } = await openGame();
+    const pest = await join("\u0958".repeat(24));
+    assert.equal(await send(host, "kick", { name: pest.me.player?.name }), null);
+    assert.equal(pest.ended?.code, "removed");
+  });
+
+  test("a prepared game doesn't start if its questions have become an exam", async () => {
+    const { host, itemIds, join, next } = await openGame();
+    await join("Guest");
+    /** Makes a change, and waits until the room has the host's new profile. */
+    async function change<Result>(work: () => Promise<Result>): Promise<Result> {
+      await wait(5_000);
+      const { seq } = host;
+      const result = await work();
+      await wait(5_000);
+      await host.until(() => host.seq !== seq);
+      return result;
+    }
+    const startAnyway = () => send(host, "next", { phase: "lobby", number: 0, revealsExam: true });
+    const quizId = await change(() => buildQuiz(built(), [{ itemId: itemIds[1] ?? "" }]));
+    assert.equal(await next(), "reveals_exam");
+    const attemptId = await change(() => buildAttempt(built(), quizId, { isOpen: true }));
+    assert.equal(await startAnyway(), "exam_in_progress");
+    await change(() => call("quizzes.submitAttempt", { attemptId }, "student"));
+    assert.equal(await startAnyway(), null);
+    assert.equal(host.view.phase, "question");
+  });
+
+  test("an assistant who becomes a student stops hosting, without reconnecting", async () => {
+    const { connect, courseId } = await openGame();
+    const { email } = built().people.classmate;
+    await call("courses.enrolPerson", { courseId, email, role: "teaching_assistant" });
+    const member = await connect("classmate");
+    assert.equal(await send(member, "lock", { isLocked: false }), null);
+    await call("courses.enrolPerson", { courseId, email, role: "student" });
+    await wait(5_000);
+    await member.until(() => member.me.host === undefined);
+    assert.equal(await send(member, "end"), "forbidden");
   });
 
   test("a game for the course only keeps guests out", async () => {

@@ -1,6 +1,7 @@
 /** A live game in its owner's memory. `load.ts` builds it from the tables, and `step.ts` changes it. */
 import { present } from "#base/assert.ts";
 import type { GameHead } from "../game/games.ts";
+import type { ExamsAtRisk } from "../game/source.ts";
 import { nameKey } from "../rules/names.ts";
 import type { ScoredAnswer } from "../rules/points.ts";
 import type { Question } from "../rules/questions.ts";
@@ -13,6 +14,8 @@ export interface Profile {
   readonly isHost: boolean;
   readonly name: string;
   readonly timeFactor: number;
+  /** What starting the game would give away. Only for hosts, and only in the lobby. */
+  readonly exams: ExamsAtRisk | null;
 }
 
 export interface Player {

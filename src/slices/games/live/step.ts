@@ -2,6 +2,7 @@
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Member, RoomContext, RoomInput } from "#kernel/declare/room.ts";
 import { newAnswerRow, newPlayerRow } from "../game/players.ts";
+import { requireNoExam } from "../game/source.ts";
 import { nameKey, requireAllowedName } from "../rules/names.ts";
 import { scoreAnswer, tooLate } from "../rules/points.ts";
 import type { GameAnswer } from "../rules/views.ts";
@@ -163,14 +164,19 @@ function control(
   input: Extract<GameInput, { type: "next" | "end" | "lock" | "kick" }>,
   room: Room,
 ): void {
-  if (input.member.profile?.isHost !== true) throw new Refusal("forbidden", "Only the host can do this.");
+  const { profile } = input.member;
+  if (profile?.isHost !== true) throw new Refusal("forbidden", "Only the host can do this.");
   const { phase, number } = game.row;
   if (phase === "podium") return;
   if (input.type === "end") finish(game, room);
   else if (input.type === "lock") updateStage(game, { locked: input.data.isLocked ? 1 : 0 }, room);
   else if (input.type === "kick") kick(game, input.data.name, room);
   else if (game.players.length === 0) throw new Refusal("no_players", "Wait until someone has joined.");
-  else if (input.data.phase === phase && input.data.number === number) advance(game, room);
+  else if (input.data.phase === phase && input.data.number === number) {
+    // Only at the start. Otherwise one student could halt the class by opening the quiz.
+    if (phase === "lobby" && profile.exams !== null) requireNoExam(profile.exams, input.data.revealsExam);
+    advance(game, room);
+  }
 }
 
 /** Takes the player off the projector immediately, with what they typed. */

@@ -43,16 +43,20 @@ export async function examsInProgress(
   return (await publishedExams(db, courseId)).filter(isBeingTaken).map(({ title }) => title);
 }
 
-/** The titles of graded quizzes that someone can still take, and that ask one of the items or can draw it. */
+/**
+ * The titles of graded quizzes that someone can still take, and that ask one of the items or can draw it. With
+ * `changedAfter`, only of those that were published or edited after that time.
+ */
 export async function upcomingExams(
   database: Database,
-  { courseId, itemIds, now }: ExamQuestion,
+  { courseId, itemIds, now, changedAfter = 0 }: ExamQuestion & { readonly changedAfter?: number },
 ): Promise<string[]> {
   const rules = await loadClassRules(tablesOf<QuizzesTables>(database), [courseId]);
   const items = [...(await listedItems(database, courseId, itemIds)).values()];
   const canAsk = ({ itemId, draw }: QuizSlot) =>
     draw === null ? itemIds.includes(itemId ?? "") : poolHasAny(draw.pool, items);
   return (await publishedExams(database, courseId))
+    .filter((quiz) => quiz.updated_at > changedAfter)
     .filter((quiz) => quiz.closes_at === null || Math.max(...rules.closingDates(quiz)) > now)
     .filter((quiz) => sectionsOf(quiz).some(({ slots }) => slots.some(canAsk)))
     .map(({ title }) => title);

@@ -21,7 +21,7 @@ const settleMs = 600;
 
 export function Controls({ stage, host, send, sound: [hasSound, setSound], gamePath }: ControlsProps) {
   const { phase, number } = stage;
-  const [dialog, setDialog] = useState<"players" | "end" | null>(null);
+  const [dialog, setDialog] = useState<"players" | "end" | "exam" | null>(null);
   const [problem, setProblem] = useState<Problem | null>(null);
   const [settled, setSettled] = useState("");
   const primary = useRef<HTMLButtonElement>(null);
@@ -46,6 +46,11 @@ export function Controls({ stage, host, send, sound: [hasSound, setSound], gameP
     </button>
   );
   const close = () => setDialog(null);
+  async function moveOn(revealsExam: boolean) {
+    const refusal = await send("next", { phase, number, revealsExam });
+    setProblem(refusal);
+    if (refusal?.code === "reveals_exam") setDialog("exam");
+  }
   return (
     <nav className="host-controls" aria-label={text("host.controls")}>
       {tool(text("host.sound"), () => setSound(!hasSound), hasSound)}
@@ -81,12 +86,25 @@ export function Controls({ stage, host, send, sound: [hasSound, setSound], gameP
           data-quiet={phase === "countdown" || phase === "question"}
           data-empty={host.playerCount === 0}
           aria-disabled={!canMoveOn}
-          onClick={() => canMoveOn && send("next", { phase, number }).then(setProblem)}
+          onClick={() => canMoveOn && moveOn(false)}
         >
           {text(`host.next.${phase}`)}
         </button>
       )}
       {dialog === "players" && <Players host={host} send={send} onClose={close} />}
+      {dialog === "exam" && (
+        <Modal title={text("host.examTitle")} onClose={close}>
+          <p>{problem?.message}</p>
+          <form method="dialog" className="row">
+            <button type="submit" className="tool">
+              {text("host.notNow")}
+            </button>
+            <button type="submit" className="action" onClick={() => void moveOn(true)}>
+              {text("host.startAnyway")}
+            </button>
+          </form>
+        </Modal>
+      )}
       {dialog === "end" && (
         <Modal title={text("host.endTitle")} onClose={close}>
           <p>{text("host.endHint")}</p>
