@@ -52,7 +52,7 @@ export async function checkDistress(given: string, embedder: TextEmbedder): Prom
   return { distress: byPattern, doubtful: isDoubtful ? worst.part : null };
 }
 
-/** The whole text and each sentence and clause, because a few words about oneself get lost in a long question. */
+/** The whole text and each sentence and clause, because a few personal words get lost in a long question. */
 function partsOf(text: string): string[] {
   const sentences = text.split(sentenceGap).map((sentence) => sentence.trim());
   const each = [...sentences, ...sentences.flatMap((sentence) => sentence.split(clauseGap))];

@@ -6,6 +6,8 @@ import { join } from "node:path";
 import test, { after, beforeEach } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { type Reply, startModelServer } from "#engines/chat/testing/model-server.ts";
+import { readExamples } from "#engines/classifier/examples.ts";
+import { checkDistress } from "#engines/distress/distress.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { passagesOf } from "#engines/inspector/passages/markdown.ts";
 import { openCourse } from "../../../eval/course.ts";
@@ -408,4 +410,11 @@ test("a model that passed its trial gives a second opinion on a message that may
     replies.distress = reply;
     assert.equal((await ask(question, { distress }, able("explain", "distress"))).outcome, "written");
   }
+});
+
+test("none of the things that students ordinarily say is taken for distress", async () => {
+  const flagged: string[] = [];
+  for (const { text } of readExamples(join(import.meta.dirname, "intents/intents.examples.txt")))
+    if ((await checkDistress(text, noEmbedder)).distress !== null) flagged.push(text);
+  assert.deepEqual(flagged, []);
 });
