@@ -177,3 +177,23 @@ test("the list of requests has no time of day, and no text until it could be fro
   );
   assert((await list()).every(({ text, course }) => text === null && course === null));
 });
+
+test("a student's requests stay hidden from an admin who gets the student's account", async () => {
+  const signIn = async (email: string) =>
+    (await school.must<{ token: string }>(null, "identity.signIn", { email, password: fixturePassword }))
+      .token;
+  const token = await signIn(person("admin").email);
+  const add = (name: string, role: "student" | "admin") =>
+    buildPerson(school, { name, email: `${name.toLowerCase()}@lindenhof.example`, roles: [role] }, random);
+  const [student, puppet] = [await add("Tove", "student"), await add("Udo", "admin")];
+  await school.must(token, "courses.enrolPerson", { courseId, email: student.email, role: "student" });
+  await ask(student, "Is my rash normal?");
+  await school.must(token, "identity.mergePeople", {
+    fromId: student.id,
+    intoId: puppet.id,
+    confirmName: "Tove",
+  });
+  await school.kernel.settle();
+  const requests = await school.must(await signIn(puppet.email), "models.listRequests", {});
+  assert.doesNotMatch(JSON.stringify(requests), /rash/);
+});

@@ -32,7 +32,8 @@ export function blurredTime(now: number, random: Random): Pick<ModelRequestsTabl
 
 /**
  * Returns a test for whether a request's course and text can be shown. For a private one, its day must be over, or the
- * moment at which it appears would tell its time. And enough people must have asked in its course.
+ * moment at which it appears would tell its time. And enough people must have asked in its course. That goes for
+ * the reader's own requests too, because an admin can make anyone's requests their own by merging or taking the account.
  */
 export async function loadVisibility(
   db: Kysely<ModelsTables>,
@@ -56,6 +57,5 @@ export async function loadVisibility(
           .execute();
   return (request) =>
     !isPrivateRequest(request) ||
-    request.person_id === readerId ||
     (request.sent_at < today && crowds.some(({ course_id }) => course_id === request.course_id));
 }
