@@ -40,6 +40,8 @@ const storedBytesMax = 10_000_000;
 const studentsPerRepeat = 10;
 /** How many smaller versions of a field are tried if the largest is refused. */
 const triesMax = 8;
+/** How often something is measured before it counts as blocking. */
+const measurementsMax = 3;
 const callers = ["teacher", "student", "admin", "nobody"];
 const notifyingEveryone = ["courses.postAnnouncement", "assignments.createAssignment", "quizzes.createQuiz"];
 const denials = ["unauthenticated", "forbidden", "not_found"];
@@ -84,11 +86,12 @@ async function callEverything(
   async function call(operation: RegisteredOperation, by: string, input: JsonObject, about: string) {
     // It's on the list already, and more calls could take minutes.
     if ((worst.get(operation.name)?.blockedMs ?? 0) > blockedMsMax) return "left out";
-    const measure = () => school.measure(operation, { by, input });
-    let { blockedMs, outcome } = await measure();
-    // Loading a library or collecting garbage happens once. What a caller can repeat counts.
-    if (blockedMs > blockedMsMax && blockedMs < blockedMsMax * 4)
-      blockedMs = Math.min(blockedMs, (await measure()).blockedMs);
+    let outcome = "";
+    const blockedMs = await repeatableBlock(async () => {
+      const measured = await school.measure(operation, { by, input });
+      outcome ||= measured.outcome;
+      return measured.blockedMs;
+    });
     calls++;
     note(operation.name, blockedMs, `${by}, ${about}`);
     if (outcome === "done") accepted.add(operation.name);
@@ -136,18 +139,24 @@ async function callEverything(
     const bytes = JSON.stringify(input).length;
     if (!operation.writes || bytes < largeBytesMin) continue;
     const [by = "teacher"] = allowed.get(operation) ?? [];
-    for (let done = 0; done < Math.min(repeats, storedBytesMax / bytes); done++)
-      if ((await school.measure(operation, { by, input, isKept: true })).outcome !== "done") break;
-    note(`work after ${operation.name}`, await longestBlock(() => kernel.settle()), "largest input");
+    const blockedMs = await repeatableBlock(async () => {
+      for (let done = 0; done < Math.min(repeats, storedBytesMax / bytes); done++)
+        if ((await school.measure(operation, { by, input, isKept: true })).outcome !== "done") break;
+      return longestBlock(() => kernel.settle());
+    });
+    note(`work after ${operation.name}`, blockedMs, "largest input");
   }
 
   await addStudents(repeats * studentsPerRepeat);
-  for (const name of notifyingEveryone) {
-    const operation = present(kernel.registry.byName(name), name);
-    const input = { ...smallInput(operation), ...(name.includes("create") ? { published: true } : {}) };
-    await school.measure(operation, { by: "teacher", input, isKept: true });
-  }
-  note("notifying a large class", await longestBlock(() => kernel.settle()), "several things at once");
+  const notifyingMs = await repeatableBlock(async () => {
+    for (const name of notifyingEveryone) {
+      const operation = present(kernel.registry.byName(name), name);
+      const input = { ...smallInput(operation), ...(name.includes("create") ? { published: true } : {}) };
+      await school.measure(operation, { by: "teacher", input, isKept: true });
+    }
+    return longestBlock(() => kernel.settle());
+  });
+  note("notifying a large class", notifyingMs, "several things at once");
   print("stored the largest inputs");
   for (const operation of operations)
     for (const by of allowed.get(operation) ?? []) {
@@ -162,6 +171,18 @@ async function callEverything(
   print(
     `${calls} calls of ${operations.length} operations, of which ${accepted.size} succeeded at least once`,
   );
+}
+
+/**
+ * Measures again while the result is a little above the limit, and returns the lowest. Loading a library, collecting
+ * garbage or sharing a core can slow down any one call. What a caller can repeat counts.
+ */
+async function repeatableBlock(measure: () => Promise<number>): Promise<number> {
+  let lowest = await measure();
+  const isDoubtful = () => lowest > blockedMsMax && lowest < blockedMsMax * 4;
+  for (let count = 1; count < measurementsMax && isDoubtful(); count++)
+    lowest = Math.min(lowest, await measure());
+  return lowest;
 }
 
 /** Null if the input has none of the scene's fields. */
