@@ -184,6 +184,18 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     assignmentId: gradedAssignmentId,
     uploadId: await upload(student),
   });
+  const annotation = {
+    submissionId: gradedSubmissionId,
+    annotationId: "0198c0de-0000-7000-8000-000000000001",
+    sha256: (
+      await kernel.must<{ sha256: string }>(student.token, "assignments.downloadSubmission", {
+        submissionId: gradedSubmissionId,
+      })
+    ).sha256,
+    shape: { kind: "comment", page: 1, coordinates: [0.5, 0.5], offset: null, quote: "" },
+    comment: "Label this.",
+  };
+  await make("assignments.saveAnnotation", instructor, annotation);
   const { feedbackFileId = "" } = await make("assignments.addFeedbackFile", instructor, {
     submissionId: gradedSubmissionId,
     uploadId: await upload(instructor),
@@ -417,6 +429,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       reopenAppeal: { appealId, version: 1 },
       listAppeals: { assignmentId: gradedAssignmentId },
       addFeedbackFile: { submissionId, uploadId: "any" },
+      saveAnnotation: { ...annotation, annotationId: "0198c0de-0000-7000-8000-000000000002" },
+      removeAnnotation: { submissionId: gradedSubmissionId, annotationId: annotation.annotationId },
+      listAnnotations: { submissionId: gradedSubmissionId },
       removeFeedbackFile: { feedbackFileId },
       downloadFeedbackFile: { feedbackFileId },
       saveGradingComment: { text: "Name the weakest step." },

@@ -63,6 +63,13 @@ interface DemoGrade {
   readonly levels: readonly { readonly level: string; readonly note?: string }[];
   readonly feedback: string;
   readonly released: boolean;
+  /** On the first page. Coordinates are fractions of it, as in `AnnotationShape`. */
+  readonly annotations?: readonly {
+    readonly kind: "highlight" | "comment" | "drawing";
+    readonly coordinates: readonly number[];
+    readonly quote: string;
+    readonly comment: string;
+  }[];
   /** The student's regrade request, which isn't answered yet. */
   readonly appeal?: string;
 }
@@ -271,6 +278,26 @@ export const courses: readonly DemoCourse[] = [
               feedback:
                 "A clear report. You worked out how much the blurred edge matters instead of just mentioning it, and the pinhole is a great idea: try it! You could explain why the longitudes don't matter much here.",
               released: true,
+              annotations: [
+                {
+                  kind: "highlight",
+                  coordinates: [0.113, 0.274, 0.445, 0.293],
+                  quote: "(we differ by 0.4 degrees of longitude)",
+                  comment: "Why is that small enough to ignore?",
+                },
+                {
+                  kind: "drawing",
+                  coordinates: [0.19, 0.533, 0.23, 0.531, 0.29, 0.533, 0.2, 0.537, 0.28, 0.538],
+                  quote: "",
+                  comment: "Within 3% of the true value.",
+                },
+                {
+                  kind: "comment",
+                  coordinates: [0.78, 0.718],
+                  quote: "",
+                  comment: "The pinhole is a great idea. Try it!",
+                },
+              ],
               appeal:
                 "I explained the longitudes in my first paragraph: they differ by 0.4 degrees, which moves noon by less than two minutes, and we measured for fifty. Isn't that enough?",
             },

@@ -1,4 +1,5 @@
 /** Creates the demo school's assignments, submissions and grades. One student requests a regrade. */
+import { randomUUID } from "node:crypto";
 import { dayMs } from "#base/time-units.ts";
 import type { DemoAssignment, DemoCourse } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
@@ -44,7 +45,19 @@ export async function seedAssignment(
       uploadId,
     });
     if (grade === null) continue;
-    const { levels, feedback, appeal } = grade;
+    const { levels, feedback, appeal, annotations = [] } = grade;
+    const { sha256 } = await call<{ sha256: string }>(by, "assignments.downloadSubmission", { submissionId });
+    for (const { kind, coordinates, quote, comment } of annotations) {
+      const shape = { kind, page: 1, coordinates: [...coordinates], offset: null, quote };
+      const annotationId = randomUUID();
+      await call(instructor, "assignments.saveAnnotation", {
+        submissionId,
+        annotationId,
+        sha256,
+        shape,
+        comment,
+      });
+    }
     await call(instructor, "assignments.gradeSubmission", {
       ...{ submissionId, feedback, version: 1 },
       levels: criteria.map((criterion, at) => chosenLevel(criterion, levels[at])),

@@ -253,6 +253,14 @@ export async function makeMarkedCourse(
     submissionId,
     uploadId: await file("teacher", ["grade", "not released", "file"], staff),
   });
+  const { sha256 = "" } = await must("student", "assignments.downloadSubmission", { submissionId });
+  await must("teacher", "assignments.saveAnnotation", {
+    submissionId,
+    annotationId: "0198c0de-0000-7000-8000-000000000001",
+    sha256,
+    shape: { kind: "comment", page: 1, coordinates: [], offset: 0, quote: "" },
+    comment: mark("grade", "not released", "annotation", staff),
+  });
   await must("teacher", "assignments.gradeSubmission", {
     ...{ submissionId, points: 5, version: 1, feedback: mark("grade", "not released", "feedback", staff) },
   });

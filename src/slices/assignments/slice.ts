@@ -2,6 +2,9 @@
 
 import type { Slice } from "#kernel/declare/slice.ts";
 import { calendarDates, copyChoice, dueWork, gradeColumns } from "#slices/courses/api.ts";
+import { listAnnotations } from "./annotations/list-annotations.ts";
+import { removeAnnotation } from "./annotations/remove-annotation.ts";
+import { saveAnnotation } from "./annotations/save-annotation.ts";
 import { answerAppeal } from "./appeals/answer-appeal.ts";
 import { listAppeals } from "./appeals/list-appeals.ts";
 import { openAppeal } from "./appeals/open-appeal.ts";
@@ -51,6 +54,7 @@ import { settingAndHandingIn } from "./migrations/0002-setting-and-handing-in.ts
 import { grading } from "./migrations/0003-grading.ts";
 import { movedAttempts } from "./migrations/0004-moved-attempts.ts";
 import { waivedLateness } from "./migrations/0005-waived-lateness.ts";
+import { annotations } from "./migrations/0006-annotations.ts";
 import { assignmentsNotifications } from "./notifications.ts";
 import { assignmentsPerson } from "./personal-data/person-life.ts";
 import { getGradeRelease } from "./release/get-grade-release.ts";
@@ -140,8 +144,11 @@ export const assignmentsSlice = {
     replaceAssignmentAttachment,
     removeAssignmentAttachment,
     downloadAssignmentAttachment,
+    saveAnnotation,
+    removeAnnotation,
+    listAnnotations,
   ],
-  migrations: [assignments, settingAndHandingIn, grading, movedAttempts, waivedLateness],
+  migrations: [assignments, settingAndHandingIn, grading, movedAttempts, waivedLateness, annotations],
   tables: assignmentsTables,
   things: assignmentsThings,
   jobs: [applyRubricJob, lateDeductionsJob, releaseJob],

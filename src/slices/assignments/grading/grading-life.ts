@@ -89,7 +89,7 @@ export async function purgeGrading(
   courseId: string,
 ): Promise<boolean> {
   if ((await feedbackFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
-  for (const table of ["appeals", "grade_changes", "grade_releases"] as const) {
+  for (const table of ["annotations", "appeals", "grade_changes", "grade_releases"] as const) {
     const rows = await tx
       .selectFrom(table)
       .select("id")

@@ -141,7 +141,25 @@ export interface GradingCommentsTable {
   created_at: number;
 }
 
+/** A grader's highlight, comment or drawing on a submitted file or text. */
+export interface AnnotationsTable {
+  /** Chosen by the client. */
+  id: string;
+  submission_id: string;
+  /** The latest attempt with this file or text when the annotation was made. */
+  attempt: number;
+  course_id: string;
+  /** Of the file, or of the text in UTF-8. */
+  sha256: string;
+  /** JSON: an `AnnotationShape`, which can quote the student. */
+  shape: string;
+  comment: string;
+  author_id: string;
+  created_at: number;
+}
+
 export interface GradingTables {
+  annotations: AnnotationsTable;
   rubrics: RubricsTable;
   assignment_grading: AssignmentGradingTable;
   assignment_markers: AssignmentMarkersTable;
@@ -155,6 +173,7 @@ export interface GradingTables {
 
 /** All tables, with the columns that contain personal data. */
 export const gradingTables: Readonly<Record<keyof GradingTables, TableFacts>> = {
+  annotations: { personal: ["shape", "comment", "author_id"] },
   rubrics: { personal: ["made_by"] },
   assignment_grading: { personal: ["names_shown_by", "names_shown_reason", "updated_by"] },
   assignment_markers: { personal: ["marker_id"] },

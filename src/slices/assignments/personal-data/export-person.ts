@@ -1,6 +1,7 @@
 /** Someone's work in the export of their data: all attempts with their files, and released grades. */
 import type { Kysely } from "kysely";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
+import { annotationsForStudent } from "../annotations/annotations.ts";
 import { loadFeedbackFiles } from "../grading/feedback-files.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { safeName, uniqueNames } from "../submissions/archive-names.ts";
@@ -96,6 +97,14 @@ export const gradesSection = section({
       .execute();
     const filesOf = await loadFeedbackFiles(db, rows);
     const files = rows.flatMap(({ submission_id }) => filesOf({ submission_id, student_id: personId }));
+    const annotations = new Map<string, { sha256: string; shape: string; comment: string }[]>();
+    for (const { submission_id } of rows) {
+      const seen = await annotationsForStudent(db, submission_id, personId);
+      annotations.set(
+        submission_id,
+        seen.map(({ sha256, shape, comment }) => ({ sha256, shape, comment })),
+      );
+    }
     return {
       rows: rows.map(({ title, points_hundredths, points_max_hundredths, levels, ...row }) => ({
         ...row,
@@ -103,6 +112,7 @@ export const gradesSection = section({
         points: fromHundredths(points_hundredths),
         points_max: fromHundredths(points_max_hundredths),
         rubric_levels: levels,
+        annotations: annotations.get(row.submission_id) ?? [],
       })),
       files: files.map((file) => ({
         path: `feedback/${file.submission_id.slice(-6)} ${file.file_name}`,

@@ -5,6 +5,7 @@ import type { GradingTables } from "../grading/grading-tables.ts";
 export const gradingPersonTables: {
   readonly [Table in keyof GradingTables]: PersonTable<GradingTables[Table]>;
 } = {
+  annotations: { key: ["id"], authored: ["author_id"] },
   rubrics: { key: ["assignment_id", "version"], authored: ["made_by"] },
   assignment_grading: { key: ["assignment_id"], authored: ["names_shown_by", "updated_by"] },
   assignment_markers: {

@@ -113,12 +113,13 @@ async function moveNextAttempt(
   await attemptRows.update(step, next, place);
   for (const file of await furtherFiles.list(tx, { submission_id: newer.id, attempt }))
     await furtherFiles.update(step, file, place);
-  await tx
-    .updateTable("submission_members")
-    .set(place)
-    .where("submission_id", "=", newer.id)
-    .where("attempt", "=", attempt)
-    .execute();
+  for (const table of ["submission_members", "annotations"] as const)
+    await tx
+      .updateTable(table)
+      .set(place)
+      .where("submission_id", "=", newer.id)
+      .where("attempt", "=", attempt)
+      .execute();
   await tx
     .insertInto("moved_attempts")
     .values({

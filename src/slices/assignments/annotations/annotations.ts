@@ -1,0 +1,79 @@
+/** Who sees which annotations. Pages and the export of personal data both ask here. */
+import type { Kysely } from "kysely";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
+import { gradingRow } from "../grading/grading-settings.ts";
+import type { AnnotationsTable } from "../grading/grading-tables.ts";
+import { marksGiven } from "../grading/mark-work.ts";
+import { placesSeenBy } from "../grading/marking.ts";
+import { loadParticipation } from "../submissions/own-attempts.ts";
+import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
+import type { Annotation, AnnotationShape } from "./annotation-schema.ts";
+
+type Db = Kysely<AssignmentsTables>;
+
+function loadAnnotations(db: Db, submissionId: string): Promise<AnnotationsTable[]> {
+  return db
+    .selectFrom("annotations")
+    .selectAll()
+    .where("submission_id", "=", submissionId)
+    .orderBy("created_at")
+    .orderBy("id")
+    .execute();
+}
+
+/** Graders see each other's annotations when they may see each other's grades. */
+export async function annotationsForGrader(
+  db: Db,
+  work: SubmissionsTable,
+  graderId: string,
+): Promise<AnnotationsTable[]> {
+  const rows = await loadAnnotations(db, work.id);
+  const { marking } = await gradingRow(db, await assignmentRow(db, work.assignment_id));
+  if (marking === "single") return rows;
+  const given = (await marksGiven(db, work.id)).filter(({ attempt }) => attempt === work.attempt);
+  const places = placesSeenBy(graderId, { marking, given });
+  if (places.length === 2) return rows;
+  const authors = given.filter(({ place }) => places.includes(place)).map(({ markerId }) => markerId);
+  return rows.filter(({ author_id }) => author_id === graderId || authors.includes(author_id));
+}
+
+/** Students see annotations once their grade is released: on their own attempts, up to the graded one. */
+export async function annotationsForStudent(
+  db: Db,
+  submissionId: string,
+  studentId: string,
+): Promise<AnnotationsTable[]> {
+  const grade = await db
+    .selectFrom("grades")
+    .select("attempt")
+    .where("submission_id", "=", submissionId)
+    .where("student_id", "=", studentId)
+    .where("released_at", "is not", null)
+    .executeTakeFirst();
+  if (grade === undefined) return [];
+  const { ownsAttempt } = await loadParticipation(db, [submissionId]);
+  const rows = await loadAnnotations(db, submissionId);
+  return rows.filter((row) => row.attempt <= grade.attempt && ownsAttempt(studentId, row) && !isBlank(row));
+}
+
+/** A comment that a grader placed but never wrote. */
+function isBlank(row: AnnotationsTable): boolean {
+  return row.comment.trim() === "" && parseShape(row).kind === "comment";
+}
+
+function parseShape({ shape }: AnnotationsTable): AnnotationShape {
+  return JSON.parse(shape) as AnnotationShape;
+}
+
+/** The rows as the API returns them, with the names of their authors. */
+export async function toAnnotations(db: Db, rows: readonly AnnotationsTable[]): Promise<Annotation[]> {
+  const people = await peopleByIds(db, [...new Set(rows.map(({ author_id }) => author_id))]);
+  return rows.map((row) => ({
+    annotationId: row.id,
+    sha256: row.sha256,
+    shape: parseShape(row),
+    comment: row.comment,
+    author: { personId: row.author_id, name: people.get(row.author_id)?.name ?? "" },
+  }));
+}
