@@ -13,7 +13,7 @@ const root = join(import.meta.dirname, "../..");
 const isSampled = /\b(isThorough|onSqlite|isLong: true|turnedAway)\b/;
 
 export async function prove({ print }: ProofOptions): Promise<void> {
-  const files = globSync("{src,sim,test}/**/*.test.ts", { cwd: root })
+  const files = globSync("{src,sim,test,web}/**/*.test.ts", { cwd: root })
     .filter((file) => isSampled.test(readFileSync(join(root, file), "utf8")))
     .sort();
   assert(files.length > 0, "some tests are sampled");

@@ -102,6 +102,9 @@ export async function pagesOf(
     { name: "assignments-student", who: "mira", path: `${at}/assignments` },
     { name: "assignment-to-do", who: "mira", path: `${at}/assignments/${unsubmittedId}` },
     { name: "assignment-graded", who: "mira", path: `${at}/assignments/${assignmentId}` },
+    { name: "assignment-new", who: "ines", path: `${at}/assignments/new` },
+    { name: "assignment-edit", who: "ines", path: `${at}/assignments/${assignmentId}/edit` },
+    { name: "assignment-notes", who: "mira", path: `${at}/assignments/${assignmentId}/notes` },
     { name: "submissions", who: "ines", path: `${at}/assignments/${assignmentId}/submissions` },
     { name: "rubric", who: "ines", path: `${at}/assignments/${assignmentId}/rubric` },
     {

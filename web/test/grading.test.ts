@@ -98,17 +98,17 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
   const tomas = await open("tomas", gradePage);
 
   await step("two mark by the rubric, then agree", async () => {
-    await tomas.getByRole("radio").nth(0).check();
-    await tomas.getByRole("radio").nth(3).check();
+    await levelOn(tomas, 0).check();
+    await levelOn(tomas, 3).check();
     await tomas.getByRole("button", { name: say("grading.saveMark") }).click();
     await tomas.getByText(say("grading.marksGiven", { count: 1 })).waitFor();
     await ines.goto(gradePage);
-    await ines.getByRole("radio").nth(1).check();
-    await ines.getByRole("radio").nth(3).check();
+    await levelOn(ines, 1).check();
+    await levelOn(ines, 3).check();
     await ines.getByRole("button", { name: say("grading.saveMark") }).click();
     await ines.getByText(say("grading.difference", { points: 6 })).waitFor();
-    await ines.getByRole("radio").nth(1).check();
-    await ines.getByRole("radio").nth(2).check();
+    await levelOn(ines, 1).check();
+    await levelOn(ines, 2).check();
     await ines.getByRole("button", { name: say("grading.agree") }).click();
     await ines.getByText(beginningOf("grading.gradedBy")).waitFor();
   });
@@ -133,7 +133,7 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
     await lena.getByText(say("appeal.mineWaiting")).waitFor();
     await ines.goto(gradePage);
     await ines.getByText("I wrote it in words.").waitFor();
-    await ines.getByRole("radio").nth(3).check();
+    await levelOn(ines, 3).check();
     await ines.getByLabel(say("grading.reason")).fill("The words are there.");
     await ines.getByRole("button", { name: say("grading.agree") }).click();
     await ines.getByText(say("grading.saved"), { exact: true }).waitFor();
@@ -168,7 +168,7 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
   const desk = async (who: "ines" | "tomas") => {
     const page = await demo.openAs(who, path);
     page.setDefaultTimeout(60_000);
-    await page.getByRole("radio").nth(3).waitFor();
+    await levelOn(page, 3).waitFor();
     return {
       page,
       feedback: page.getByRole("textbox", { name: say("grading.feedback") }),
@@ -181,8 +181,8 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
   const tomas = await desk("tomas");
 
   await step("the first saves", async () => {
-    await ines.page.getByRole("radio").nth(1).check();
-    await ines.page.getByRole("radio").nth(3).check();
+    await levelOn(ines.page, 1).check();
+    await levelOn(ines.page, 3).check();
     await ines.feedback.fill("Clear and short.");
     await ines.save();
     await ines.saved();
@@ -191,8 +191,8 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
   await step(
     "the second sees points, levels and feedback of the first, and has all that was typed",
     async () => {
-      await tomas.page.getByRole("radio").nth(0).check();
-      await tomas.page.getByRole("radio").nth(2).check();
+      await levelOn(tomas.page, 0).check();
+      await levelOn(tomas.page, 2).check();
       await tomas.page
         .getByRole("textbox", { name: say("grading.note", { criterion: "Method" }) })
         .fill("Which noon?");
@@ -213,7 +213,7 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
             .inputValue(),
           "Which noon?",
         );
-        assert.ok(await tomas.page.getByRole("radio").nth(0).isChecked());
+        assert.ok(await levelOn(tomas.page, 0).isChecked());
         assert.ok(await tomas.page.getByRole("button", { name: say("save"), exact: true }).isDisabled());
       }
       await tomas.page.getByRole("button", { name: say("keepMine") }).click();
@@ -229,7 +229,7 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
     assert.equal(await ines.feedback.inputValue(), "Clear and short. And why?");
     await ines.page.getByRole("button", { name: say("useTheirs") }).click();
     assert.equal(await ines.feedback.inputValue(), "Say why it is noon.");
-    assert.ok(await ines.page.getByRole("radio").nth(0).isChecked());
+    assert.ok(await levelOn(ines.page, 0).isChecked());
   });
 
   const { work } = await demo.call<{ work: { grade: { points: number; feedback: string } } }>(
@@ -283,6 +283,11 @@ test("an instructor sees the assignment as a student would, hand-in form include
   await page.getByRole("button", { name: say("extensions.title") }).waitFor();
   assert.equal(await banner.count(), 0);
 });
+
+/** A level of the rubric, counted across its criteria. */
+function levelOn(page: Page, index: number) {
+  return page.locator(".grade-side").getByRole("radio").nth(index);
+}
 
 /** A part of the journey; what it is called is told when it fails, and nothing after it is tried. */
 async function step(name: string, run: () => Promise<void>): Promise<void> {

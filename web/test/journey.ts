@@ -119,15 +119,13 @@ async function walk({
 
   await step("sets an assignment that students see", async () => {
     await teacher.goto(`${courseAt}/assignments`);
-    await teacher.getByRole("button", { name: say("assignments.create") }).click();
-    const dialog = teacher.getByRole("dialog");
-    await dialog.getByLabel(say("title"), { exact: true }).fill("One page, slowly");
-    await dialog.getByLabel(say("assignments.instructions")).fill("Read **one** page.");
-    await dialog.getByLabel(say("assignments.points")).fill("10");
-    await dialog.getByLabel(say("assignments.due")).first().fill("2030-05-04T17:00");
-    await dialog.getByText(say("assignments.published")).click();
-    await dialog.getByRole("button", { name: say("save") }).click();
-    await teacher.getByRole("link", { name: "One page, slowly" }).waitFor();
+    await teacher.getByRole("link", { name: say("assignments.create") }).click();
+    await teacher.getByLabel(say("title"), { exact: true }).fill("One page, slowly");
+    await teacher.getByLabel(say("assignments.instructions")).fill("Read **one** page.");
+    await teacher.getByLabel(say("assignments.points")).fill("10");
+    await teacher.getByLabel(say("assignments.due")).first().fill("2030-05-04T17:00");
+    await teacher.getByRole("button", { name: say("assignments.publish") }).click();
+    await teacher.getByRole("heading", { name: "One page, slowly" }).waitFor();
     await teacher.goto(`${courseAt}/people`);
     joinCode = (await teacher.getByText(/^[A-Z0-9]{4}-[A-Z0-9]{4}$/).textContent())?.trim() ?? "";
     assert.notEqual(joinCode, "");

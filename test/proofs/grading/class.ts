@@ -2,7 +2,8 @@
 import { people } from "#app/demo/school.ts";
 import { present } from "#base/assert.ts";
 import { seasons, seasonsAnswers, seasonsLesson, seasonsRubric } from "#slices/proposals/fixtures.ts";
-import { type Demo, demoPassword } from "../../../web/test/demo.ts";
+import { joinSchool } from "../../../web/test/assignments/join-school.ts";
+import type { Demo } from "../../../web/test/demo.ts";
 
 const firstNames =
   `Adaeze Bruno Chiara Dmitri Elif Farid Greta Hiro Imani Joaquin Katya Lars Meera Nils Oona Pavel Quentin
@@ -38,7 +39,7 @@ export async function buildClass(demo: Demo) {
       email: `student${at}@lindenfeld.example`,
     };
     const { name, email } = at === placeOfMira ? people.mira : newcomer;
-    const token = at === placeOfMira ? await demo.tokenOf("mira") : await join(demo, newcomer);
+    const token = at === placeOfMira ? await demo.tokenOf("mira") : await joinSchool(demo, newcomer);
     await demo.call("ines", "courses.enrolPerson", { courseId, email, role: "student" });
     students.push({ name, token, text, levels });
   }
@@ -70,13 +71,4 @@ export async function buildClass(demo: Demo) {
         `a student called ${name}`,
       ),
   };
-}
-
-async function join(demo: Demo, person: { readonly name: string; readonly email: string }): Promise<string> {
-  const { invitationLink } = await demo.call<{ invitationLink: string }>("rowan", "identity.addPerson", {
-    ...person,
-    roles: ["student"],
-  });
-  const input = { invitationToken: invitationLink, password: demoPassword };
-  return (await demo.post<{ token: string }>("identity.acceptInvitation", input)).token;
 }

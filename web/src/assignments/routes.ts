@@ -2,6 +2,8 @@
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { column, course, frame } from "../frame/layouts.tsx";
 
+const editPage = lazyRouteComponent(() => import("./assignment/edit-assignment.tsx"), "EditAssignmentPage");
+
 export const assignmentsRoutes = [
   createRoute({
     getParentRoute: () => course,
@@ -12,6 +14,16 @@ export const assignmentsRoutes = [
     getParentRoute: () => column,
     path: "courses/$courseId/assignments/$assignmentId",
     component: lazyRouteComponent(() => import("./assignment/get-assignment.tsx"), "AssignmentPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/assignments/new",
+    component: editPage,
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/assignments/$assignmentId/edit",
+    component: editPage,
   }),
   createRoute({
     getParentRoute: () => column,
@@ -32,5 +44,10 @@ export const assignmentsRoutes = [
     validateSearch: (search: Readonly<Record<string, unknown>>): { submission?: string } =>
       typeof search.submission === "string" ? { submission: search.submission } : {},
     component: lazyRouteComponent(() => import("./grading/grade-submission.tsx"), "GradePage"),
+  }),
+  createRoute({
+    getParentRoute: () => frame,
+    path: "courses/$courseId/assignments/$assignmentId/notes",
+    component: lazyRouteComponent(() => import("./annotations/my-notes.tsx"), "MyNotesPage"),
   }),
 ] as const;

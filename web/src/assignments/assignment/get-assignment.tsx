@@ -22,14 +22,12 @@ import { ExtensionsDialog } from "../deadlines/extensions.tsx";
 import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { RubricView } from "../rubrics/rubric-view.tsx";
 import { MyWork } from "../submissions/submit-assignment.tsx";
-import { AssignmentDialog } from "./create-assignment.tsx";
 import { AssignmentFacts, Counts, MyStateBadge } from "./list-assignments.tsx";
 import "../messages.ts";
 
 export function AssignmentPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
   const text = useText();
-  const [isEditing, setEditing] = useState(false);
   const [isExtending, setExtending] = useState(false);
   const update = useCommand("assignments.updateAssignment");
   const course = useRead("courses.getCourse", { courseId });
@@ -71,7 +69,9 @@ export function AssignmentPage() {
                   {found.state === "published" && <PreviewCourse courseId={courseId} />}
                   <IfOpen>
                     <Button onPress={() => setExtending(true)}>{text("extensions.title")}</Button>
-                    <Button onPress={() => setEditing(true)}>{text("edit")}</Button>
+                    <PlaceLink look="plain" href={`${places.assignment(courseId, assignmentId)}/edit`}>
+                      {text("edit")}
+                    </PlaceLink>
                   </IfOpen>
                   {found.state === "draft" ? (
                     <IfOpen>
@@ -117,9 +117,6 @@ export function AssignmentPage() {
             <WorkMode courseId={courseId} workId={assignmentId} />
           </div>
           {isExtending && <ExtensionsDialog assignment={found} onClose={() => setExtending(false)} />}
-          {isEditing && (
-            <AssignmentDialog courseId={courseId} assignment={found} onClose={() => setEditing(false)} />
-          )}
         </>
       )}
     </Loaded>

@@ -6,13 +6,11 @@ import { useIsOpen } from "../../courses/if-open.tsx";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
-import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Badge, EmptyState, type Tone } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { dateTimeIn } from "../deadlines/course-dates.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
-import { AssignmentDialog } from "./create-assignment.tsx";
 import "../messages.ts";
 import "../assignments.css";
 
@@ -26,15 +24,14 @@ const sorts = ["due", "newest", "title"] as const;
 export function AssignmentsPage() {
   const text = useText();
   const course = useCourse();
-  const [isCreating, setCreating] = useState(false);
   const [filter, setFilter] = useState<Filter>("all");
   const [sort, setSort] = useState<(typeof sorts)[number]>("due");
   const list = usePages("assignments.listAssignments", { courseId: course.courseId, filter, sort });
   const isBare = filter === "all" && list.data?.pages[0]?.items.length === 0;
   const create = course.mayTeach && isOpen(course) && (
-    <Button look="primary" icon="plus" onPress={() => setCreating(true)}>
+    <PlaceLink look="primary" icon="plus" href={`${places.assignments(course.courseId)}/new`}>
       {text("assignments.create")}
-    </Button>
+    </PlaceLink>
   );
   return (
     <section className="section" aria-labelledby="assignments">
@@ -83,7 +80,6 @@ export function AssignmentsPage() {
           );
         }}
       </Paged>
-      {isCreating && <AssignmentDialog courseId={course.courseId} onClose={() => setCreating(false)} />}
     </section>
   );
 }

@@ -1,4 +1,4 @@
-/** The settings of an assignment, with common choices as defaults. */
+/** The settings under "More options", with common choices as defaults. */
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { Assignment } from "../../contract.ts";
@@ -44,7 +44,7 @@ export function SettingsFields({ courseId, timeZone, assignment }: SettingsField
   const [resubmission, setResubmission] = useState(assignment?.resubmission ?? "until_graded");
   const [withdrawal, setWithdrawal] = useState(assignment?.withdrawal ?? "until_graded");
   const [groupSetId, setGroupSetId] = useState(assignment?.groupSetId ?? alone);
-  const dateField = (name: "availableFrom" | "dueAt" | "untilAt", label: string, hint: string) => (
+  const dateField = (name: "availableFrom" | "untilAt", label: string, hint: string) => (
     <CourseDateField
       name={name}
       label={label}
@@ -57,7 +57,6 @@ export function SettingsFields({ courseId, timeZone, assignment }: SettingsField
     <>
       <fieldset className="setting-section">
         <legend>{text("assignments.section.when")}</legend>
-        {dateField("dueAt", text("assignments.due"), text("assignments.dueHint", { zone: timeZone }))}
         <div className="setting-pair">
           {dateField("availableFrom", text("assignments.from"), text("assignments.fromHint"))}
           {dateField("untilAt", text("assignments.until"), text("assignments.untilHint"))}
@@ -216,7 +215,6 @@ export const settingLabels = {
   withdrawal: "assignments.withdrawal",
   groupSetId: "assignments.groupSet",
   isAnonymous: "assignments.anonymous",
-  published: "assignments.published",
 } satisfies Record<keyof ReturnType<typeof settingsSaid>, MessageKey>;
 
 /** Turns the form's fields into the operation's input. */
@@ -249,6 +247,5 @@ export function settingsSaid(fields: Fields, timeZone: string, assignment: Assig
     withdrawal: choiceOf("withdrawal", withdrawals, "until_graded"),
     groupSetId: groupSetId === alone ? null : groupSetId,
     isAnonymous: fields.isAnonymous !== undefined,
-    published: fields.published !== undefined,
   };
 }

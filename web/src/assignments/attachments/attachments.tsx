@@ -15,7 +15,7 @@ import { toast } from "../../ui/toast.tsx";
 import "../messages.ts";
 
 type Attachment = Assignment["attachments"][number];
-const attachmentsMax = 20;
+export const attachmentsMax = 20;
 
 export interface AttachmentsProps {
   readonly assignment: Assignment;
@@ -35,7 +35,9 @@ export function Attachments({ assignment, mayChange }: AttachmentsProps) {
   if (attachments.length === 0 && !mayChange) return null;
   return (
     <section className="stack-tight" aria-labelledby="attachments">
-      <h3 id="attachments">{text("attachments.title")}</h3>
+      <p id="attachments" className="field-label">
+        {text("attachments.title")}
+      </p>
       <ErrorNotice error={restore.error} />
       <AttachmentList
         items={attachments}

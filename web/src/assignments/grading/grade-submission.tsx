@@ -1,22 +1,19 @@
 /** The grader: a student's work next to the grading form. */
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
-import { type KeyboardEvent, useCallback, useState } from "react";
-import { CallError, read } from "../../client.ts";
+import type { KeyboardEvent } from "react";
+import { CallError } from "../../client.ts";
 import type { SubmissionToGrade, SubmittedWork } from "../../contract.ts";
 import { useIsOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
 import { useMe } from "../../frame/me.ts";
-import { FileInPage } from "../../materials/documents/file-in-page.tsx";
-import { PdfReader } from "../../materials/documents/pdf-reader.tsx";
-import { kindOf } from "../../materials/material/file-kind.ts";
-import { DownloadLink } from "../../materials/material/get-course-material.tsx";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
 import { IconButton } from "../../ui/button.tsx";
-import { Select } from "../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Avatar, Badge, EmptyState, PageTitle, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { AnnotatedWork } from "../annotations/annotated-work.tsx";
+import { usePapers } from "../annotations/annotation.ts";
+import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { AnswerAppeal } from "../appeals/appeals.tsx";
 import { dateTimeIn } from "../deadlines/course-dates.ts";
 import { FeedbackFiles } from "./feedback-files.tsx";
@@ -26,7 +23,6 @@ import { Marks } from "./marks.tsx";
 import "../../materials/messages.ts";
 import "./grading-messages.ts";
 import "../../materials/documents/reader.css";
-import { atNode } from "../../nodes.ts";
 import "./grading.css";
 
 /** Opens the submission from `?submission=`, or else the first ungraded one. */
@@ -63,6 +59,7 @@ function OneSubmission({ submissionId }: { readonly submissionId: string }) {
 function Waiting({ error, onRetry }: { readonly error: unknown; readonly onRetry: () => void }) {
   return (
     <div className="page">
+      <UnsentNotes />
       <ErrorNotice error={error} onRetry={onRetry} />
       {error === null && <Skeleton lines={6} />}
     </div>
@@ -108,7 +105,7 @@ function Desk({ found, onStale }: DeskProps) {
 
   return (
     // The keys are shortcuts for the buttons inside.
-    <div className="grade-page" onKeyDown={onKeyDown}>
+    <div className="grade-page" onKeyDownCapture={onKeyDown}>
       <header className="reader-head">
         <PlaceLink look="quiet" icon="back" href={places.submissions(courseId, assignmentId)}>
           {text("grading.back")}
@@ -120,6 +117,7 @@ function Desk({ found, onStale }: DeskProps) {
             documentTitle={`${text("grading.gradeOf", { name: work.studentName })} · ${assignment.title}`}
           />
         </div>
+        <UnsentNotes />
         <div className="row">
           <IconButton
             icon="back"
@@ -137,8 +135,7 @@ function Desk({ found, onStale }: DeskProps) {
         </div>
       </header>
       <div className="grade-desk">
-        {/* While names are hidden, every attempt has the number 1. */}
-        <Work key={`${work.attempt} ${work.file?.sha256}`} work={work} />
+        <Work work={work} mayAnnotate={isOpenCourse && !found.isWithdrawn} />
         <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: work.studentName })}>
           <div className="grade-who">
             <Avatar name={work.studentName} />
@@ -170,58 +167,12 @@ function Desk({ found, onStale }: DeskProps) {
   );
 }
 
-/** The graded attempt: its text, and one file at a time. */
-function Work({ work }: { readonly work: SubmittedWork }) {
-  const text = useText();
-  const [place, setPlace] = useState(1);
-  const file = work.files[place - 1];
+/** The graded attempt: its text or one of its files, with the notes on it. */
+function Work({ work, mayAnnotate }: { readonly work: SubmittedWork; readonly mayAnnotate: boolean }) {
+  const papers = usePapers([work]);
   return (
     <div className="grade-work">
-      {work.text !== null && (
-        <section className="reader-body grade-text" tabIndex={0} aria-label={text("grading.textAnswer")}>
-          <Markdown source={work.text} />
-        </section>
-      )}
-      {work.files.length > 1 && (
-        <Select
-          label={text("grading.file")}
-          value={String(place)}
-          onChange={(value) => setPlace(Number(value))}
-          options={work.files.map(({ fileName }, at) => ({ value: String(at + 1), label: fileName }))}
-        />
-      )}
-      {file !== undefined && <WorkFile key={place} work={work} file={file} place={place} />}
+      {papers && <AnnotatedWork submissionId={work.submissionId} papers={papers} mayAnnotate={mayAnnotate} />}
     </div>
   );
 }
-
-interface WorkFileProps {
-  readonly work: SubmittedWork;
-  readonly file: SubmittedWork["files"][number];
-  readonly place: number;
-}
-
-function WorkFile({ work, file, place }: WorkFileProps) {
-  const { submissionId, attempt, studentName } = work;
-  const getUrl = useCallback(
-    async () => atNode((await read("assignments.downloadSubmission", { submissionId, attempt, place })).url),
-    [submissionId, attempt, place],
-  );
-  const kind = kindOf(file);
-  const download = <DownloadLink getUrl={getUrl} fileName={file.fileName} />;
-  if (kind === "pdf")
-    return (
-      <PdfReader title={studentName} bytes={file.bytes} getUrl={getUrl} onPage={ignorePage}>
-        {download}
-      </PdfReader>
-    );
-  return (
-    <>
-      <div className="pdf-toolbar">{download}</div>
-      <FileInPage file={file} kind={kind} title={file.fileName} getUrl={getUrl} />
-    </>
-  );
-}
-
-/** The address doesn't follow the page that a grader reads. */
-function ignorePage(): void {}

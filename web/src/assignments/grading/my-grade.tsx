@@ -1,6 +1,9 @@
 /** A student's released grade with feedback, and the way to request a regrade. */
+import { useParams } from "@tanstack/react-router";
 import type { MySubmission } from "../../contract.ts";
 import { IfOpen } from "../../courses/if-open.tsx";
+import { useRead } from "../../data.ts";
+import { PlaceLink, places } from "../../materials/material/place-link.tsx";
 import { Markdown } from "../../materials/pages/markdown.tsx";
 import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -67,12 +70,6 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
         )}
       </p>
       <div className="stack grow">
-        {grade.levels.length > 0 && (
-          <div className="stack-tight">
-            <h3>{text("grade.rubric")}</h3>
-            <RubricResult levels={grade.levels} />
-          </div>
-        )}
         <div className="stack-tight">
           <h3>{text("grade.feedback")}</h3>
           {grade.feedback.trim() === "" ? (
@@ -80,6 +77,7 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
           ) : (
             <Markdown source={grade.feedback} />
           )}
+          <NotesLink submissionId={submissionId} />
           {grade.feedbackFiles.length > 0 && <FileLinks files={grade.feedbackFiles} />}
           <p className="faint">
             {text("grade.by", { name: grade.gradedBy.name, when: dateTimeIn(grade.gradedAt, timeZone) })}
@@ -88,6 +86,12 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
           </p>
           <GradeOrigin answerId={submissionId} />
         </div>
+        {grade.levels.length > 0 && (
+          <div className="stack-tight">
+            <h3>{text("grade.rubric")}</h3>
+            <RubricResult levels={grade.levels} />
+          </div>
+        )}
         {appeals.map((appeal) => (
           <Notice
             key={appeal.appealId}
@@ -102,6 +106,20 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
           </IfOpen>
         )}
       </div>
+    </div>
+  );
+}
+
+function NotesLink({ submissionId }: { readonly submissionId: string }) {
+  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
+  const text = useText();
+  const count = useRead("assignments.listAnnotations", { submissionId }).data?.annotations.length ?? 0;
+  if (count === 0) return null;
+  return (
+    <div>
+      <PlaceLink look="primary" href={`${places.assignment(courseId, assignmentId)}/notes`}>
+        {text("grade.notes", { count })}
+      </PlaceLink>
     </div>
   );
 }

@@ -19,13 +19,11 @@ import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { pointsText } from "../grading/points-text.ts";
 import { CopyRubricDialog } from "./copy-rubric.tsx";
-import { CriterionFields } from "./criterion-fields.tsx";
-import { bestOf, type CriterionDraft, criteriaOf, draftsOf, inputOf, newCriterion } from "./rubric-draft.ts";
+import { bestOf, type CriterionDraft, criteriaOf, draftsOf, inputOf } from "./rubric-draft.ts";
+import { RubricGrid } from "./rubric-grid.tsx";
 import { RubricProposal } from "./rubric-proposal.tsx";
 import "../grading/grading-messages.ts";
 import "../grading/grading.css";
-
-const criteriaMax = 30;
 
 export function RubricPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
@@ -109,7 +107,7 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
   const draft = `rubric:${assignmentId}`;
   const [criteria, setCriteria, version] = useKeptState<readonly CriterionDraft[]>({
     ...{ name: draft, version: found.version, field: "criteria" },
-    initial: () => (shown === null ? [newCriterion()] : draftsOf(shown)),
+    initial: () => (shown === null ? [] : draftsOf(shown)),
     parse: criteriaOf,
   });
   const [takesPoints, setTakes] = useState(false);
@@ -136,24 +134,8 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
       }}
     >
       <DraftLine name={draft} version={found.version} />
-      {criteria.map((criterion, at) => (
-        <CriterionFields
-          key={criterion.key}
-          criterion={criterion}
-          number={at + 1}
-          onChange={(next) => setCriteria(criteria.map((each) => (each.key === next.key ? next : each)))}
-          onRemove={() => setCriteria(criteria.filter(({ key }) => key !== criterion.key))}
-        />
-      ))}
-      <div>
-        <Button
-          icon="plus"
-          isDisabled={criteria.length >= criteriaMax}
-          onPress={() => setCriteria([...criteria, newCriterion()])}
-        >
-          {text("rubric.addCriterion")}
-        </Button>
-      </div>
+      {criteria.length === 0 && <p className="faint">{text("rubric.templatesHint")}</p>}
+      <RubricGrid criteria={criteria} onChange={setCriteria} points={pointsMax} />
       {criteria.length > 0 && (
         <p role="status" className={best === pointsMax ? "soft" : ""}>
           {text("rubric.sum", { best: pointsText(best), max: pointsText(pointsMax) })}

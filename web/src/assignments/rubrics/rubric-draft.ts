@@ -22,10 +22,6 @@ export function newLevel(points = ""): LevelDraft {
   return { key: crypto.randomUUID(), title: "", description: "", points };
 }
 
-export function newCriterion(): CriterionDraft {
-  return { key: crypto.randomUUID(), title: "", description: "", levels: [newLevel("0"), newLevel()] };
-}
-
 /** A criterion as the server has it. New ones have no ids yet. */
 type Criterion = Omit<CriterionDraft, "key" | "levels"> & {
   levels: (Omit<LevelDraft, "key" | "points"> & { points: number })[];

@@ -3,6 +3,7 @@ import { useRead } from "../../data.ts";
 import { useText } from "../../ui/text.ts";
 import { pointsText } from "../grading/points-text.ts";
 import "../messages.ts";
+import "./rubric-grid.css";
 
 export function RubricView({ assignmentId }: { readonly assignmentId: string }) {
   const text = useText();
@@ -10,29 +11,27 @@ export function RubricView({ assignmentId }: { readonly assignmentId: string }) 
   const rubric = found.data?.rubric;
   if (!rubric) return null;
   return (
-    <details className="card">
-      <summary>{text("rubric.forStudents", { points: pointsText(rubric.pointsMax) })}</summary>
-      <ul className="list">
+    <div className="stack-tight">
+      <h3>{text("rubric.forStudents", { points: pointsText(rubric.pointsMax) })}</h3>
+      <div className="rubric-grid">
         {rubric.criteria.map((criterion) => (
-          <li key={criterion.criterionId}>
-            <div className="grow stack-tight">
-              <p>
-                <strong>{criterion.title}</strong>
-              </p>
-              {criterion.description !== "" && <p className="faint">{criterion.description}</p>}
+          <div key={criterion.criterionId} className="rubric-grid-row">
+            <div className="rubric-cell rubric-cell-head">
+              <strong>{criterion.title}</strong>
+              {criterion.description !== "" && <p className="soft">{criterion.description}</p>}
+            </div>
+            <div className="rubric-cells">
               {criterion.levels.map((level) => (
-                <div key={level.levelId}>
-                  <p className="row row-apart">
-                    <span>{level.title}</span>
-                    <span className="number">{pointsText(level.points)}</span>
-                  </p>
-                  {level.description !== "" && <p className="faint">{level.description}</p>}
+                <div key={level.levelId} className="rubric-cell">
+                  <p>{level.title}</p>
+                  <p className="faint number">{text("assignments.upTo", { count: level.points })}</p>
+                  {level.description !== "" && <p className="soft">{level.description}</p>}
                 </div>
               ))}
             </div>
-          </li>
+          </div>
         ))}
-      </ul>
-    </details>
+      </div>
+    </div>
   );
 }

@@ -18,6 +18,7 @@ import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton, type Tone } fr
 import { type Column, Table } from "../../ui/table.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { GradingDialog } from "../deadlines/update-grading.tsx";
 import { pointsText } from "../grading/points-text.ts";
@@ -122,6 +123,7 @@ export function SubmissionsPage() {
           </Notice>
         )}
         {course.data !== undefined && isOpen(course.data) && <LateDeductions assignmentId={assignmentId} />}
+        <UnsentNotes />
         <ReleaseProgress assignmentId={assignmentId} mayManage={mayManage} />
         {head !== undefined && (
           <dl className="figures">

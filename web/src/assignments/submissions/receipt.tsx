@@ -1,5 +1,6 @@
 /** The signed receipt that proves what a student submitted and when. */
 import type { SubmissionReceipt } from "../../contract.ts";
+import { saveFile } from "../../shared/save-file.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
@@ -77,12 +78,7 @@ export function ReceiptActions({ receipt, name, json }: ReceiptActionsProps) {
 }
 
 function save(content: string, fileName: string): void {
-  const address = URL.createObjectURL(new Blob([content], { type: "text/plain" }));
-  const link = document.createElement("a");
-  link.href = address;
-  link.download = fileName;
-  link.click();
-  URL.revokeObjectURL(address);
+  saveFile(new Blob([content], { type: "text/plain" }), fileName);
 }
 
 /** Prints only the receipt, from a temporary frame. */

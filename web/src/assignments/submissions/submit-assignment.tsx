@@ -45,7 +45,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const isLooking = useMe().view !== null;
   return (
     <section ref={section} className="section" aria-labelledby="my-work">
-      <h2 id="my-work">{text("submit.title")}</h2>
+      <h2 id="my-work">{text(mine.data?.submission?.grade ? "grade.title" : "submit.title")}</h2>
       {isLooking && <Notice>{text("submit.looking")}</Notice>}
       <Loaded of={mine}>
         {(found) => (

@@ -1,14 +1,13 @@
 /** What all types have: feedback, variables, and where the question is filed. */
 import { useContext } from "react";
-import { CriterionFields } from "../../assignments/rubrics/criterion-fields.tsx";
-import { type CriterionDraft, newCriterion } from "../../assignments/rubrics/rubric-draft.ts";
+import type { CriterionDraft } from "../../assignments/rubrics/rubric-draft.ts";
+import { RubricGrid } from "../../assignments/rubrics/rubric-grid.tsx";
 import { useRead } from "../../data.ts";
-import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
 import { difficulties, type ItemContent, type NewItem } from "../item-types.ts";
 import { MarkdownField } from "./markdown-field.tsx";
 import { Rows } from "./rows.tsx";
-import { EditorContext, entries, field, type Slot } from "./slot.ts";
+import { EditorContext, field, type Slot } from "./slot.ts";
 import { Amount, Choice, decimalIn, Fold, Line, Names, Parsed, ProblemOf } from "./slot-fields.tsx";
 import "../bank/messages.ts";
 
@@ -110,6 +109,8 @@ export function ParameterFields({ slot }: Props) {
   );
 }
 
+const templatePoints = 10;
+
 /** For answers that a person grades. */
 export function GradingFields({ slot, rubric }: Props & { readonly rubric: Slot<CriterionDraft[]> }) {
   const text = useText();
@@ -120,21 +121,8 @@ export function GradingFields({ slot, rubric }: Props & { readonly rubric: Slot<
       <MarkdownField label={text("bank.field.graderNotes")} slot={field(slot, "graderNotes")} />
       <Fold title={text("rubric.title")} isUsed={rubric.value.length > 0}>
         <p className="field-hint">{text("bank.rubricHint")}</p>
-        {entries(rubric).map(({ value, set }, at) => (
-          <CriterionFields
-            key={value.key}
-            criterion={value}
-            number={at + 1}
-            onChange={set}
-            onRemove={() => rubric.set(rubric.value.toSpliced(at, 1))}
-          />
-        ))}
+        <RubricGrid criteria={rubric.value} onChange={rubric.set} points={templatePoints} />
         <ProblemOf path={field(slot, "rubric").path} />
-        <div className="row">
-          <Button look="quiet" icon="plus" onPress={() => rubric.set([...rubric.value, newCriterion()])}>
-            {text("rubric.addCriterion")}
-          </Button>
-        </div>
       </Fold>
     </>
   );

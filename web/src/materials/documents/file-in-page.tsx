@@ -5,6 +5,7 @@ import { type ReactNode, useState } from "react";
 import { decodeText, textTypeOf } from "../../../../src/base/text-kinds.ts";
 import type { MaterialFile } from "../../contract.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { Sheet } from "../../shared/sheet.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
@@ -77,13 +78,15 @@ function TextInPage({ file, title, getUrl, onEnd }: PartProps) {
         {(source) => (
           <>
             {isLong && <Notice>{text("reader.tooLong")}</Notice>}
-            {type === "text/markdown" ? (
-              <Markdown source={source} hasAnchors />
-            ) : type === "text/vtt" ? (
-              <Transcript subtitles={source} />
-            ) : (
-              <TextLines source={source} isNumbered={type !== "text/plain"} />
-            )}
+            <Sheet kind="text">
+              {type === "text/markdown" ? (
+                <Markdown source={source} hasAnchors />
+              ) : type === "text/vtt" ? (
+                <Transcript subtitles={source} />
+              ) : (
+                <TextLines source={source} isNumbered={type !== "text/plain"} />
+              )}
+            </Sheet>
             <EndMark onSeen={onEnd} />
           </>
         )}
@@ -107,13 +110,15 @@ function ImageInPage({ file, title, about, getUrl, onEnd }: PartProps & { readon
           attempt < addressesMax ? (
             // The address may have expired, or the server may have gone down. Get a new one.
             <figure className="reader-figure">
-              <img
-                className="reader-image"
-                src={address}
-                alt={about === "" ? title : about}
-                onLoad={onEnd}
-                onError={() => setAttempt((count) => count + 1)}
-              />
+              <Sheet kind="image">
+                <img
+                  className="reader-image"
+                  src={address}
+                  alt={about === "" ? title : about}
+                  onLoad={onEnd}
+                  onError={() => setAttempt((count) => count + 1)}
+                />
+              </Sheet>
               {about !== "" && <figcaption className="soft">{about}</figcaption>}
             </figure>
           ) : (

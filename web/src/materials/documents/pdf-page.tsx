@@ -1,5 +1,6 @@
 /** A page of a PDF: its picture, with invisible text above it for selecting and for screen readers. */
 import { type CSSProperties, useEffect, useRef, useState } from "react";
+import { SheetOverlay } from "../../shared/sheet.tsx";
 import { useText } from "../../ui/text.ts";
 import { placesOf } from "./find-text.ts";
 import { type PDFDocumentProxy, TextLayer } from "./pdf-open.ts";
@@ -69,6 +70,7 @@ export function PdfPage(props: PdfPageProps) {
       style={{ inlineSize: width, blockSize: height, "--total-scale-factor": scale } as CSSProperties}
     >
       <div ref={place} className="pdf-sheet" />
+      {isNear && <SheetOverlay page={page} />}
       {hasFailed && <p className="pdf-failed">{text("reader.pageFailed")}</p>}
     </section>
   );

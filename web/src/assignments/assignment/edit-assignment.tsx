@@ -1,0 +1,270 @@
+/** The page that creates or edits an assignment, with its files and rubric. */
+import { useParams, useRouter } from "@tanstack/react-router";
+import { useRef, useState } from "react";
+import type { Assignment, Course, DatesPreview } from "../../contract.ts";
+import { isOpen } from "../../courses/course-context.ts";
+import { useRead } from "../../data.ts";
+import { forgetDraft } from "../../drafts.ts";
+import { Loaded } from "../../frame/loaded.tsx";
+import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
+import { useKeptState } from "../../ui/forms/draft.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form, notSent } from "../../ui/forms/form.tsx";
+import { NumberField } from "../../ui/forms/number-field.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { EmptyState, PageHead } from "../../ui/pieces.tsx";
+import { locale, useText } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import { Attachments } from "../attachments/attachments.tsx";
+import { NewAttachments, useNewAttachments } from "../attachments/new-attachments.tsx";
+import { CourseDateField } from "../deadlines/course-date-field.tsx";
+import { bestOf, type CriterionDraft, criteriaOf, numberOf } from "../rubrics/rubric-draft.ts";
+import { RubricGrid } from "../rubrics/rubric-grid.tsx";
+import { SettingsFields, settingLabels, settingsSaid } from "./settings-fields.tsx";
+import { type FoundRubric, startingCriteria, useSaveAssignment } from "./use-save-assignment.ts";
+import "../messages.ts";
+import "../assignments.css";
+
+export function EditAssignmentPage() {
+  const { courseId = "", assignmentId } = useParams({ strict: false });
+  const text = useText();
+  const course = useRead("courses.getCourse", { courseId });
+  return (
+    <>
+      <PageHead title={text(assignmentId === undefined ? "assignments.create" : "assignments.editTitle")} />
+      <Loaded of={course}>
+        {(found) => {
+          if (!found.mayTeach || !isOpen(found))
+            return <EmptyState icon="lock" title={text("assignments.cannotEdit")} />;
+          if (assignmentId === undefined) return <AssignmentForm course={found} />;
+          return <ExistingAssignment key={assignmentId} course={found} assignmentId={assignmentId} />;
+        }}
+      </Loaded>
+    </>
+  );
+}
+
+function ExistingAssignment({
+  course,
+  assignmentId,
+}: {
+  readonly course: Course;
+  readonly assignmentId: string;
+}) {
+  const assignment = useRead("assignments.getAssignment", { assignmentId });
+  const rubric = useRead("assignments.getRubric", { assignmentId });
+  const [restarts, setRestarts] = useState(0);
+  async function restart() {
+    await Promise.all([assignment.refetch(), rubric.refetch()]);
+    setRestarts(restarts + 1);
+  }
+  return (
+    <Loaded of={rubric}>
+      {(foundRubric) => (
+        <Loaded of={assignment}>
+          {(found) => (
+            <AssignmentForm
+              key={restarts}
+              course={course}
+              current={found}
+              rubric={foundRubric}
+              onRestart={restart}
+            />
+          )}
+        </Loaded>
+      )}
+    </Loaded>
+  );
+}
+
+interface AssignmentFormProps {
+  readonly course: Course;
+  /** Absent for a new assignment, like the next two. */
+  readonly current?: Assignment;
+  readonly rubric?: FoundRubric;
+  /** Starts over with what the school has now. */
+  readonly onRestart?: () => Promise<void>;
+}
+
+function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRestart }: AssignmentFormProps) {
+  const text = useText();
+  const router = useRouter();
+  // What the fields began with. New data from the server never changes it.
+  const [assignment] = useState(current);
+  const { save, conflict, keepMine, hiding, preview } = useSaveAssignment(courseId, assignment, rubric);
+  const draft = `assignment:${assignment?.assignmentId ?? `new:${courseId}`}`;
+  const [criteria, setCriteria] = useKeptState<readonly CriterionDraft[]>({
+    name: draft,
+    version: assignment?.version,
+    field: "criteria",
+    initial: () => startingCriteria(rubric),
+    parse: criteriaOf,
+  });
+  const [points, setPoints] = useState(String(assignment?.pointsMax ?? 100));
+  const newFiles = useNewAttachments(draft);
+  const moreOptions = useRef<HTMLDetailsElement>(null);
+  const wasPublished = assignment?.state === "published";
+  const publishes = useRef(wasPublished);
+  const gradedCount = (assignment?.counts?.handedIn ?? 0) - (assignment?.counts?.toGrade ?? 0);
+  const hasRubric = criteria.length > 0;
+
+  function showMoreOptions() {
+    if (moreOptions.current !== null) moreOptions.current.open = true;
+  }
+
+  async function submit(fields: Readonly<Record<string, string>>) {
+    const settings = settingsSaid(fields, timeZone, assignment);
+    const published = publishes.current;
+    const saved = await save({ settings, published, criteria, attachFiles: newFiles.attach }).catch(
+      (error: unknown) => {
+        // The error may belong to one of its fields.
+        showMoreOptions();
+        throw error;
+      },
+    );
+    if (saved === null) return notSent;
+    const { assignmentId, needsReview } = saved;
+    const done = published && !wasPublished ? "assignments.publishedNow" : "assignments.saved";
+    toast(needsReview ? text("rubric.proposed") : text(done, { title: settings.title }));
+    router.history.replace((needsReview ? places.rubric : places.assignment)(courseId, assignmentId));
+    return undefined;
+  }
+
+  const submitButton = (label: string, published: boolean, isPending: boolean) => (
+    <Button
+      type="submit"
+      look={published ? "primary" : "plain"}
+      isPending={isPending && publishes.current === published}
+      isDisabled={conflict !== null || newFiles.uploads.pending > 0}
+      onPress={() => {
+        publishes.current = published;
+      }}
+    >
+      {label}
+    </Button>
+  );
+  const back = assignment
+    ? places.assignment(courseId, assignment.assignmentId)
+    : places.assignments(courseId);
+  return (
+    <Form draft={draft} version={assignment?.version} onSubmit={submit}>
+      {({ isPending }) => (
+        <>
+          <TextField
+            label={text("title")}
+            name="title"
+            defaultValue={assignment?.title ?? ""}
+            isRequired
+            autoFocus={assignment === undefined}
+          />
+          <TextField
+            label={text("assignments.instructions")}
+            hint={text("supportsMarkdown")}
+            name="instructions"
+            defaultValue={assignment?.instructions ?? ""}
+            rows={6}
+          />
+          {current === undefined ? (
+            <NewAttachments {...newFiles} />
+          ) : (
+            <Attachments assignment={current} mayChange />
+          )}
+          <div className="setting-pair">
+            <CourseDateField
+              name="dueAt"
+              label={text("assignments.due")}
+              hint={text("assignments.dueHint", { zone: timeZone })}
+              at={assignment?.dueAt ?? null}
+              timeZone={timeZone}
+            />
+            <NumberField
+              label={text("assignments.points")}
+              {...(gradedCount > 0 && { hint: text("assignments.pointsKept", { count: gradedCount }) })}
+              {...(hasRubric && { hint: text("assignments.pointsFromRubric") })}
+              name="pointsMax"
+              min={0}
+              step={0.01}
+              value={hasRubric ? String(bestOf(criteria)) : points}
+              onChange={setPoints}
+              isReadOnly={hasRubric}
+              isRequired
+            />
+          </div>
+          <fieldset className="setting-section">
+            <legend>{text("rubric.title")}</legend>
+            {!hasRubric && <p className="faint">{text("rubric.templatesHint")}</p>}
+            <RubricGrid criteria={criteria} onChange={setCriteria} points={numberOf(points)} />
+          </fieldset>
+          <details ref={moreOptions} className="more-options" onInvalidCapture={showMoreOptions}>
+            <summary>{text("assignments.moreOptions")}</summary>
+            <div className="stack-wide">
+              <SettingsFields courseId={courseId} timeZone={timeZone} assignment={assignment} />
+            </div>
+          </details>
+          <div className="save-bar stack-tight">
+            {conflict !== null && (
+              <ConflictNotice
+                title={text("assignments.conflict")}
+                onKeepMine={() => keepMine(conflict)}
+                onUseTheirs={() => {
+                  forgetDraft(draft);
+                  void onRestart?.();
+                }}
+              >
+                <p>
+                  {text("assignments.contested", {
+                    fields: new Intl.ListFormat(locale).format(
+                      conflict.contested.map((name) => text(settingLabels[name])),
+                    ),
+                  })}
+                </p>
+              </ConflictNotice>
+            )}
+            {hiding !== null && (
+              <Notice tone="warm">{text("assignments.hidesDrafts", { count: hiding.count })}</Notice>
+            )}
+            {preview !== null && <Moved moved={preview} />}
+            {/* Enter presses the first button, so that one never publishes or unpublishes. */}
+            <div className="row">
+              {wasPublished
+                ? submitButton(text(preview === null ? "save" : "assignments.previewGo"), true, isPending)
+                : submitButton(text("assignments.saveDraft"), false, isPending)}
+              {!wasPublished && submitButton(text("assignments.publish"), true, isPending)}
+              {wasPublished &&
+                assignment.counts?.handedIn === 0 &&
+                submitButton(text("assignments.unpublish"), false, isPending)}
+              <PlaceLink look="quiet" href={back}>
+                {text("cancel")}
+              </PlaceLink>
+            </div>
+          </div>
+        </>
+      )}
+    </Form>
+  );
+}
+
+/** Students whose work becomes late or on time with the new dates. */
+function Moved({ moved }: { readonly moved: DatesPreview }) {
+  const text = useText();
+  const lineOf = (
+    key: "assignments.previewLate" | "assignments.previewOnTime",
+    part: DatesPreview["becomeLate"],
+  ) =>
+    part.count > 0 && (
+      <p>
+        {text(key, {
+          count: part.count,
+          names: new Intl.ListFormat(locale).format(part.people.map(({ name }) => name)),
+        })}
+      </p>
+    );
+  return (
+    <Notice tone="warm" title={text("assignments.previewTitle")}>
+      {lineOf("assignments.previewLate", moved.becomeLate)}
+      {lineOf("assignments.previewOnTime", moved.becomeOnTime)}
+    </Notice>
+  );
+}

@@ -1,0 +1,68 @@
+/** The page that creates and edits an assignment, in a real browser. */
+import assert from "node:assert/strict";
+import { after, afterEach, before, test } from "node:test";
+import { say } from "../app-text.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+let demo: Demo;
+
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+interface Saved {
+  readonly title: string;
+  readonly state: string;
+  readonly pointsMax: number;
+  readonly attachments: readonly unknown[];
+}
+
+test("three clicks publish an assignment with a file and a 3 × 3 rubric, and edits keep other people's", async () => {
+  const page = await demo.openAs("ines", `/courses/${demo.courseId}/assignments`);
+  const press = (key: string) => page.getByRole("button", { name: say(key), exact: true }).click();
+  await page.getByRole("link", { name: say("assignments.create") }).click();
+  await page.getByLabel(say("title"), { exact: true }).fill("Why is the sky blue?");
+  await page
+    .locator('main input[type="file"]')
+    .last()
+    .setInputFiles({ name: "sheet.md", mimeType: "text/markdown", buffer: Buffer.from("# Sheet\n") });
+  await page.getByRole("button", { name: say("attach.remove", { file: "sheet.md" }) }).waitFor();
+  await press("rubric.template.essay");
+  await page.reload();
+  await press("assignments.publish");
+  await page.getByText(say("rubric.forStudents", { points: 100 })).waitFor();
+
+  const assignmentId = page.url().split("/").at(-1);
+  const saved = () => demo.call<Saved>("ines", "assignments.getAssignment", { assignmentId });
+  const { state, attachments } = await saved();
+  assert.deepEqual([state, attachments.length], ["published", 1]);
+  const { rubric } = await demo.call<{ rubric: { criteria: { levels: unknown[] }[] } }>(
+    "lena",
+    "assignments.getRubric",
+    { assignmentId },
+  );
+  assert.deepEqual(
+    rubric.criteria.map(({ levels }) => levels.length),
+    [3, 3, 3],
+  );
+
+  await page.getByRole("link", { name: say("edit"), exact: true }).click();
+  const best = page.getByLabel(say("rubric.pointsFor", { name: say("rubric.level", { number: 1 }) }));
+  await best.first().fill("44");
+  await page.getByText(say("assignments.moreOptions")).click();
+  await page.getByLabel(say("assignments.attemptsMax")).fill("2");
+  const { version } = await demo.call<{ version: number }>("tomas", "assignments.getAssignment", {
+    assignmentId,
+  });
+  await demo.call("tomas", "assignments.updateAssignment", { assignmentId, version, title: "Blue skies" });
+  await best.first().press("Enter");
+  await page.getByText(say("rubric.forStudents", { points: 110 })).waitFor();
+  assert.partialDeepStrictEqual(await saved(), {
+    title: "Blue skies",
+    state: "published",
+    pointsMax: 110,
+    attemptsMax: 2,
+  });
+});
