@@ -159,7 +159,7 @@ test("notes on the last page of a rotated 300-page PDF: on the student's screen,
   assert.equal(copy.getPageCount(), 301);
   const note = copy.getPage(299).node.Annots()?.lookup(0, PDFDict);
   assert.equal(note?.lookup(PDFName.of("Contents"), PDFHexString).decodeText(), "Schön: 很好");
-  // The number is in the margin beside the line's start. On the turned page, that's the PDF's bottom edge.
+  // The number is in the margin of the line. On the turned page, that's the PDF's bottom edge.
   const { x, y } = note.lookup(PDFName.of("Rect"), PDFArray).asRectangle();
   assert.ok(Math.hypot(x - 72, y) < 30, `the note is at ${x}, ${y}`);
 });

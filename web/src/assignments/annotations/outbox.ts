@@ -74,7 +74,7 @@ function publish(isWaiting = outbox.isWaiting): void {
 function sendSoon(): void {
   publish();
   clearTimeout(timer);
-  // Tabs share the outbox. If two sent at once, an older change could overwrite a newer one.
+  // Tabs share the outbox. If two sent together, an older change could overwrite a newer one.
   timer = setTimeout(() => void navigator.locks.request("lyceum-annotations", sendAll), typingMs);
 }
 
