@@ -14,8 +14,14 @@ export type MarkdownBlock = {
 
 /** A longer block comes in parts, so that no step takes long. */
 const blockLettersMax = 64 * 1024;
-const headingLine = /^(#{1,6})[ \t]/;
-const fenceLine = /^[ \t]{0,8}(`{3,40}(?=[^`]*$)|~{3,40}) ?([\w+#-]{0,30})/;
+export const headingLine = /^(#{1,6})[ \t]/;
+/** The start of fenced code. Its groups are the fence and the language. */
+export const fenceLine = /^[ \t]{0,8}(`{3,40}(?=[^`]*$)|~{3,40}) ?([\w+#-]{0,30})/;
+
+/** Whether this line ends the code that `fence`, a match of `fenceLine`, started. */
+export function closesFence(line: string, fence: RegExpExecArray): boolean {
+  return line.trim().startsWith(fence[1] ?? "") && /^[`~]+$/.test(line.trim());
+}
 
 /** The blocks of a text, in order. Lists and quotes count as text. */
 export function* markdownBlocks(markdown: string): Generator<MarkdownBlock> {
@@ -40,7 +46,7 @@ export function* markdownBlocks(markdown: string): Generator<MarkdownBlock> {
   for (const line of linesOf(markdown)) {
     if (letters > blockLettersMax) yield* end();
     const level = headingLine.exec(line)?.[1]?.length;
-    if (fence !== null && line.trim().startsWith(fence[1] ?? "") && /^[`~]+$/.test(line.trim())) {
+    if (fence !== null && closesFence(line, fence)) {
       yield* end();
       fence = null;
     } else if (fence === null && (level !== undefined || line.trim() === "" || fenceLine.test(line))) {

@@ -1,9 +1,11 @@
 /** The school for the authorization matrix: one course with everything in it, and everyone around it. */
 
+import { readFileSync } from "node:fs";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { type Actor, anonymous } from "#kernel/declare/actor.ts";
 import type { TestKernel } from "#kernel/testing.ts";
+import { sampleImage } from "#slices/decks/fixtures.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import {
   type BuiltPerson,
@@ -144,6 +146,10 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     uploadId: await upload(instructor),
   });
   await make("courses.updateAnnouncement", instructor, { announcementId, version: 1, fileIds: [fileId] });
+  const { imageId = "" } = await make("courses.addCourseImage", instructor, {
+    courseId,
+    uploadId: await kernel.upload(`person:${instructor.id}`, "orion.png", readFileSync(sampleImage)),
+  });
   const material = async (published: boolean) =>
     (
       await make("materials.courseMaterialUpload", instructor, {
@@ -287,6 +293,8 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listAnnouncementReaders: { announcementId },
       addAnnouncementFile: { courseId, uploadId: "any" },
       getAnnouncementFile: { fileId },
+      addCourseImage: { courseId, uploadId: "any" },
+      getCourseImage: { imageId },
       viewAsStudent: { courseId, personId: student.id },
       previewAsStudent: { courseId },
       createSection: { courseId, title: "Far" },

@@ -54,6 +54,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "materials.title": "course content",
   "item_generations.title": "course content",
   "items.title": "course content",
+  "course_images.file_name": "always image, and its ending",
   "item_images.file_name": "always image, and its ending",
   "materials.place": "its place in the contents",
   "materials.file_name": "course content",

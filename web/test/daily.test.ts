@@ -55,7 +55,7 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
   await teacher.getByRole("button", { name: say("announcements.post") }).click();
   const dialog = teacher.getByRole("dialog");
   await dialog.getByLabel(say("announcements.title")).fill("Clouds on Thursday");
-  await dialog.getByLabel(say("announcements.body")).last().fill("We measure **indoors** with a lamp.");
+  await dialog.getByLabel(say("announcements.body")).last().fill("We measure indoors with a lamp.");
   await dialog.getByText(say("announcements.pinned")).click();
   // It appears on the student's open page, where it can count as read before they click.
   const counted = student.waitForResponse((response) => response.url().includes("mark-announcements-read"));
@@ -84,7 +84,7 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
   await demo.call("tomas", "courses.updateAnnouncement", {
     announcementId,
     version: 1,
-    body: "We measure **indoors** with a lamp.\n\nBring the torch, too.",
+    body: "We measure indoors with a lamp.\n\nBring the torch, too.",
   });
   await teacher.getByRole("dialog").getByLabel(say("announcements.title")).fill("Clouds all Thursday");
   await teacher

@@ -54,7 +54,9 @@ export async function waysFrom(page: Page, way: Way): Promise<Way[]> {
   const buttons = await page.evaluate(() => {
     const scope = [...document.querySelectorAll("[role=dialog], [role=alertdialog]")].at(-1);
     return [...(scope ?? document.querySelector("main") ?? document).querySelectorAll<HTMLElement>("button")]
-      .filter((button) => button.offsetParent !== null && !button.matches("[disabled], [type=submit]"))
+      .filter(
+        (button) => button.offsetParent !== null && !button.matches("[disabled], [type=submit], .editor *"),
+      )
       .filter((button) => button.getAttribute("aria-haspopup") !== "listbox")
       .map((button) => ({
         name: (button.getAttribute("aria-label") ?? button.textContent ?? "").trim(),
@@ -146,6 +148,15 @@ function visitFields({ spared, secret }: { spared: string; secret: string | null
       /^(numeric|decimal)$/.test(field.inputMode) || "number" in field.dataset ? "number" : field.type;
     if (secret !== null) type(field, samples[kind] ?? `typed ${Object.keys(values).length}`);
     values[name] = field.value;
+  }
+  for (const editor of (scope ?? document).querySelectorAll<HTMLElement>(
+    ".editor-text[contenteditable=true]",
+  )) {
+    if (editor.offsetParent === null) continue;
+    const name =
+      document.getElementById(editor.getAttribute("aria-labelledby") ?? "")?.textContent.trim() ?? "";
+    if (secret !== null) editor.innerHTML = `<p>typed ${Object.keys(values).length}</p>`;
+    values[name] = editor.textContent;
   }
   return values;
 }

@@ -79,7 +79,7 @@ test("an assignment with files and a rubric, marked by two, released, appealed a
     await lena.getByRole("button", { name: say("attach.download", { file: "sheet.md" }) }).waitFor();
     assert.equal(await lena.getByRole("button", { name: say("remove") }).count(), 0);
     await lena.getByText(say("rubric.forStudents", { points: 10 })).waitFor();
-    await lena.getByLabel(say("submit.answer")).fill("It was **short**.");
+    await lena.getByLabel(say("submit.answer")).fill("It was short.");
     await lena.getByText(beginningOf("submit.savedAt")).waitFor();
     await lena.getByRole("button", { name: say("submit.handIn"), exact: true }).click();
     await lena
@@ -206,7 +206,7 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
         assert.ok(y > 0 && y < 860, `it is in sight, not at ${y}`);
         for (const theirs of ["Saved by Inês Carvalho", "10 of 10", "Method: good", "Clear and short."])
           await tomas.page.locator(".grade-theirs").getByText(theirs).first().waitFor();
-        assert.equal(await tomas.feedback.inputValue(), "Say why it is noon.");
+        assert.equal(await tomas.feedback.innerText(), "Say why it is noon.");
         assert.equal(
           await tomas.page
             .getByRole("textbox", { name: say("grading.note", { criterion: "Method" }) })
@@ -226,9 +226,9 @@ test("two graders with stale tabs: each sees what the other did, and nothing typ
     await ines.feedback.fill("Clear and short. And why?");
     await ines.save();
     await ines.page.locator(".grade-theirs").getByText("Say why it is noon.").waitFor();
-    assert.equal(await ines.feedback.inputValue(), "Clear and short. And why?");
+    assert.equal(await ines.feedback.innerText(), "Clear and short. And why?");
     await ines.page.getByRole("button", { name: say("useTheirs") }).click();
-    assert.equal(await ines.feedback.inputValue(), "Say why it is noon.");
+    assert.equal(await ines.feedback.innerText(), "Say why it is noon.");
     assert.ok(await levelOn(ines.page, 0).isChecked());
   });
 

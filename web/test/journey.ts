@@ -121,7 +121,7 @@ async function walk({
     await teacher.goto(`${courseAt}/assignments`);
     await teacher.getByRole("link", { name: say("assignments.create") }).click();
     await teacher.getByLabel(say("title"), { exact: true }).fill("One page, slowly");
-    await teacher.getByLabel(say("assignments.instructions")).fill("Read **one** page.");
+    await teacher.getByLabel(say("assignments.instructions")).fill("Read one page.");
     await teacher.getByLabel(say("assignments.points")).fill("10");
     await teacher.getByLabel(say("assignments.due")).first().fill("2030-05-04T17:00");
     await teacher.getByRole("button", { name: say("assignments.publish") }).click();
@@ -158,14 +158,14 @@ async function walk({
     await student.goto(`${courseAt}/assignments`);
     await student.getByRole("link", { name: "One page, slowly" }).click();
     await student.getByText(/Sat, 4 May 2030, 19:00 CEST/).waitFor();
-    await student.getByLabel(say("submit.answer")).fill("Read **slowly**.");
+    await student.getByLabel(say("submit.answer")).fill("Read slowly.");
     await student.getByText(beginningOf("submit.savedAt")).waitFor();
     await student.locator('input[type="file"]').setInputFiles(work);
     await student.getByText(say("submit.notYet")).waitFor();
     // What is in the draft is there after a reload, as it would be on another device.
     await student.reload();
     await student.getByText(say("submit.notYet")).waitFor();
-    assert.equal(await student.getByLabel(say("submit.answer")).inputValue(), "Read **slowly**.");
+    assert.equal(await student.getByLabel(say("submit.answer")).innerText(), "Read slowly.");
     await student.getByRole("button", { name: say("submit.handIn"), exact: true }).click();
     const receipt = student.getByRole("status").filter({ hasText: say("submit.attempt", { attempt: 1 }) });
     await receipt.waitFor();

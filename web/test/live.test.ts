@@ -132,7 +132,7 @@ test("a page follows whether people can see it, and keeps what they typed", asyn
   await page.getByRole("heading", { name: "Sundial" }).waitFor({ state: "detached" });
   await notFound.waitFor();
   await publish(true, 2);
-  assert.equal(await answer.inputValue(), "Half a thought");
+  assert.equal(await answer.innerText(), "Half a thought");
 });
 
 test("a page catches up after a node from before live updates has answered it", async () => {
@@ -185,7 +185,7 @@ test("an answer that arrives doesn't move the field that someone types in", asyn
   await demo.call("tomas", "queries.answerQuery", { queryId, body: "A faster answer" });
   await page.getByText("A faster answer").waitFor();
   assert.ok(Math.abs((await top()) - begun) < 2);
-  assert.equal(await page.locator(":focus").inputValue(), "Half a thought");
+  assert.equal(await page.locator(":focus").innerText(), "Half a thought");
 });
 
 test("the dialogs that release grades and results count what happens meanwhile", async () => {

@@ -260,10 +260,10 @@ test("two write one page: the second sees what changed, and keeps both", async (
     page.setDefaultTimeout(30_000);
     await text(page).waitFor();
   }
-  await text(ines).fill("A stick of one metre.\n\nA ruler.\n\nA friend.\n");
+  await text(ines).getByText("A stick.").fill("A stick of one metre.");
   await ines.getByRole("button", { name: say("page.save") }).click();
   await ines.waitForURL(new RegExp(`${materialId}$`));
-  await text(tomas).fill("A stick.\n\nA ruler.\n\nA friend, and a hat.\n");
+  await text(tomas).getByText("A friend.").fill("A friend, and a hat.");
   await tomas.getByRole("button", { name: say("page.save") }).click();
   await tomas.getByText(say("page.conflict")).waitFor();
   await tomas.getByRole("button", { name: say("page.takeBoth") }).click();
@@ -274,13 +274,14 @@ test("two write one page: the second sees what changed, and keeps both", async (
 
   // An image needs a description before it can be inserted.
   await ines.goto(path);
+  await ines.getByRole("button", { name: say("editor.tool.image") }).click();
   await ines.locator('input[type="file"]').setInputFiles(await fileOf("04-orion.png", "image/png"));
   await ines.getByRole("dialog").getByLabel(say("description"), { exact: true }).fill("Orion in winter");
-  await ines.getByRole("button", { name: say("image.insert") }).click();
   await ines
-    .getByRole("region", { name: say("page.preview") })
-    .getByRole("img", { name: "Orion in winter" })
-    .waitFor();
+    .getByRole("dialog")
+    .getByRole("button", { name: say("editor.insert") })
+    .click();
+  await text(ines).getByRole("img", { name: "Orion in winter" }).waitFor();
 });
 
 test("a replaced revision is withdrawn: who cited it reads the current one", async () => {

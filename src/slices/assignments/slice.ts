@@ -176,7 +176,7 @@ export const assignmentsSlice = {
     copyChoice({
       name: "assignments",
       isDefault: true,
-      needs: ["groups", "gradebook", "places", "work_modes"],
+      needs: ["groups", "gradebook", "places", "work_modes", "images"],
       notes: ["markers_dropped"],
     }),
   ],

@@ -1,10 +1,12 @@
 /** How this slice's own parts of a course, such as outline and announcements, are copied and deleted. */
+
 import type { Kysely } from "kysely";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import { announcementFiles } from "./announcements/announcement-files.ts";
+import { courseImages, hasImages, imageBytes, imageRows } from "./images/course-images.ts";
 import { memberImporter } from "./imports/importer.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -176,9 +178,18 @@ const announcementFileRows = coursePartFor<CoursesTables>()({
 const purgedAtOnce = 300;
 
 export const coursesLife = courseLifeFor<CoursesTables>()({
-  parts: [sectionRows, moduleRows, groupSetRows, groupRows, announcementRows, announcementFileRows],
+  parts: [
+    sectionRows,
+    moduleRows,
+    groupSetRows,
+    groupRows,
+    announcementRows,
+    announcementFileRows,
+    imageRows,
+  ],
   async bytes(db, courseIds) {
-    const bytes = await announcementFiles.bytes(db, courseIds);
+    const bytes = new Map(await announcementFiles.bytes(db, courseIds));
+    for (const [id, more] of await imageBytes(db, courseIds)) bytes.set(id, (bytes.get(id) ?? 0) + more);
     return new Map([...bytes].map(([id, taught]) => [id, { taught, handedIn: 0 }]));
   },
   async purge(step, courseId) {
@@ -186,6 +197,7 @@ export const coursesLife = courseLifeFor<CoursesTables>()({
     if (await purgeGroups(tx, courseId)) return true;
     if (await purgeAroundAnnouncements(step, courseId)) return true;
     if (await purgeMemberImports(step, courseId)) return true;
+    if ((await hasImages(tx)) && (await courseImages.drop(step, { course_id: courseId })) > 0) return true;
     const tables = [
       "announcements",
       "course_modules",

@@ -52,6 +52,8 @@ import { renameGroup } from "./groups/rename-group.ts";
 import { setGroupOfPerson } from "./groups/set-group-of-person.ts";
 import { signUpForGroup } from "./groups/sign-up-for-group.ts";
 import { updateGroupSet } from "./groups/update-group-set.ts";
+import { addCourseImage } from "./images/add-course-image.ts";
+import { getCourseImage } from "./images/get-course-image.ts";
 import { applyMemberImport } from "./imports/apply-member-import.ts";
 import { cancelMemberImport } from "./imports/cancel-member-import.ts";
 import { getMemberImport } from "./imports/get-member-import.ts";
@@ -84,6 +86,7 @@ import { storage } from "./migrations/0006-storage.ts";
 import { announcementsInFull } from "./migrations/0007-announcements-in-full.ts";
 import { waysIn } from "./migrations/0008-ways-in.ts";
 import { copyNotes } from "./migrations/0009-copy-notes.ts";
+import { images } from "./migrations/0010-images.ts";
 import { coursesNotifications } from "./notifications.ts";
 import { createModule } from "./outline/create-module.ts";
 import { createSection } from "./outline/create-section.ts";
@@ -192,6 +195,8 @@ export const coursesSlice = {
     getMemberImportReport,
     issueMemberImportInvitations,
     listGroupSetUses,
+    addCourseImage,
+    getCourseImage,
   ],
   topics: [announcementsTopic],
   migrations: [
@@ -204,6 +209,7 @@ export const coursesSlice = {
     announcementsInFull,
     waysIn,
     copyNotes,
+    images,
   ],
   tables: coursesTables,
   things: coursesThings,
@@ -221,6 +227,6 @@ export const coursesSlice = {
     calendarDates({ about: announcementSubject, between: announcementsBetween }),
     news({ kind: "announcement", about: announcementSubject, since: announcementsSince }),
     copyChoice({ name: "outline", isDefault: true, notes: ["groups_empty"] }),
-    copyChoice({ name: "announcements", isDefault: false }),
+    copyChoice({ name: "announcements", isDefault: false, needs: ["images"] }),
   ],
 } as const satisfies Slice;

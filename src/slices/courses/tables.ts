@@ -1,4 +1,5 @@
 /** The tables of the courses slice. */
+import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
@@ -101,6 +102,12 @@ export interface AnnouncementReadsTable {
 export interface AnnouncementFilesTable extends TextAttachmentColumns {
   /** Null until its announcement is posted. */
   announcement_id: string | null;
+}
+
+/** An image in instructions, an announcement or a description. */
+export interface CourseImagesTable extends FileColumns {
+  id: string;
+  course_id: string;
 }
 
 /** A section in a course's outline. */
@@ -223,6 +230,7 @@ export interface CoursesTables extends MemberImportTables {
   announcements: AnnouncementsTable;
   announcement_reads: AnnouncementReadsTable;
   announcement_files: AnnouncementFilesTable;
+  course_images: CourseImagesTable;
   course_sections: CourseSectionsTable;
   course_modules: CourseModulesTable;
   group_sets: GroupSetsTable;
@@ -241,6 +249,7 @@ export const coursesTables: Readonly<Record<keyof CoursesTables, TableFacts>> = 
   announcements: { personal: ["title", "body", "posted_by", "updated_by"] },
   announcement_reads: { personal: ["person_id", "read_at"] },
   announcement_files: { personal: ["added_by", "file_name"] },
+  course_images: { personal: [] },
   course_sections: { personal: ["updated_by"] },
   course_modules: { personal: ["updated_by"] },
   group_sets: { personal: ["updated_by"] },

@@ -128,7 +128,7 @@ export const materialsSlice = {
     copyChoice({
       name: "materials",
       isDefault: true,
-      needs: ["groups"],
+      needs: ["groups", "images"],
       notes: ["prerequisite_dropped", "unpublished"],
     }),
   ],

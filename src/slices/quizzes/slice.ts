@@ -84,6 +84,10 @@ export const quizzesSlice = {
     attemptedQuizzes,
     quizColumns,
     gradableQuestions,
-    copyChoice({ name: "quizzes", isDefault: true, needs: ["items", "gradebook", "places", "work_modes"] }),
+    copyChoice({
+      name: "quizzes",
+      isDefault: true,
+      needs: ["items", "gradebook", "places", "work_modes", "images"],
+    }),
   ],
 } as const satisfies Slice;

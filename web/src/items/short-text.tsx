@@ -1,9 +1,11 @@
 /** An option or another short text of a question. `src/base/short-text.ts` has the rule. */
+
 import { createElement, Fragment, type ReactNode } from "react";
 import { parseShortText, type ShortTextPart } from "../../../src/base/short-text.ts";
 import { Formula } from "../materials/pages/formula.tsx";
 import { CodeBlock } from "../materials/pages/markdown.tsx";
 import { MarkdownImage, type MarkdownImageProps } from "../materials/pages/markdown-image.tsx";
+import { ColoredCode } from "../shared/code/colored-code.tsx";
 
 export interface ShortTextProps {
   readonly source: string;
@@ -20,7 +22,11 @@ export function ShortText({ source, imageUrl }: ShortTextProps) {
       case "code":
         return <code>{part.text}</code>;
       case "codeBlock":
-        return <CodeBlock>{part.text}</CodeBlock>;
+        return (
+          <CodeBlock>
+            <ColoredCode code={part.text} />
+          </CodeBlock>
+        );
       case "formula":
         return <Formula tex={part.tex} isBlock={part.isBlock} />;
       case "image":

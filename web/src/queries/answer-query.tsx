@@ -1,11 +1,12 @@
 /** The form for an answer or a follow-up. The browser keeps the draft until it's sent. */
+
 import { useEffect, useRef, useState } from "react";
 import { AttachmentsField } from "../attachments/attachments-field.tsx";
 import { CallError } from "../client.ts";
 import type { QueryThread } from "../contract.ts";
 import { useCommand } from "../data.ts";
+import { RichTextField } from "../shared/editor/rich-text-field.tsx";
 import { Button } from "../ui/button.tsx";
-import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { useText } from "../ui/text.ts";
@@ -56,15 +57,10 @@ export function AnswerForm({ thread, manner }: AnswerFormProps) {
       {({ isPending }) => (
         <>
           {others !== "" && <Notice tone="warm">{text("query.answering", { names: others })}</Notice>}
-          <TextField
+          <RichTextField
             label={text(manner === "followUp" ? "query.followUpLabel" : "query.answerLabel")}
-            hint={text(
-              manner === "followUp"
-                ? "query.followUpHint"
-                : manner === "classmate"
-                  ? "query.classmateHint"
-                  : "supportsMarkdown",
-            )}
+            {...(manner === "followUp" && { hint: text("query.followUpHint") })}
+            {...(manner === "classmate" && { hint: text("query.classmateHint") })}
             name="body"
             value={body}
             onChange={setBody}

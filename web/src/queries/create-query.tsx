@@ -1,4 +1,5 @@
 /** Asks the instructors of a course a question. */
+
 import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { AttachmentsField } from "../attachments/attachments-field.tsx";
@@ -6,6 +7,7 @@ import type { Course } from "../contract.ts";
 import { isOpen } from "../courses/course-context.ts";
 import { useCommand, useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { RichTextField } from "../shared/editor/rich-text-field.tsx";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
@@ -109,7 +111,7 @@ function AskForm({ course, begun }: { readonly course: Course; readonly begun: s
             autoComplete="off"
             isRequired
           />
-          <TextField
+          <RichTextField
             label={text("ask.body")}
             hint={text("ask.bodyHint")}
             name="body"

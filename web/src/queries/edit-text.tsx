@@ -1,5 +1,7 @@
 /** Lets people edit their own question or answer in place. */
+
 import { useState } from "react";
+import { RichTextField } from "../shared/editor/rich-text-field.tsx";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Form } from "../ui/forms/form.tsx";
@@ -44,7 +46,7 @@ export function EditText({ id, version: opened, title, body, onSave, onClose }: 
               isRequired
             />
           )}
-          <TextField
+          <RichTextField
             label={text("edit.body")}
             hint={text("edit.hint")}
             name="body"

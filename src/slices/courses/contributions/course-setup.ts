@@ -9,8 +9,8 @@ export interface CopyChoice {
   /** The parts with this `choice` are copied. */
   readonly name: string;
   readonly isDefault: boolean;
-  /** Copied with it: group sets, the gradebook's setup, places of activities, the tutor's modes, the question bank. */
-  readonly needs?: readonly ("groups" | "gradebook" | "places" | "work_modes" | "items")[];
+  /** Copied with it: group sets, the gradebook's setup, images, places of activities, the tutor's modes, the question bank. */
+  readonly needs?: readonly ("groups" | "gradebook" | "images" | "places" | "work_modes" | "items")[];
   /** The kinds of notes that its parts give. The app translates them. */
   readonly notes?: readonly string[];
 }

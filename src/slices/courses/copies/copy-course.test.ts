@@ -1,6 +1,7 @@
 /** Copying a course: what is included, when it appears, and its dates. Also how a course in the trash ends. */
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -10,6 +11,7 @@ import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { blobGraceMs } from "#kernel/files/blob-holds.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
+import { sampleImage } from "../../decks/fixtures.ts";
 import { buildMaterial } from "../../materials/fixtures.ts";
 import type { Material } from "../../materials/schema.ts";
 import { materialsSlice } from "../../materials/slice.ts";
@@ -143,6 +145,44 @@ eachCourse("copying a course", slices, (built) => {
       await code("instructor", "materials.getCourseMaterial", { materialId: newMaterial }),
       "done",
     );
+  });
+
+  test("an image in instructions is copied with them, and is only for the members of its course", async () => {
+    const { test: school, people } = built();
+    const { courseId } = await buildBareCourse(school, people.instructor, { code: "IMAGES-1" });
+    const uploadId = await school.upload(
+      `person:${people.instructor.id}`,
+      "key.png",
+      readFileSync(sampleImage),
+    );
+    const { imageId } = await call<{ imageId: string }>("instructor", "courses.addCourseImage", {
+      courseId,
+      uploadId,
+    });
+    const instructions = `![Orion](image:course/${imageId})`;
+    await call("instructor", "assignments.createAssignment", {
+      courseId,
+      title: "Look",
+      instructions,
+      pointsMax: 1,
+    });
+    assert.equal(await code("student", "courses.getCourseImage", { imageId }), "not_found");
+
+    const { course } = await settled(await copy({ courseId }));
+    const { items } = await call<{ items: { assignmentId: string }[] }>(
+      "instructor",
+      "assignments.listAssignments",
+      { courseId: course?.courseId },
+    );
+    const copied = await call<{ instructions: string }>("instructor", "assignments.getAssignment", {
+      assignmentId: items[0]?.assignmentId,
+    });
+    const copiedId = /course\/(.+)\)/.exec(copied.instructions)?.[1];
+    assert.notEqual(copiedId, imageId);
+    const file = await call<{ fileName: string }>("instructor", "courses.getCourseImage", {
+      imageId: copiedId,
+    });
+    assert.equal(file.fileName, "image.png");
   });
 
   test("nothing opens to more people in a copy than in the course, and what changes is said", async () => {

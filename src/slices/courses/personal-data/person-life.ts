@@ -24,6 +24,7 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
       shown: "Announcements read",
     },
     announcement_files: { key: ["id"], authored: ["added_by"] },
+    course_images: "nobody",
     course_sections: { key: ["id"], authored: ["updated_by"] },
     course_modules: { key: ["id"], authored: ["updated_by"] },
     group_sets: { key: ["id"], authored: ["updated_by"] },

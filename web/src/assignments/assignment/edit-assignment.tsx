@@ -1,4 +1,5 @@
 /** The page that creates or edits an assignment, with its files and rubric. */
+
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useRef, useState } from "react";
 import type { Assignment, Course, DatesPreview } from "../../contract.ts";
@@ -7,6 +8,8 @@ import { useRead } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { courseImages } from "../../shared/editor/course-images.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
 import { useKeptState } from "../../ui/forms/draft.tsx";
@@ -159,12 +162,12 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
             isRequired
             autoFocus={assignment === undefined}
           />
-          <TextField
+          <RichTextField
             label={text("assignments.instructions")}
-            hint={text("supportsMarkdown")}
             name="instructions"
             defaultValue={assignment?.instructions ?? ""}
             rows={6}
+            images={courseImages(courseId)}
           />
           {current === undefined ? (
             <NewAttachments {...newFiles} />

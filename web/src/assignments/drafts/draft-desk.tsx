@@ -7,8 +7,8 @@ import { command, read } from "../../client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../../contract.ts";
 import { refresh, useCommand } from "../../data.ts";
 import { useUploads } from "../../materials/uploads/upload-queue.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { timeText } from "../../ui/pieces.tsx";
 import { locale, useText } from "../../ui/text.ts";
@@ -143,7 +143,7 @@ function Answer({ written, isReadOnly }: AnswerProps) {
           </div>
         </Notice>
       )}
-      <TextField
+      <RichTextField
         label={text("submit.answer")}
         hint={text("submit.answerHint")}
         value={written.text}

@@ -9,6 +9,7 @@ import { IfOpen, useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
 import { replaceDraft } from "../../drafts.ts";
 import { useEditing } from "../../live/editing.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../ui/forms/draft.tsx";
@@ -173,7 +174,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
           </Checkbox>
         </div>
       )}
-      <TextField
+      <RichTextField
         label={text("grading.feedback")}
         {...(isOpenCourse ? { hint: text("grading.feedbackHint") } : {})}
         rows={6}

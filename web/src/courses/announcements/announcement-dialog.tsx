@@ -1,4 +1,5 @@
 /** Creates or edits an announcement. */
+
 import { useState } from "react";
 import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
 import { fieldOf, instantOf } from "../../assignments/deadlines/course-time.ts";
@@ -7,6 +8,8 @@ import { CallError, command, read } from "../../client.ts";
 import type { Announcement, Course } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { PageConflict } from "../../materials/pages/page-conflict.tsx";
+import { courseImages } from "../../shared/editor/course-images.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -151,14 +154,14 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
             isRequired
             autoFocus
           />
-          <TextField
+          <RichTextField
             label={text("announcements.body")}
             name="body"
-            hint={text("supportsMarkdown")}
             value={body}
             onChange={setBody}
             rows={7}
             maxLength={10_000}
+            images={courseImages(courseId)}
           />
           <AttachmentsField of={files} />
           <Checkbox isSelected={isPinned} onChange={setPinned}>

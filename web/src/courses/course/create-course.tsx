@@ -1,5 +1,6 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useCommand } from "../../data.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -60,13 +61,7 @@ export function CreateCourseDialog({ isOpen, onClose, term }: CreateCourseDialog
                 isRequired
               />
             </div>
-            <TextField
-              label={text("description")}
-              hint={text("supportsMarkdown")}
-              name="summary"
-              rows={4}
-              maxLength={4000}
-            />
+            <RichTextField label={text("description")} name="summary" rows={4} maxLength={4000} />
             <Checkbox name="draft">{text("courses.asDraft")}</Checkbox>
             <div className="dialog-actions">
               <Button onPress={onClose}>{text("cancel")}</Button>

@@ -1,8 +1,10 @@
 /** Edits a course. If someone else has changed the same fields, people choose whose version to keep. */
+
 import { useState } from "react";
 import { CallError, read } from "../../client.ts";
 import type { Course } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { changedFields, contestedFields } from "../../ui/forms/changed-fields.ts";
@@ -89,13 +91,7 @@ function CourseForm({ course, onClose }: { readonly course: Course; readonly onC
             <TextField label={text("courses.code")} {...field("code")} maxLength={32} isRequired />
             <TextField label={text("courses.term")} {...field("term")} maxLength={40} isRequired />
           </div>
-          <TextField
-            label={text("description")}
-            hint={text("supportsMarkdown")}
-            {...field("summary")}
-            rows={5}
-            maxLength={4000}
-          />
+          <RichTextField label={text("description")} {...field("summary")} rows={5} maxLength={4000} />
           <TextField
             label={text("timeZone")}
             hint={text("settings.timeZoneHint")}

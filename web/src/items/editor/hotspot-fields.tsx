@@ -1,6 +1,9 @@
 /** A hotspot's image, and drawing its regions by mouse, touch or keyboard. */
+
 import { type KeyboardEvent, type PointerEvent, useContext, useId, useState } from "react";
 import { listedRegions } from "../../../../src/slices/items/item/regions.ts";
+import { ImageDialog } from "../../shared/editor/image-dialog.tsx";
+import { writeImage } from "../../shared/editor/markdown/write-image.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -8,8 +11,8 @@ import { Segments } from "../../ui/segments.tsx";
 import { useText } from "../../ui/text.ts";
 import type { ItemContent } from "../item-types.ts";
 import { placed, RegionPicture } from "../region-picture.tsx";
-import { ImageDialog } from "./add-item-image.tsx";
 import type { Region } from "./blanks.ts";
+import { useItemImages } from "./item-images.ts";
 import { FeedbackRows } from "./rows.tsx";
 import { EditorContext, entries, field, type Slot } from "./slot.ts";
 import { Line, ProblemOf } from "./slot-fields.tsx";
@@ -19,6 +22,7 @@ type Point = Region["points"][number];
 
 export function HotspotFields({ slot }: { readonly slot: Slot<ItemContent> }) {
   const text = useText();
+  const store = useItemImages();
   const [isChoosing, setChoosing] = useState(false);
   const [image, regions] = [field(slot, "image"), field(slot, "regions")];
   return (
@@ -29,7 +33,13 @@ export function HotspotFields({ slot }: { readonly slot: Slot<ItemContent> }) {
         </Button>
       </div>
       <ProblemOf path={image.path} />
-      {isChoosing && <ImageDialog onAdd={image.set} onClose={() => setChoosing(false)} />}
+      {isChoosing && (
+        <ImageDialog
+          store={store}
+          onSave={({ address, alt }) => image.set(writeImage(address, alt))}
+          onClose={() => setChoosing(false)}
+        />
+      )}
       {image.value !== "" && (
         <>
           <Drawing image={image.value} regions={regions} />

@@ -7,6 +7,7 @@ import { imageIdsIn } from "../../../../src/slices/items/item/image-ids.ts";
 import { type CriterionDraft, draftsOf, inputOf } from "../../assignments/rubrics/rubric-draft.ts";
 import { readQuery } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import type { SurfaceHandle } from "../../shared/editor/surface.ts";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { useKeptState } from "../../ui/forms/draft.tsx";
@@ -35,6 +36,8 @@ export interface ItemEditorProps {
   readonly images?: readonly ItemImage[];
   /** Of an item in the bank. Its type can't be changed. */
   readonly version?: number;
+  /** Puts the cursor in the question's text. */
+  readonly autoFocus?: boolean;
   readonly submitLabel: string;
   /** Also gets the version that the changes started from. */
   readonly onSave: (item: NewItem, version: number) => Promise<unknown>;
@@ -93,6 +96,11 @@ export function ItemEditor(props: ItemEditorProps) {
     placeholderData: keepPreviousData,
   });
 
+  const question = useRef<SurfaceHandle>(null);
+  function makeGap() {
+    if (question.current !== null) slot.set(withGap(slot.value, question.current.selection()));
+  }
+
   async function save() {
     if ((await tryItem({ courseId, content })).trial !== null)
       return props.onSave({ ...item.value, content }, seenVersion);
@@ -119,18 +127,22 @@ export function ItemEditor(props: ItemEditorProps) {
                 )}
                 <p className="field-hint">{text(`bank.about.${type}`)}</p>
               </div>
-              <MarkdownField
-                label={text("bank.question")}
-                slot={field(slot, "text")}
-                isTall
-                tools={(selection) =>
-                  type === "gap_text" && (
-                    <Button icon="plus" onPress={() => slot.set(withGap(slot.value, selection()))}>
+              <div className="stack-tight">
+                <MarkdownField
+                  ref={question}
+                  label={text("bank.question")}
+                  slot={field(slot, "text")}
+                  isTall
+                  autoFocus={props.autoFocus === true}
+                />
+                {type === "gap_text" && (
+                  <div>
+                    <Button icon="plus" onPress={makeGap}>
                       {text("bank.makeGap")}
                     </Button>
-                  )
-                }
-              />
+                  </div>
+                )}
+              </div>
               <TypeFields key={type} slot={slot} />
               {isByHand && <GradingFields slot={slot} rubric={field(whole, "rubric")} />}
               <FeedbackFields slot={slot} isByHand={isByHand} />

@@ -4,7 +4,7 @@ import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { useText } from "../../ui/text.ts";
 import type { ItemType } from "../item-types.ts";
 import { balanced, type Gap, newAnswer, newNumber, newOption, type Option } from "./blanks.ts";
-import { MarkdownField } from "./markdown-field.tsx";
+import { ShortTextField } from "./markdown-field.tsx";
 import { FeedbackRows } from "./rows.tsx";
 import { field, type Slot } from "./slot.ts";
 import { Amount, Choice, Line, Toggle } from "./slot-fields.tsx";
@@ -47,7 +47,7 @@ export function OptionFields({ slot, type }: { readonly slot: Slot<Key>; readonl
       >
         {(row, name) => (
           <>
-            <MarkdownField label={name} slot={field(row, "text")} />
+            <ShortTextField label={name} slot={field(row, "text")} />
             <Checkbox isSelected={isCorrect(row.value)} onChange={(is) => mark(row.value, is)}>
               {text("bank.correct")}
             </Checkbox>

@@ -1,52 +1,59 @@
-/** A Markdown field that grows with its text. Images can be pasted into it. */
-import { type ReactNode, useId, useRef, useState } from "react";
-import { flushSync } from "react-dom";
-import { Button, IconButton } from "../../ui/button.tsx";
+/** The fields for a question's texts. Images can be pasted into both. */
+import { type Ref, useId, useRef, useState } from "react";
+import { ImageDialog } from "../../shared/editor/image-dialog.tsx";
+import { writeImage } from "../../shared/editor/markdown/write-image.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import { splitAtSelection } from "../../shared/editor/source-area.tsx";
+import type { SurfaceHandle } from "../../shared/editor/surface.ts";
+import { IconButton } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
-import { ImageDialog } from "./add-item-image.tsx";
+import { useItemImages } from "./item-images.ts";
 import type { Slot } from "./slot.ts";
 import { useProblem } from "./slot-fields.tsx";
 import "../bank/messages.ts";
 
-export interface MarkdownFieldProps {
+interface FieldProps {
   readonly label: string;
   readonly slot: Slot<string>;
-  readonly isTall?: boolean;
-  /** More buttons. They can ask for the text before, in and after the selection. */
-  readonly tools?: (selection: () => readonly [string, string, string]) => ReactNode;
 }
 
-const marksOf = { bold: "**", code: "`", math: "$" } as const;
+interface MarkdownFieldProps extends FieldProps {
+  readonly isTall?: boolean;
+  readonly autoFocus?: boolean;
+  readonly ref?: Ref<SurfaceHandle>;
+}
 
-export function MarkdownField({ label, slot, isTall = false, tools }: MarkdownFieldProps) {
+/** For the question itself, feedback and hints. */
+export function MarkdownField({ slot, isTall = false, ...field }: MarkdownFieldProps) {
+  return (
+    <RichTextField
+      {...field}
+      value={slot.value}
+      onChange={slot.set}
+      rows={isTall ? 4 : 1}
+      marksOptional={false}
+      error={useProblem(slot.path).problem}
+      images={useItemImages()}
+    />
+  );
+}
+
+/** For options and other short texts, which are shown as typed. It grows with its text. */
+export function ShortTextField({ label, slot }: FieldProps) {
   const text = useText();
   const id = useId();
   const area = useRef<HTMLTextAreaElement>(null);
-  const [adding, setAdding] = useState<readonly File[] | null>(null);
+  const images = useItemImages();
+  const [adding, setAdding] = useState<{ readonly file?: File | undefined } | null>(null);
   const { marks, message } = useProblem(slot.path);
 
-  function selection() {
-    const { selectionStart: from = 0, selectionEnd: end = 0 } = area.current ?? {};
-    // A double click can also select the space after a word.
-    const inside = slot.value.slice(from, end).trimEnd();
-    return [slot.value.slice(0, from), inside, slot.value.slice(from + inside.length)] as const;
-  }
-
-  function wrap(inline: string) {
-    const [before, inside, after] = selection();
-    const mark = inline === "`" && inside.includes("\n") ? "\n```\n" : inline;
-    flushSync(() => slot.set(before + mark + inside + mark + after));
-    area.current?.focus();
-    area.current?.setSelectionRange((before + mark).length, (before + mark + inside).length);
-  }
-
-  function insert(image: string) {
-    const [before, inside, after] = selection();
-    slot.set(before + inside + image + after);
+  function insert({ address, alt }: Readonly<Record<"address" | "alt", string>>) {
+    const [before, inside, after] = splitAtSelection(area.current);
+    slot.set(before + inside + writeImage(address, alt) + after);
   }
 
   return (
-    <div className="field bank-markdown" data-tall={isTall || undefined}>
+    <div className="field bank-short-text">
       <label className="field-label" htmlFor={id}>
         {label}
       </label>
@@ -62,24 +69,16 @@ export function MarkdownField({ label, slot, isTall = false, tools }: MarkdownFi
           onPaste={({ clipboardData }) => {
             // Word also puts a picture of copied text on the clipboard.
             if (clipboardData.files.length > 0 && clipboardData.getData("text/plain") === "")
-              setAdding([...clipboardData.files].slice(0, 1));
+              setAdding({ file: clipboardData.files[0] });
           }}
           {...marks}
         />
-        <IconButton icon="attach" label={text("bank.imageFor", { label })} onPress={() => setAdding([])} />
+        <IconButton icon="attach" label={text("bank.imageFor", { label })} onPress={() => setAdding({})} />
       </div>
-      {tools && (
-        <div className="row">
-          {(["bold", "code", "math"] as const).map((name) => (
-            <Button key={name} look="quiet" onPress={() => wrap(marksOf[name])}>
-              {text(`bank.mark.${name}`)}
-            </Button>
-          ))}
-          {tools(selection)}
-        </div>
-      )}
       {message}
-      {adding && <ImageDialog pasted={adding} onAdd={insert} onClose={() => setAdding(null)} />}
+      {adding && (
+        <ImageDialog store={images} file={adding.file} onSave={insert} onClose={() => setAdding(null)} />
+      )}
     </div>
   );
 }

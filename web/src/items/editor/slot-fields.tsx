@@ -17,6 +17,7 @@ export function useProblem(path: string) {
   const id = useId();
   const found = useContext(EditorContext).problems.find((each) => each.field === path);
   return {
+    problem: found?.message,
     marks: found && { "aria-invalid": true, "aria-describedby": id, "data-invalid": "" },
     message: found && (
       <p id={id} className="field-error">

@@ -5,7 +5,7 @@ import { newOption, newPrompt, type Option } from "./blanks.ts";
 import { GapFields } from "./gap-fields.tsx";
 import { HotspotFields } from "./hotspot-fields.tsx";
 import { AnswerFields, keyOf, NumberFields, OptionFields } from "./key-fields.tsx";
-import { MarkdownField } from "./markdown-field.tsx";
+import { ShortTextField } from "./markdown-field.tsx";
 import { FeedbackRows, Rows } from "./rows.tsx";
 import { entries, field, type Slot } from "./slot.ts";
 import { Amount, Choice, Fold, Line, Parsed, Percent, Toggle } from "./slot-fields.tsx";
@@ -60,7 +60,7 @@ export function TypeFields({ slot }: Props) {
             nameOf={(number) => text("bank.position", { number })}
             add={{ label: text("bank.addOption"), row: newOption }}
           >
-            {(row, name) => <MarkdownField label={name} slot={field(row, "text")} />}
+            {(row, name) => <ShortTextField label={name} slot={field(row, "text")} />}
           </FeedbackRows>
           {scoring}
         </>
@@ -85,7 +85,7 @@ export function TypeFields({ slot }: Props) {
               slot={field(slot, "wordsMax")}
             />
           </div>
-          <MarkdownField label={text("bank.template")} slot={field(slot, "template")} />
+          <ShortTextField label={text("bank.template")} slot={field(slot, "template")} />
         </>
       );
     case "file_upload": {
@@ -141,7 +141,7 @@ function PairFields({ slot }: Props) {
   }
   function textOf(id: string, label: string) {
     const option = optionOf(id);
-    return option && <MarkdownField label={label} slot={field(option, "text")} />;
+    return option && <ShortTextField label={label} slot={field(option, "text")} />;
   }
   return (
     <>
@@ -152,7 +152,7 @@ function PairFields({ slot }: Props) {
       >
         {(row, name) => (
           <>
-            <MarkdownField label={name} slot={field(row, "text")} />
+            <ShortTextField label={name} slot={field(row, "text")} />
             {textOf(row.value.optionId, text("bank.matchOf"))}
           </>
         )}

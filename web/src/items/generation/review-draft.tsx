@@ -89,13 +89,14 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
     return (
       <div className="stack generation-review">
         <DraftSource source={source} />
-        <div className="stack" ref={focusField}>
+        <div className="stack">
           {title}
           <ItemEditor
             courseId={courseId}
             draft={`item-draft:${draftId}`}
             item={item}
             images={images}
+            autoFocus
             submitLabel={text("generation.saveAndAccept")}
             onSave={(edited) => decide("accept", edited)}
             onCancel={() => setEditing(false)}
@@ -155,8 +156,4 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
       </div>
     </section>
   );
-}
-
-function focusField(editor: HTMLElement | null): void {
-  editor?.querySelector("textarea")?.focus();
 }

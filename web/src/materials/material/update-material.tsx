@@ -1,6 +1,9 @@
 /** Edits a material's title, description and visibility. */
+
 import type { Material } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
+import { courseImages } from "../../shared/editor/course-images.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -52,13 +55,13 @@ export function UpdateMaterialDialog({ material, onClose }: UpdateMaterialDialog
                 isRequired
                 autoFocus
               />
-              <TextField
+              <RichTextField
                 label={text("description")}
                 name="description"
-                hint={text("supportsMarkdown")}
                 defaultValue={material.description}
                 maxLength={4_000}
                 rows={4}
+                images={courseImages(material.courseId)}
               />
               <Checkbox name="published" defaultSelected={material.state === "published"}>
                 {text("materials.isPublished")}

@@ -1,28 +1,22 @@
-/**
- * The page editor: Markdown next to its preview. Saves a draft while people type, and helps if someone else has changed
- * the page.
- */
+/** The page editor. Saves a draft while people type, and helps if someone else has changed the page. */
+
 import { Navigate, useParams, useRouter } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
-import { UploadField } from "../../attachments/upload-field.tsx";
 import { CallError, command, read } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { draftOf, forgetDraft, keepField } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { atNode } from "../../nodes.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { PageTitle } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { PlaceLink, places } from "../material/place-link.tsx";
-import { useUploads } from "../uploads/upload-queue.ts";
-import { Markdown } from "./markdown.tsx";
+import { imageUrlOf } from "./markdown-image.tsx";
 import { PageConflict } from "./page-conflict.tsx";
-import { PageImageDialog } from "./page-image.tsx";
 import "../messages.ts";
 import "../documents/reader.css";
 
@@ -84,7 +78,7 @@ function Editor({ material, saved, begun }: EditorProps) {
   const newest = unsent ?? begun;
   const [source, setSource] = useState(newest?.text ?? saved.text);
   const [base, setBase] = useState(newest?.baseRevision ?? saved.revision);
-  const [images, setImages] = useState(() => addressesOf(saved));
+  const [images, setImages] = useState(saved.images);
   const [kept, setKept] = useState<Kept>("kept");
   const [conflict, setConflict] = useState<{ base: string; theirs: string; revision: number } | null>(null);
   const save = useCommand("materials.savePage");
@@ -144,17 +138,10 @@ function Editor({ material, saved, begun }: EditorProps) {
     setConflict(null);
   }
 
-  const uploads = useUploads(async (uploadId, _file, key) => {
+  async function addImage(uploadId: string, key: string) {
     const { imageId } = await command("materials.addPageImage", { materialId, uploadId }, key);
-    setImages(addressesOf(await read("materials.getPage", { materialId })));
-    setAsked((before) => [...before, imageId]);
-  });
-  const [asked, setAsked] = useState<readonly string[]>([]);
-  const [imageId] = asked;
-  function describe(alt: string) {
-    isUntouched.current = false;
-    setSource((before) => `${before.trimEnd()}\n\n![${alt}](image:${imageId})\n`);
-    setAsked((before) => before.slice(1));
+    setImages((await read("materials.getPage", { materialId })).images);
+    return `image:${imageId}`;
   }
 
   return (
@@ -194,40 +181,15 @@ function Editor({ material, saved, begun }: EditorProps) {
       ) : (
         <PageConflict conflict={conflict} mine={source} onSettle={settle} />
       )}
-      <div className="page-editor">
-        <TextField
-          label={text("page.text")}
-          hint={text("page.textHint")}
-          value={source}
-          onChange={write}
-          rows={24}
-          maxLength={200_000}
-        />
-        <section className="page-preview" aria-label={text("page.preview")} tabIndex={0}>
-          <Markdown source={source} imageUrl={(id) => images.get(id) ?? null} />
-        </section>
-      </div>
-      <UploadField
-        uploads={uploads}
-        label={text("page.dropImage")}
-        hint={text("page.dropImageHint")}
-        accept={["image/png", "image/jpeg", "image/gif", "image/webp"]}
-        room={1}
-        showsDone
-      />
-      <PageImageDialog
-        key={imageId ?? ""}
-        image={imageId === undefined ? null : { url: images.get(imageId) ?? null }}
-        onDescribed={describe}
+      <RichTextField
+        label={text("page.text")}
+        value={source}
+        onChange={write}
+        rows={20}
+        maxLength={200_000}
+        marksOptional={false}
+        images={{ add: addImage, url: imageUrlOf(images) }}
       />
     </article>
-  );
-}
-
-function addressesOf({ images }: Pick<PageText, "images">): ReadonlyMap<string, string> {
-  return new Map(
-    images.flatMap(({ imageId, file }) =>
-      "url" in file ? [[imageId, atNode(String(file.url))] as const] : [],
-    ),
   );
 }

@@ -1,10 +1,11 @@
 /**
- * A picture in Markdown: `image:ID` in a page, or `image:MATERIAL/ID` in a quotation, which is fetched with the reader's
- * own rights. Any other picture appears as its description.
+ * A picture in Markdown: `image:ID` in a page, `image:course/ID` in instructions, or `image:MATERIAL/ID` in a quotation.
+ * The last two are fetched with the reader's own rights. Any other picture appears as its description.
  */
 import { lazy, Suspense } from "react";
-import { atNode } from "../../nodes.ts";
-import { PatientImage } from "../material/patient-image.tsx";
+import { Picture } from "./picture.tsx";
+
+export { imageUrlOf } from "./picture.tsx";
 
 /** Loaded when needed, so that small pages can show Markdown without the app's data layer. */
 const QuotedImage = lazy(async () => ({ default: (await import("./quoted-image.tsx")).QuotedImage }));
@@ -23,18 +24,4 @@ export function MarkdownImage({ address, alt, imageUrl }: MarkdownImageProps) {
       <QuotedImage materialId={materialId} id={id} alt={alt} />
     </Suspense>
   );
-}
-
-export function Picture({ url, alt }: { readonly url: string | null | undefined; readonly alt: string }) {
-  return url ? <PatientImage className="markdown-image" src={url} alt={alt} /> : <em>{alt}</em>;
-}
-
-type Images = readonly { readonly imageId: string; readonly file: object }[];
-
-/** Returns null for unknown ids. */
-export function imageUrlOf(images: Images): (id: string) => string | null {
-  const urls = new Map(
-    images.map(({ imageId, file }) => [imageId, "url" in file ? atNode(String(file.url)) : null]),
-  );
-  return (id) => urls.get(id) ?? null;
 }

@@ -11,6 +11,9 @@ export type MarkdownToken =
   /** A heading that links can point to. */
   | { type: "section"; raw: string; number: number; depth: number; tokens: MarkedToken[] };
 
+/** Other kinds of links could run code. */
+export const safeAddress = /^(https?:|mailto:|\/(?![/\\\s])|#)/i;
+
 const formula = new RegExp(`^(?:${anyFormulaPattern.source})`);
 
 const { defaults } = new Marked(markdownRules, {
@@ -95,7 +98,7 @@ export function tokensOf(markdown: string): MarkdownToken[] {
     }
     endRun();
     const typed: MarkedToken[] = [{ type: "text", raw, text: raw }];
-    if (block.kind === "code") tokens.push({ type: "code", raw, text: block.code });
+    if (block.kind === "code") tokens.push({ type: "code", raw, text: block.code, lang: block.language });
     else if (block.kind !== "heading") tokens.push({ type: "paragraph", raw, text: raw, tokens: typed });
     else {
       const title = isRead ? (lexer.inlineTokens(block.title) as MarkedToken[]) : typed;

@@ -2,12 +2,14 @@
  * Renders Markdown as React elements, never as HTML: for materials, posts and the tutor's answers. It only shows
  * pictures that are stored in Lyceum, because loading one from elsewhere would tell a stranger what is on the page.
  */
+
 import type { Token, Tokens } from "marked";
 import { createElement, Fragment, type ReactNode, useMemo } from "react";
+import { ColoredCode } from "../../shared/code/colored-code.tsx";
 import { Formula } from "./formula.tsx";
 import { headingLevels } from "./heading-levels.ts";
 import { MarkdownImage } from "./markdown-image.tsx";
-import { type MarkdownToken, tokensOf } from "./markdown-tokens.ts";
+import { type MarkdownToken, safeAddress, tokensOf } from "./markdown-tokens.ts";
 import "../materials.css";
 
 export interface MarkdownProps {
@@ -49,9 +51,6 @@ function focusableIfWide(code: HTMLElement | null): void {
   if (code !== null && code.scrollWidth > code.clientWidth) code.tabIndex = 0;
 }
 
-/** Other kinds of links could run code. */
-const safeAddress = /^(https?:|mailto:|\/(?![/\\\s])|#)/i;
-
 function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
   const inner = "tokens" in token && token.tokens ? nodesOf(token.tokens, setting) : null;
   const { fill = (text) => text } = setting;
@@ -74,7 +73,7 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
     case "list":
       return createElement(
         token.ordered ? "ol" : "ul",
-        token.ordered ? { start: token.start } : {},
+        { start: token.ordered ? token.start : undefined, dir: "auto" },
         nodesOf(token.items, setting),
       );
     case "list_item":
@@ -82,7 +81,11 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
     case "checkbox":
       return token.raw;
     case "code":
-      return <CodeBlock>{fill(token.text)}</CodeBlock>;
+      return (
+        <CodeBlock>
+          {setting.fill ? fill(token.text) : <ColoredCode code={token.text} language={token.lang} />}
+        </CodeBlock>
+      );
     case "codespan":
       return <code>{fill(token.text)}</code>;
     case "table":

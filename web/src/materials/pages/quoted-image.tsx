@@ -1,7 +1,7 @@
-/** A picture from a page or a document, in a quotation. */
+/** A picture that has to be fetched: one of the course's own, or one from a page or a document in a quotation. */
 import { useRead } from "../../data.ts";
 import { useDocumentHtml } from "../documents/use-document-html.ts";
-import { imageUrlOf, Picture } from "./markdown-image.tsx";
+import { imageUrlOf, Picture } from "./picture.tsx";
 
 /** The third picture of a document has the id `document-3`. */
 const inDocument = "document-";
@@ -9,7 +9,13 @@ const inDocument = "document-";
 type QuotedProps = Readonly<Record<"materialId" | "id" | "alt", string>>;
 
 export function QuotedImage(props: QuotedProps) {
+  if (props.materialId === "course") return <FromCourse {...props} />;
   return props.id.startsWith(inDocument) ? <FromDocument {...props} /> : <FromPage {...props} />;
+}
+
+function FromCourse({ id, alt }: QuotedProps) {
+  const file = useRead("courses.getCourseImage", { imageId: id }).data;
+  return <Picture url={file && imageUrlOf([{ imageId: id, file }])(id)} alt={alt} />;
 }
 
 function FromPage({ materialId, id, alt }: QuotedProps) {

@@ -1,13 +1,14 @@
 /** The form that accepts or changes a proposal, or grades without one. Number keys choose levels, and Enter saves. */
+
 import { useEffect, useRef, useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { pointsText } from "../../assignments/grading/points-text.ts";
 import { RubricLevels } from "../../assignments/rubrics/rubric-levels.tsx";
 import { CallError, command } from "../../client.ts";
 import { refresh } from "../../data.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../ui/forms/plain-form.tsx";
@@ -137,7 +138,7 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
                 />
               </>
             )}
-            <TextField
+            <RichTextField
               name="feedback"
               label={text("ai.feedback")}
               rows={3}

@@ -1,4 +1,5 @@
 /** Recurring mistakes with quotes and materials. Each can become feedback or a draft lesson. */
+
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { command } from "../../client.ts";
@@ -6,6 +7,7 @@ import type { ReadOutput } from "../../contract.ts";
 import { IfOpen } from "../../courses/if-open.tsx";
 import { refresh, useCommand, useRead } from "../../data.ts";
 import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
@@ -154,7 +156,7 @@ function AddFeedback({ task: { taskId }, mistake, id, wording }: MistakeProps) {
         toast(text("ai.feedbackAdded", { count }));
       }}
     >
-      <TextField
+      <RichTextField
         name="text"
         label={text("ai.feedback")}
         hint={text("ai.addFeedbackHint")}
@@ -215,7 +217,7 @@ function DraftLesson({ task, mistake, id, wording }: MistakeProps) {
         autoFocus
         defaultValue={wording.title}
       />
-      <TextField
+      <RichTextField
         name="explanation"
         label={text("ai.explanation")}
         hint={text("ai.lessonHint")}

@@ -1,4 +1,5 @@
 /** The builder's dialogs: for a section, for points or a draw, for a position, and for a new question. */
+
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand } from "../../data.ts";
@@ -7,6 +8,8 @@ import { newItem } from "../../items/editor/blanks.ts";
 import { ItemEditor } from "../../items/editor/item-editor.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
 import type { ItemPool } from "../../items/item-types.ts";
+import { courseImages } from "../../shared/editor/course-images.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -28,6 +31,7 @@ export function SectionDialog({
   onClose,
 }: Saving<Omit<Section, "slots">> & { readonly section: ShownSection | null }) {
   const text = useText();
+  const { courseId } = useQuiz();
   const { quizId } = useQuiz();
   return (
     <FormDialog
@@ -39,12 +43,12 @@ export function SectionDialog({
       onClose={onClose}
     >
       <TextField label={text("title")} name="title" defaultValue={section?.title ?? ""} autoFocus />
-      <TextField
+      <RichTextField
         label={text("quiz.field.instructions")}
-        hint={text("supportsMarkdown")}
         name="instructions"
         rows={3}
         defaultValue={section?.instructions ?? ""}
+        images={courseImages(courseId)}
       />
       <Checkbox name="shuffle" defaultSelected={section?.shuffle === true}>
         {text("builder.shuffle")}

@@ -1,8 +1,11 @@
 /** The fields for the settings of a quiz, and how to read them. */
+
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { CourseDateField } from "../../assignments/deadlines/course-date-field.tsx";
 import { instantOf } from "../../assignments/deadlines/course-time.ts";
+import { courseImages } from "../../shared/editor/course-images.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
@@ -51,7 +54,7 @@ export function settingsIn(
 export function SettingsFields({ settings }: { readonly settings: Settings }) {
   const text = useText();
   const quiz = useQuiz();
-  const { timeZone } = quiz;
+  const { courseId, timeZone } = quiz;
   const inProgress = quiz.counts?.inProgress ?? 0;
   const [chosen, setChosen] = useState<Pick<Settings, Chosen>>(settings);
   const named = (name: keyof Settings) => ({ name, label: text(`quiz.field.${name}`) });
@@ -73,7 +76,7 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
     <>
       <div className="stack">
         <TextField {...typed("title")} isRequired />
-        <TextField {...typed("instructions")} hint={text("supportsMarkdown")} rows={4} />
+        <RichTextField {...typed("instructions")} rows={4} images={courseImages(courseId)} />
         {checkbox("isGraded")}
       </div>
       <div className="stack">

@@ -1,4 +1,5 @@
 /** The grade of one answer. Type the points or the levels' numbers, and press Enter. */
+
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { CommentLibrary } from "../../assignments/grading/comment-library.tsx";
@@ -9,10 +10,10 @@ import type { ReadOutput } from "../../contract.ts";
 import { useIsOpen } from "../../courses/if-open.tsx";
 import { refresh } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../ui/forms/plain-form.tsx";
@@ -160,7 +161,7 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
                 isRequired={!hasKey && answer.response !== null}
               />
             )}
-            <TextField
+            <RichTextField
               label={text("grader.comment")}
               name="comment"
               rows={3}

@@ -1,8 +1,9 @@
 /** Writes a course answer: a new one, one for a question that students asked, or a new version. */
+
 import { useState } from "react";
 import { useCourse } from "../../courses/course-context.ts";
 import { useCommand } from "../../data.ts";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -52,7 +53,7 @@ export function AnswerDialog({ start, saved, onClose }: AnswerDialogProps) {
               maxLength={300}
               isRequired
             />
-            <TextField
+            <RichTextField
               name="answer"
               label={text("courseAnswers.answer")}
               hint={text("courseAnswers.answerHint")}
@@ -62,10 +63,6 @@ export function AnswerDialog({ start, saved, onClose }: AnswerDialogProps) {
               maxLength={4_000}
               isRequired
             />
-            <details>
-              <summary>{text("courseAnswers.preview")}</summary>
-              <Markdown source={answer} />
-            </details>
             <div className="dialog-actions">
               <Button onPress={onClose}>{text("cancel")}</Button>
               <Button type="submit" look="primary" isPending={isPending}>

@@ -1,5 +1,14 @@
 /** A form that runs one command, and shows the server's errors next to the fields. */
-import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import {
+  createContext,
+  type FormEvent,
+  type MouseEvent,
+  type ReactNode,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { Form as AriaForm } from "react-aria-components/Form";
 import { flushSync } from "react-dom";
 import { CallError } from "../../client.ts";
@@ -10,6 +19,9 @@ export interface PlainFormProps {
   readonly onSubmit: (fields: Readonly<Record<string, string>>, key: string) => Promise<unknown>;
   readonly children: (state: { readonly isPending: boolean }) => ReactNode;
 }
+
+/** The server's errors by field, for fields that aren't built on React Aria. */
+export const FieldErrorsContext = createContext<Readonly<Record<string, string>>>({});
 
 /** For signing in, because it keeps no draft. Use `Form` everywhere else. */
 export function PlainForm({ onSubmit, children }: PlainFormProps) {
@@ -90,7 +102,7 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
           <ErrorNotice error={error} shownFields={names} />
         </div>
       )}
-      {children({ isPending })}
+      <FieldErrorsContext value={validationErrors}>{children({ isPending })}</FieldErrorsContext>
     </AriaForm>
   );
 }

@@ -1,0 +1,46 @@
+/**
+ * Images in the texts that instructors write, shown with `![description](image:course/ID)`. Any text of the course can
+ * show one, also a draft in someone's browser, so they're kept as long as the course.
+ */
+import type { Kysely } from "kysely";
+import { attachments } from "#kernel/attachments/attachments.ts";
+import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { images } from "../migrations/0010-images.ts";
+import type { CourseImagesTable, CoursesTables } from "../tables.ts";
+
+export const courseImages = attachments<CoursesTables, CourseImagesTable>({
+  table: "course_images",
+  key: ["id"],
+  holder: (row) => `course_images:${row.id}`,
+});
+
+/** False during an upgrade, until the table exists. */
+export const hasImages = (db: Kysely<CoursesTables>) => hasMigration(db, images.name);
+
+/** A copy choice whose texts can have images names "images" in its `needs`, and passes the texts through `relinked`. */
+export const imageRows = coursePartFor<CoursesTables>()({
+  choice: "images",
+  read: async ({ db, courseId }) =>
+    (await hasImages(db)) ? courseImages.list(db, { course_id: courseId }) : [],
+  idOf: (row) => row.id,
+  async write(step, rows) {
+    for (const row of rows)
+      await courseImages.insert(step, { ...row, id: step.newIdOf(row.id), course_id: step.courseId });
+  },
+});
+
+/** The bytes of each course that has images. */
+export async function imageBytes(
+  db: Kysely<CoursesTables>,
+  courseIds: readonly string[],
+): Promise<(readonly [string, number])[]> {
+  if (!(await hasImages(db))) return [];
+  const sums = await db
+    .selectFrom("course_images")
+    .select(({ fn }) => ["course_id", fn.sum<number>("bytes").as("total")])
+    .where("course_id", "in", courseIds)
+    .groupBy("course_id")
+    .execute();
+  return sums.map(({ course_id, total }) => [course_id, Number(total)]);
+}

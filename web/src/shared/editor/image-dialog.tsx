@@ -1,0 +1,78 @@
+/** Uploads an image, and asks for its description for people who can't see it. */
+import { useEffect, useState } from "react";
+import { UploadField } from "../../attachments/upload-field.tsx";
+import { MarkdownImage } from "../../materials/pages/markdown-image.tsx";
+import { useUploads } from "../../materials/uploads/upload-queue.ts";
+import { Checkbox } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { useText } from "../../ui/text.ts";
+import { EditorDialog } from "./editor-dialog.tsx";
+import type { ImageStore } from "./surface.ts";
+import "./messages.ts";
+
+export const imageTypes = ["image/png", "image/jpeg", "image/gif", "image/webp"];
+
+type DescribedImage = Readonly<Record<"address" | "alt", string>>;
+
+export interface ImageDialogProps {
+  readonly store: ImageStore | undefined;
+  /** A pasted or dropped file. Its upload starts right away. */
+  readonly file?: File | undefined;
+  /** An image that is already in the text, to change its description. */
+  readonly image?: DescribedImage | undefined;
+  readonly onSave: (image: DescribedImage) => void;
+  readonly onClose: () => void;
+}
+
+export function ImageDialog({ store, file, image, onSave, onClose }: ImageDialogProps) {
+  const text = useText();
+  const [address, setAddress] = useState(image?.address ?? "");
+  const [alt, setAlt] = useState(image?.alt ?? "");
+  const [isDecorative, setDecorative] = useState(image?.alt === "" && !store?.requiredAltHint);
+  const uploads = useUploads(async (uploadId, _file, key) =>
+    setAddress((await store?.add(uploadId, key)) ?? ""),
+  );
+  const { queue } = uploads;
+  useEffect(() => {
+    if (file !== undefined) queue.add([file]);
+  }, [queue, file]);
+  return (
+    <EditorDialog
+      title={text(image ? "editor.edit.image" : "editor.tool.image")}
+      submitLabel={text(image ? "editor.apply" : "editor.insert")}
+      canSubmit={address !== ""}
+      onSubmit={() => onSave({ address, alt: isDecorative ? "" : alt.trim() })}
+      onClose={onClose}
+    >
+      <UploadField
+        uploads={uploads}
+        room={address === "" ? 1 - uploads.pending : 0}
+        showsDone={store?.requiredAltHint !== undefined}
+        label={text("editor.dropImage")}
+        hint={text("editor.imageKinds")}
+        accept={imageTypes}
+      />
+      {address !== "" && (
+        <div className="editor-image">
+          <MarkdownImage address={address} alt="" imageUrl={store?.url} />
+        </div>
+      )}
+      {!isDecorative && (
+        <TextField
+          label={text("description")}
+          hint={store?.requiredAltHint ?? text("editor.altHint")}
+          value={alt}
+          onChange={setAlt}
+          maxLength={500}
+          isRequired
+          autoFocus={file !== undefined || image !== undefined}
+        />
+      )}
+      {store?.requiredAltHint === undefined && (
+        <Checkbox isSelected={isDecorative} onChange={setDecorative}>
+          {text("editor.decorative")}
+        </Checkbox>
+      )}
+    </EditorDialog>
+  );
+}

@@ -1,0 +1,155 @@
+/** The visual editor in a real browser. Its Markdown is tested beside its code. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, afterEach, before, test } from "node:test";
+import type { Locator, Page } from "playwright-core";
+import { sampleImage } from "#slices/decks/fixtures.ts";
+import { say } from "../app-text.ts";
+import { findings } from "../axe.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+let demo: Demo;
+
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+const press = (within: Page | Locator, key: string) =>
+  within.getByRole("button", { name: say(key), exact: true }).click();
+
+/** Opens a new page with this text in the editor. `save` returns the Markdown that the server then has. */
+async function editPage(text: string) {
+  const { courseId } = demo;
+  const { materialId } = await demo.call<{ materialId: string }>("ines", "materials.createPage", {
+    courseId,
+    title: "Notes",
+    text,
+  });
+  const page = await demo.openAs("ines", `/courses/${courseId}/materials/${materialId}/edit`);
+  const field = page.getByRole("textbox", { name: say("page.text"), exact: true });
+  await field.focus();
+  async function save() {
+    await press(page, "page.save");
+    await page.waitForURL(new RegExp(`${materialId}$`));
+    return (await demo.call<{ text: string }>("ines", "materials.getPage", { materialId })).text;
+  }
+  return { page, field, save };
+}
+
+function paste(field: Locator, content: { html?: string; png?: number[] }): Promise<void> {
+  return field.evaluate((element, { html, png }) => {
+    const clipboardData = new DataTransfer();
+    if (html) clipboardData.setData("text/html", html);
+    if (png) clipboardData.items.add(new File([new Uint8Array(png)], "image.png", { type: "image/png" }));
+    element.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, content);
+}
+
+test("an instructor writes a page without knowing Markdown, and what was there stays as it was", async () => {
+  const { page, field, save } = await editPage("Old\n===\n\n\n* _kept_\n\nEnd");
+  const { keyboard } = page;
+  const dialog = page.getByRole("dialog");
+  await field.getByText("End").fill("2*3*4 >= __init__ costs $5 and $6, *really*");
+  await keyboard.press("Enter");
+  await keyboard.press("ControlOrMeta+b");
+  await keyboard.type("See");
+  await keyboard.press("ControlOrMeta+b");
+  await keyboard.type(" ");
+  await press(page, "editor.tool.link");
+  await dialog.getByLabel(say("editor.address")).fill("example.org");
+  await keyboard.press("Enter");
+  await field.getByRole("link").waitFor();
+  await keyboard.type(" for ");
+  await press(page, "editor.tool.formula");
+  await press(dialog, "editor.math.root");
+  await press(dialog, "editor.insert");
+  await field.locator("math").waitFor();
+  await keyboard.type("\n- one\ntwo\n\n```for x in y: pass\n\n\n");
+  await field.locator("[data-color=keyword]").first().waitFor();
+  await press(page, "editor.tool.table");
+  await keyboard.type("a|b");
+  await keyboard.press("Tab");
+  await keyboard.type("c");
+  await keyboard.press("Tab");
+  await press(page, "editor.table.deleteColumn");
+  assert.deepEqual(await findings(page), []);
+  await field.locator("math").dblclick();
+  await dialog.getByLabel(say("editor.tex")).fill("x^2");
+  await press(dialog, "editor.apply");
+
+  assert.deepEqual((await save()).split("\n\n"), [
+    "Old\n===",
+    "\n* _kept_",
+    "2\\*3\\*4 >= \\_\\_init\\_\\_ costs \\$5 and \\$6, \\*really\\*",
+    "**See** [https://example.org](https://example.org) for $x^2$",
+    "- one\n- two",
+    "```\nfor x in y: pass\n```",
+    "| a\\|b | c |\n| --- | --- |\n|  |  |\n|  |  |",
+  ]);
+  await page.locator(".prose").getByText("2*3*4 >= __init__ costs $5 and $6, *really*").waitFor();
+  await page.locator(".prose [data-color=keyword]").first().waitFor();
+});
+
+test("text from Word and Google Docs keeps its structure, and hostile HTML does nothing", async () => {
+  const item = (level: number, marker: string, text: string) =>
+    `<p class=MsoListParagraph style='text-indent:-.25in;mso-list:l0 level${level} lfo1'><![if !supportLists]><span
+    style='font-family:Symbol'><span style='mso-list:Ignore'>${marker}<span>&nbsp; </span></span></span><![endif]>${text}<o:p></o:p></p>`;
+  const html = `<html><head><style>p { color: red }</style></head><body><!--StartFragment-->
+    <h1>Lab</h1><p class=MsoNormal><b style='mso-bidi-font-weight:normal'>Bring</b> these<o:p></o:p></p>
+    <p class=MsoNormal><o:p>&nbsp;</o:p></p>
+    ${item(1, "1.", "Stick")}${item(2, "o", "long")}${item(1, "2.", "Ruler")}
+    <table class=MsoTableGrid><tr><td colspan=2><p>Size</p><p>in cm</p></td></tr><tr><td>1</td><td>2</td></tr></table>
+    <b style="font-weight:normal"><p><span style="font-style:italic">From</span> Docs</p></b>
+    <script>document.title = "hacked"</script><iframe src="https://evil.example/"></iframe>
+    <p onclick="document.title = 'hacked'"><a href="javascript:alert(1)">Click</a><span style="display:none">unseen</span>
+    <img src="https://evil.example/a.png" onerror="document.title = 'hacked'"></p></body></html>`;
+  const { page, field, save } = await editPage("");
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await paste(field, { html });
+  await page.getByText(say("editor.linkedImages")).waitFor();
+  await field.getByText("Click").click();
+  assert.notEqual(await page.title(), "hacked");
+  assert.deepEqual((await save()).split("\n\n"), [
+    "# Lab",
+    "**Bring** these",
+    "1. Stick\n   - long\n2. Ruler",
+    "| Size in cm |  |\n| --- | --- |\n| 1 | 2 |",
+    "*From* Docs",
+    "Click",
+  ]);
+  assert(!requests.some((url) => url.includes("evil")));
+});
+
+test("in a form it has a length limit, a draft and Markdown, and students see a pasted image", async () => {
+  const path = `/courses/${demo.courseId}/announcements`;
+  const page = await demo.openAs("ines", path);
+  await press(page, "announcements.post");
+  const form = page.getByRole("dialog").first();
+  const field = form.getByRole("textbox", { name: say("announcements.body") });
+  await form.getByLabel(say("announcements.title")).fill("Tonight");
+  await field.fill("word ".repeat(2_000).concat("abc"));
+  await press(form, "announcements.post");
+  await form.getByText(say("editor.tooLong", { count: 3 })).waitFor();
+  await field.and(page.locator(":focus")).waitFor();
+
+  await press(form, "editor.tool.markdown");
+  await form.locator("textarea").fill("Look **up**");
+  await press(form, "editor.visual");
+  await field.locator("strong").waitFor();
+  await paste(field, { png: [...readFileSync(sampleImage)] });
+  const dialog = page.getByRole("dialog", { name: say("editor.tool.image") });
+  await dialog.getByLabel(say("description"), { exact: true }).fill("Orion");
+  await press(dialog, "editor.insert");
+  await field.getByRole("img", { name: "Orion" }).waitFor();
+
+  await page.reload();
+  await press(page, "announcements.post");
+  await field.getByRole("img", { name: "Orion" }).waitFor();
+  await press(form, "announcements.post");
+  await page.getByText(say("announcements.posted")).waitFor();
+  const student = await demo.openAs("mira", path);
+  await student.getByRole("img", { name: "Orion" }).evaluate((image: HTMLImageElement) => image.decode());
+});
