@@ -5,11 +5,9 @@ import { join } from "node:path";
 import { z } from "zod";
 import { isEnglishWord } from "./built-in.ts";
 import { type Calibration, calibrate, centered } from "./calibration.ts";
-import { cosine, type Embedder, type EmbeddingModel } from "./port.ts";
+import type { Embedder, EmbeddingModel } from "./port.ts";
+import { isSameModel, probeText } from "./same-model.ts";
 
-/** A server can change the model behind a name. Then its vector for this text changes. */
-const probeText = "Is this still the same model?";
-const sameModelCosineMin = 0.98;
 const unusable =
   "This model doesn't find the answers to simple questions. Check that it's an embedding model.";
 
@@ -53,10 +51,9 @@ export function withCalibration(embedder: Embedder, folder: string): Embedder {
       if (use === "index" && (await current()) === null) await measuring;
       const center = (await current())?.measured.center;
       const vectors = center === undefined ? null : await embedder.embed(texts, use);
-      if (center === undefined || vectors === null) return null;
-      if (vectors.every(({ length }) => length === center.length))
-        return vectors.map((vector) => centered(vector, center));
-      ready = null;
+      if (center !== undefined && vectors !== null) return vectors.map((vector) => centered(vector, center));
+      // No one else may ask while the model rests, and then its failure would go unnoticed.
+      await current();
       return null;
     },
     async knownWords(words) {
@@ -77,10 +74,7 @@ async function savedOrMeasured(embedder: Embedder, path: string): Promise<Measur
   const saved = await readFile(path, "utf8")
     .then((text) => Saved.parse(JSON.parse(text)))
     .catch(() => null);
-  const isSameModel =
-    saved?.probe.length === probe.length &&
-    cosine(probe, Float32Array.from(saved.probe)) >= sameModelCosineMin;
-  if (isSameModel) return saved;
+  if (saved !== null && isSameModel(probe, Float32Array.from(saved.probe))) return saved;
   const calibration = await calibrate(embedder);
   if (calibration === null) return null;
   const measured = { ...calibration, probe: [...probe] };

@@ -48,7 +48,9 @@ export async function calibrate(embedder: Pick<Embedder, "embed">): Promise<Cali
   const results = questions.map(({ language, passage }, at) => {
     const vector = centered(rawQuestions[at] as Float32Array, center);
     const cosines = passageVectors.map((other) => cosine(vector, other));
-    return { isEnglish: language === "en", cosines, isFound: cosines[passage] === Math.max(...cosines) };
+    // A tie doesn't count, or a server that always returns the same vector would find everything.
+    const isFound = (cosines[passage] ?? 0) > Math.max(...cosines.toSpliced(passage, 1));
+    return { isEnglish: language === "en", cosines, isFound };
   });
   const inEnglish = results.filter(({ isEnglish }) => isEnglish);
   const inOthers = results.filter(({ isEnglish }) => !isEnglish);

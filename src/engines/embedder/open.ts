@@ -13,6 +13,7 @@ import { currentCaller } from "../caller.ts";
 import { FairQueue } from "../fair-queue.ts";
 import type { ModelCall } from "./model-process.ts";
 import { type Embedder, type EmbeddingModel, type EmbeddingUse, embeddingUses } from "./port.ts";
+import { watchForChange } from "./same-model.ts";
 import { connectToServer } from "./server.ts";
 import type { ModelSource } from "./source.ts";
 import { type Outcome, type RunningModel, startModel } from "./start-model.ts";
@@ -55,6 +56,7 @@ export function openEmbedder(source: ModelSource, options: EmbedderOptions = {})
   const newQueue = () => new FairQueue<Task>(waitingMax);
   const waiting = { question: newQueue(), passage: newQueue(), index: newQueue() };
   const cache = new LRUCache<string, Promise<Outcome | null>>({ max: cachedMax });
+  const watched = watchForChange(clock);
   let identified: Promise<EmbeddingModel | null> | null = null;
   let failure: { readonly problem: string; readonly retryAt: number } | null = null;
   let running: RunningModel | null = null;
@@ -98,7 +100,7 @@ export function openEmbedder(source: ModelSource, options: EmbedderOptions = {})
 
   async function run(call: ModelCall, isRetry = false): Promise<Outcome | null> {
     if (isResting()) return null;
-    running ??= "url" in source ? connectToServer(source) : startModel(source, { threads, clock });
+    running ??= "url" in source ? watched(connectToServer(source)) : startModel(source, { threads, clock });
     const outcome = await running.call(call);
     if (!("problem" in outcome)) {
       failure = null;
