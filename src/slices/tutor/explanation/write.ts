@@ -58,6 +58,9 @@ export function writtenAnswer(model: Model, writing: Writing): AsyncGenerator<St
     context: [earlier, work, question, foreign?.question].join("\n"),
     background,
     isTranslated: foreign !== undefined,
+    // No second call checks what a small model writes.
+    forbidsNewNumbers:
+      writing.isBrief && writing.prompt !== "explain-example" && !/\d/.test(earlier + work + question),
   });
 }
 

@@ -21,6 +21,8 @@ export interface Grounds {
   readonly background?: string;
   /** If the reply is in another language than the sources, it can't have many of their words. */
   readonly isTranslated?: boolean;
+  /** If nothing calls for an example or a calculation, a number that the course doesn't have is from memory. */
+  readonly forbidsNewNumbers?: boolean;
 }
 
 /** The share of a sentence's terms that must come from its grounds. Low, because good explanations use new words. */
@@ -29,6 +31,8 @@ const familiarShareMin = 0.25;
 const repeatShare = 0.9;
 const sentenceCharactersMax = 700;
 const quotedWordsMin = 4;
+/** Explanations count with small numbers, and courses often spell them out. */
+const smallNumberMax = 12;
 
 /**
  * Streams the statements of a reply that pass the checks. Nothing comes before the first one that rests on a source. It
@@ -77,6 +81,7 @@ function checker(grounds: Grounds, given: string): (segment: Segment) => Stateme
   const sourceTerms = sources.map(termsOf);
   const familiar = termsOf(given);
   const known = new Set(wordsOf(`${given}\n${background}`));
+  const knownNumbers = new Set(`${given}\n${background}`.match(/\d+/g));
   return (segment) => {
     if (hasCarrier(segment.text, given) || imitatesMarkup(segment, given)) return null;
     const text = segment.kind === "prose" ? checkedSentence(segment.text, given) : fencedBlock(segment);
@@ -86,6 +91,9 @@ function checker(grounds: Grounds, given: string): (segment: Segment) => Stateme
       ? sharedCount(terms, familiar) > 0
       : shareIn(terms, familiar) >= familiarShareMin;
     if (segment.kind === "prose" && !isFamiliar && !isConnective(text)) return null;
+    const numbers =
+      grounds.forbidsNewNumbers && segment.kind === "prose" ? proseOf(text).match(/\d+/g) : null;
+    if (numbers?.some((number) => Number(number) > smallNumberMax && !knownNumbers.has(number))) return null;
     // German capitalizes every noun.
     const names = [...functionsIn(text), ...(isTranslated || segment.kind !== "prose" ? [] : namesIn(text))];
     if (names.some((name) => wordsOf(name).some((word) => !known.has(word))))
@@ -125,12 +133,12 @@ function namesIn(text: string): string[] {
   return prose.match(/(?<=\p{Ll},? )\p{Lu}\p{Ll}{2,30}|(?<=\b[Ii]n )(?:1[5-9]|20)\d\d\b/gu) ?? [];
 }
 
-/** A quotation or a page number that the model wasn't given. */
+/** A quotation, or the number of a page or source, that the model wasn't given. */
 function hasInventedReference(text: string, prose: string, given: string): boolean {
   const quotes = (prose.match(/["“«„][^"“”«»„]{1,700}["”»“]/g) ?? []).filter(
     (quote) => wordsOf(quote).length >= quotedWordsMin,
   );
-  const places = prose.match(/\b(?:page|slide|chapter|section) \d{1,5}/gi) ?? [];
+  const places = prose.match(/\b(?:page|slide|chapter|section|source|passage) \d{1,5}/gi) ?? [];
   const blockQuote = /^[-*+\d.) ]{0,9}>/.test(text) ? [text] : [];
   return [...quotes, ...places, ...blockQuote].some((phrase) => !hasPhrase(given, phrase));
 }
