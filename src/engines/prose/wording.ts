@@ -45,3 +45,6 @@ export function shinglesOf(text: string, length: number): Set<string> {
 
 /** Where a sentence or a line ends. Splitting here loses no character. */
 export const sentenceGap = /(?<=[.!?] |[\n。！？])/;
+
+/** Finds the words that reverse a statement. `termsOf` leaves most of them out. */
+export const negation = /\b(?:not|never|no|cannot|neither|nor|without)\b|n['’]t\b/i;

@@ -6,7 +6,7 @@ import { loadPrompt } from "#engines/chat/prompts.ts";
 import { defused } from "#engines/chat/untrusted.ts";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
 import { numbersIn, sourceTextOf } from "#engines/prose/support.ts";
-import { shareIn, termsOf } from "#engines/prose/wording.ts";
+import { negation, shareIn, termsOf } from "#engines/prose/wording.ts";
 import { visibleText } from "#slices/items/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { readMarks } from "../content/marks.ts";
@@ -92,7 +92,6 @@ function withMarksOf(ours: string, theirs: string): string | null {
 
 /** Shares of terms: how many of ours it must keep, and how many of its own must be ours. */
 const sharesMin = { kept: 0.35, faithful: 0.7 };
-const negation = /\b(?:not|never|no|cannot|neither|nor|without)\b|n['’]t\b/i;
 
 function saysAsMuch(short: string, long: string): boolean {
   const [theirs, ours] = [termsOf(short), termsOf(long)];

@@ -146,6 +146,25 @@ test("a model's question is solved twice without its key, which can land anywher
   assert.equal(new Set(positions).size, 4);
 });
 
+test("a model may reword the key when it solves its question, but not change its meaning", async () => {
+  const question = {
+    answer: "It builds up at the mouth",
+    wrongAnswers: ["It builds up at the spring", "It sinks into a deep gorge", "It stays at the waterfall"],
+  };
+  for (const [reply, kind] of [
+    ["The sediment builds up at the river's mouth.", "question"],
+    ["The sediment doesn't build up at the mouth.", "dropped"],
+    ["The sediment builds up at the spring or the mouth.", "dropped"],
+    ["The sediment builds up.", "dropped"],
+  ] as const) {
+    const [first] = await write(
+      1,
+      writes(question, () => reply),
+    );
+    assert.equal(first?.kind, kind, reply);
+  }
+});
+
 test("a model's letters and marks don't show which option is the key", async () => {
   const wrongAnswers = good.wrongAnswers.map((option, at) => `${"BCD"[at]}) ${option}`);
   for (const changes of [

@@ -16,7 +16,7 @@ const problems: Readonly<Record<Flaw, string>> = {
 export const questionsTrial = modelTrial({
   ability: "questions",
   title: "Write quiz questions",
-  version: 1,
+  version: 2,
   needs: ["explain"],
   cases: [
     "When the price of a good rises, people buy less of it, because they switch to cheaper alternatives.",

@@ -5,7 +5,7 @@ import { loadPrompt } from "#engines/chat/prompts.ts";
 import { defused } from "#engines/chat/untrusted.ts";
 import { capitalized } from "#engines/prose/statements.ts";
 import { numbersIn } from "#engines/prose/support.ts";
-import { sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { negation, sharedCount, shareIn, termsOf, wordsOf } from "#engines/prose/wording.ts";
 import { type Flaw, flawOf } from "./checks.ts";
 import type { Excerpt } from "./excerpts.ts";
 import { unmarkedOptions, visibleText } from "./model-text.ts";
@@ -20,6 +20,8 @@ const address =
   /\]\([^()]{0,200}|(?<![\w\]])\[[^[\]]{1,200}\]:\s{0,9}\S+|(?:https?:\/\/|www\.|mailto:|\b[\w.]{1,64}@)[\w./-]+\w/gi;
 /** Three options test as well as four (Rodriguez, 2005). */
 const distractorsMin = 2;
+/** The share of the key's terms that a reworded copy of it has. */
+const rewordedShareMin = 0.7;
 
 const userSays = (...paragraphs: string[]): ChatMessage => ({
   role: "user",
@@ -158,6 +160,22 @@ const solvedExample: readonly ChatMessage[] = [
   { role: "assistant", text: "Salty water freezes less easily" },
 ];
 
+/** Whether a reply says the key in slightly other words, and nothing that only a wrong option says. */
+function rewordsKey(reply: string, { key, distractors, text }: Question): boolean {
+  const [said, right, asked] = [termsOf(reply), termsOf(key), termsOf(text)];
+  const isRuledOut = (option: string) => {
+    const wrong = termsOf(option);
+    const hasOwnTerm = [...wrong].some((term) => said.has(term) && !right.has(term) && !asked.has(term));
+    return !hasOwnTerm && sharedCount(right.difference(wrong), said) > 0;
+  };
+  return (
+    /\p{L}/u.test(key) &&
+    shareIn(right, said) >= rewordedShareMin &&
+    negation.test(reply) === negation.test(key) &&
+    distractors.every(isRuledOut)
+  );
+}
+
 /**
  * Has the model solve a question twice without the key. The second time, the options are reversed, so a model that
  * always picks the same place can't pass (Zheng and others, ICLR 2024), and a second right option tends to show.
@@ -185,7 +203,7 @@ export async function hasOneKey(
     // "Stops" is also part of "never stops".
     const named = options.filter(isNamed);
     if (
-      !named.includes(question.key) ||
+      !(named.includes(question.key) || rewordsKey(reply, question)) ||
       named.some((option) => !question.key.toLowerCase().includes(option.toLowerCase()))
     )
       return false;
