@@ -26,6 +26,8 @@ export interface Trial<Case = unknown> {
   readonly cases: readonly Case[];
   /** With more mistakes, the model fails. */
   readonly mistakesMax: number;
+  /** Whether one mistake in this case is enough to fail. */
+  isDecisive?(each: Case): boolean;
   /** Null if the model did well. Otherwise one plain sentence on what went wrong. A `ModelFailure` is a mistake too. */
   check(each: Case, context: TrialContext): Promise<string | null>;
 }
@@ -56,8 +58,10 @@ export async function runTrial<Case>(trial: Trial<Case>, context: TrialContext):
   for (const each of trial.cases) {
     const mistake = await trial.check(each, context).catch(failureAsMistake);
     tried++;
-    if (mistake !== null) mistakes.push(mistake);
-    if (mistakes.length > trial.mistakesMax) return { passed: false, tried, mistakes };
+    if (mistake === null) continue;
+    mistakes.push(mistake);
+    if (mistakes.length > trial.mistakesMax || trial.isDecisive?.(each))
+      return { passed: false, tried, mistakes };
   }
   return { passed: true, tried, mistakes };
 }
