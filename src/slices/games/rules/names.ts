@@ -1,20 +1,8 @@
-/** What players may put on the projector. */
-import { englishDataset, englishRecommendedTransformers, RegExpMatcher } from "obscenity";
+/** Which names players may have. */
 import { foldText } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { nameLengthMax } from "../schema.ts";
-
-let matcher: RegExpMatcher | undefined;
-
-/** Whether a text has an English obscenity, even one that is disguised. The host can remove what this misses. */
-export function isRude(text: string): boolean {
-  matcher ??= new RegExpMatcher({ ...englishDataset.build(), ...englishRecommendedTransformers });
-  // The filter reads digits as letters, so it would take the number 455 for a word.
-  const folded = foldText(text).replaceAll(/(?<![\p{L}\d])\d+(?![\p{L}\d])/gu, "");
-  // Also joins characters that are spelled out, as in "r.u.d.e".
-  const joined = folded.replaceAll(/(?<=(?<!\p{L})\p{L})[\s._-]+(?=\p{L}(?!\p{L}))/gu, "");
-  return matcher.hasMatch(folded) || (joined !== folded && matcher.hasMatch(joined));
-}
+import { isRude } from "./rude-words.ts";
 
 const nameCharacters =
   /^(?:[\p{L}\p{M}\p{N}\p{Extended_Pictographic}\p{Emoji_Modifier}\p{RI} '’._-]|\u200c|\u200d)+$/u;

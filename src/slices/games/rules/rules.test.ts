@@ -91,6 +91,17 @@ test("names can be in any script, but can't be markup or rude", () => {
   check("Dick", "Dick Feynman");
 });
 
+test("a guest can have a real name that contains a rude word, but not an insult made from one", () => {
+  const check = (name: string) => requireAllowedName(name, { accountName: null, isTaken: false });
+  const names = `Anushka, Fukuda, Harshit, Shital, Tanushree, Annalise, Dickinson, Cummings, Pornchai, Semenov, György,
+    Airlangga, Kikelomo, Fagunwa, Wankhede, Assmus, Slutsky, Dildora, Гаревски, Ngọc Bích, Fu Wei, ANUSHKA, Fukuda99`;
+  for (const name of names.split(/,\s+/)) assert.doesNotThrow(() => check(name), name);
+  const insults = `anus, Mr Anus, anus99, fuk, fukkk, fuker, motherfucker, xfuckx, fvckboy, bullshit, shithead, shitty, sHiT,
+    a55hole, asses, dumb ass, TinyDick, bigdick, dickhead, wanker, faggot, bitchboy, pornstar, Anushka shit, mrblowjob`;
+  for (const name of insults.split(/,\s+/))
+    assert.throws(() => check(name), { code: "name_not_allowed" }, name);
+});
+
 test("typed answers are grouped, and rude ones stay off the projector", () => {
   const cloud = pollQuestion({ type: "word_cloud", text: "One word", options: [] });
   const answers = ["Vast", " vast", "shit", "dark", "VAST"].map((text) => ({
