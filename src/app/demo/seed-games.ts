@@ -36,6 +36,7 @@ const questions: readonly JsonObject[] = [
     type: "numeric",
     text: "The sky turns $360^\\circ$ in about 24 hours. How many degrees is that in one hour?",
     numbers: [{ value: "15", tolerance: 0.1 }],
+    units: [{ name: "degrees" }, { name: "°" }],
     feedback: "$360^\\circ / 24 = 15^\\circ$, a bit more than your fist at arm's length.",
   },
   {
