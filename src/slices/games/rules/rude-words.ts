@@ -33,7 +33,7 @@ function hasRudeWord(text: string): boolean {
     const match = text.slice(startIndex, endIndex + 1);
     if (realNames.has(match)) return false;
     if (match.length >= longMatch || neverInNames.test(match)) return true;
-    const before = /\p{L}*$/u.exec(text.slice(0, startIndex))?.[0] ?? "";
+    const before = /(?<!\p{L})\p{L}*$/u.exec(text.slice(0, startIndex))?.[0] ?? "";
     // Skips repeats of the match's last letter, which English doubles before an ending.
     const after = /^(.)\1*(\p{L}*)/u.exec(text.slice(endIndex))?.[2] ?? "";
     return insultStart.test(before) && insultEnd.test(after);
