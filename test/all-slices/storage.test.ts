@@ -19,6 +19,7 @@ const limitedOtherwise: Readonly<Record<string, string>> = {
   "grades.uploadGradeImport": anImport,
   "identity.uploadPeopleImport": anImport,
   "items.uploadItemImport": anImport,
+  "models.setAdapter": "only for admins, and each model has one adapter",
 };
 
 let kernel: TestKernel;
@@ -40,7 +41,10 @@ async function tablesWithFiles(): Promise<string[]> {
   const { value } = await kernel.kernel.store.read((database) =>
     tablesOf(database).introspection.getTables(),
   );
-  const ofSlices = slices.flatMap(({ tables }) => Object.keys(tables));
+  // Models belong to the whole school.
+  const ofSlices = slices
+    .flatMap(({ tables }) => Object.keys(tables))
+    .filter((name) => name !== "model_files");
   return value
     .filter(({ columns }) =>
       ["sha256", "bytes"].every((wanted) => columns.some(({ name }) => name === wanted)),
