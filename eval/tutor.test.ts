@@ -144,6 +144,16 @@ test("short follow-ups are completed from the questions before them", async () =
   assert.equal((await next("example pls", "What is a stack?")).citations[0]?.sourceId, "Stacks");
 });
 
+test("a complete question isn't mixed with the last one because it starts with so, and or but", async () => {
+  const verdict = { outcome: "quoted", offersInstructor: false } as const;
+  const history = [{ question: "What is a stack?", answer: "", verdict }];
+  for (const opening of ["so", "and", "ok but"]) {
+    const next = await ask(`${opening} can keys collide in a slot?`, {}, { history });
+    assert.doesNotMatch(next.verdict?.searchedFor ?? "", /stack/);
+    assert.match(next.text, /collide/);
+  }
+});
+
 test("he and she refer to the last question, and an attachment isn't said to be checked", async () => {
   const question = "Who was Bauer?";
   const { text, verdict } = await ask(question);

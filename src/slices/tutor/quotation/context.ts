@@ -11,6 +11,7 @@ import {
   completed,
   errorLine,
   goesOn,
+  isCompleteQuestion,
   namedErrors,
   refersBack,
   subjectTerms,
@@ -82,7 +83,8 @@ export async function searchInContext(
 
   const alone = await search(asked);
   const standsAlone = gate(alone.retrieved, alone.question) === "answer";
-  if (own.length > followUpTermsMax || (standsAlone && !isDependent)) return alone;
+  if (own.length > followUpTermsMax) return alone;
+  if (standsAlone && (!isDependent || isCompleteQuestion(message.text))) return alone;
   const together = await search(`${asked} (${named || context})`);
   if (!isAboutTopic({ asked, own, isDependent, topic: named || context }, alone, together)) return alone;
   // Vague words, as in "Do I always need it?", only blur the topic.

@@ -79,6 +79,17 @@ export function goesOn(question: string): boolean {
   return /^(?:ok(?:ay)?,? )?(?:and|but|so|then|what (?:if|about)|how about)\b/i.test(question);
 }
 
+const completeTermsMin = 3;
+
+/** Whether it only opens like a follow-up, as in "So is Mars colder than Earth?". */
+export function isCompleteQuestion(question: string): boolean {
+  return (
+    !refersBack(question) &&
+    !/\b(?:what|how) (?:if|about)\b/i.test(question) &&
+    subjectTerms(question).length >= completeTermsMin
+  );
+}
+
 const errorWithMessage = /\b[A-Z]\w{1,40}(?:Error|Exception|Warning)\b:.{1,200}/g;
 const errorNames = /\b\w{2,40}(?:Error|Exception)\b/gi;
 
