@@ -122,4 +122,5 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   await first.getByRole("button", { name: say("chat.rating.helpful"), exact: true }).waitFor();
   await first.reload();
   await first.getByRole("article").getByText(said).waitFor();
+  await first.getByText(say("chat.explanationCaution")).waitFor();
 });

@@ -59,6 +59,9 @@ export function AnswerView({
             {text("chat.explanation")}
           </p>
           {explanation !== "" && <Markdown source={explanation} reference={reference} />}
+          {explanation !== "" && !progress && (
+            <p className="chat-explanation-caution">{text("chat.explanationCaution")}</p>
+          )}
           {progress}
         </div>
       )}
