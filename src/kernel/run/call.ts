@@ -39,7 +39,7 @@ import {
 } from "./read-tickets.ts";
 import type { RegisteredOperation } from "./registry.ts";
 import { isWritten, partsOfUpload, runCommand } from "./run-command.ts";
-import { authenticate, callerOf, type KnownCallers, screen } from "./screening.ts";
+import { asSeen, authenticate, callerOf, type KnownCallers, screen } from "./screening.ts";
 
 export interface CallRequest {
   /** The operation's name: `courses.createCourse`. */
@@ -273,27 +273,6 @@ async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
 interface Freshness {
   readonly atLeast?: number | null;
   readonly strong?: boolean;
-}
-
-/**
- * Reads what this node has. If it doesn't know the session, it reads again with everything that the cluster knows: the
- * session may just have been opened on another node.
- */
-export async function asSeen<T>(
-  { membership, clock }: CallParts,
-  { claims }: Pick<Asker, "claims">,
-  signal: AbortSignal | undefined,
-  read: (options: Pick<ReadOptions, "strong">) => Promise<T>,
-): Promise<T> {
-  if (membership === null || claims === null) return read({});
-  try {
-    return await read({});
-  } catch (error) {
-    if (!(error instanceof Refusal && error.kind === "unauthenticated")) throw error;
-    return throughFailover({ clock, leadership: membership.leadership }, signal, () =>
-      read({ strong: true }),
-    );
-  }
 }
 
 /** Sends a command to the leader, with what only this node can find out about it. */

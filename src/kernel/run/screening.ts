@@ -7,12 +7,14 @@ import { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { asCaller, currentCaller } from "#engines/caller.ts";
 import { Unavailable } from "#engines/errors.ts";
+import type { ReadOptions } from "#engines/store/port.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
+import { throughFailover } from "../cluster/failover.ts";
 import { anonymous, callerKey } from "../declare/actor.ts";
 import { asRefusal, Refusal } from "../declare/errors.ts";
 import { anyone } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
-import { asSeen, type CallParts, type CallRequest } from "./call.ts";
+import type { CallParts, CallRequest } from "./call.ts";
 import { hasMoreValues } from "./input-limits.ts";
 import { type Asker, admit } from "./read.ts";
 import type { RegisteredOperation } from "./registry.ts";
@@ -133,6 +135,27 @@ export async function callerOf(
     // A node that can't read right now can still pass a command on.
     if (error instanceof Unavailable) return session;
     throw error;
+  }
+}
+
+/**
+ * Reads what this node has. If it doesn't know the session, it reads again with everything that the cluster knows: the
+ * session may just have been opened on another node.
+ */
+export async function asSeen<T>(
+  { membership, clock }: CallParts,
+  { claims }: Pick<Asker, "claims">,
+  signal: AbortSignal | undefined,
+  read: (options: Pick<ReadOptions, "strong">) => Promise<T>,
+): Promise<T> {
+  if (membership === null || claims === null) return read({});
+  try {
+    return await read({});
+  } catch (error) {
+    if (!(error instanceof Refusal && error.kind === "unauthenticated")) throw error;
+    return throughFailover({ clock, leadership: membership.leadership }, signal, () =>
+      read({ strong: true }),
+    );
   }
 }
 

@@ -1,4 +1,4 @@
-/** The visual editor in a real browser. Its Markdown is tested beside its code. */
+/** The visual editor in a real browser. Its Markdown is tested next to its code. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
