@@ -12,6 +12,7 @@ import { people } from "../../src/app/demo/school.ts";
 import { copyDemoSchoolForCluster } from "../../src/app/testing/demo-school.ts";
 import { beginningOf, say } from "./app-text.ts";
 import { launchBrowser } from "./browser.ts";
+import { goTo } from "./navigation/go-to.ts";
 
 let folder: string;
 let browser: Browser;
@@ -59,6 +60,7 @@ test("work in a browser goes on at another node when its own is killed, and happ
   const [teacher, context] = await openAs("ines", first.child.url, "/courses");
   const [sender] = await openAs("ines", first.child.url, "/courses");
   await sender.getByRole("main").getByRole("link", { name: "Measuring the Sky" }).click();
+  await goTo(sender, "contents");
   await sender.getByText(say("materials.drop")).waitFor();
   const [stayer] = await openAs("rowan", first.child.url, "/jobs");
   const [admin] = await openAs("rowan", second.child.url, "/cluster");
