@@ -91,7 +91,11 @@ for (const [who, path] of [
 ] as const)
   test(`${path} doesn't stay blank if one of its first scripts is lost`, async () => {
     const page = await (await demo.profileOf(who)).newPage();
-    await page.route(/\/assets\/.*\.js$/, badGateway, { times: 1 });
+    // The route stays, because removing it (`times: 1`) races with the requests for the other scripts.
+    let requests = 0;
+    await page.route(/\/assets\/.*\.js$/, (route) =>
+      ++requests === 1 ? badGateway(route) : route.continue(),
+    );
     await page.goto(path);
     await page.getByRole("heading", { level: 1 }).waitFor();
   });
