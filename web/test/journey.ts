@@ -174,7 +174,10 @@ async function walk({
 
   await step("the instructor answers the query from home", async () => {
     await teacher.goto("/");
-    await teacher.getByRole("main").getByRole("link", { name: question }).click();
+    // What has waited longest comes first, so the newest question is at the end.
+    const waiting = teacher.getByRole("region", { name: say("today.waiting") });
+    await waiting.getByRole("button", { name: beginningOf("today.newsAll") }).click();
+    await waiting.getByRole("link", { name: question }).click();
     await teacher.getByLabel(say("query.answerLabel")).fill("Because it is worth it.");
     await teacher.getByRole("button", { name: say("query.answer") }).click();
     // Until it is sent, the form holds the same words.

@@ -29,6 +29,7 @@ test("a student sees today what is due, new and begun, goes on reading, and find
   const due = page.getByRole("region", { name: say("today.due") });
   await due.getByRole("link", { name: "How far is the thumb?" }).waitFor();
   const news = page.getByRole("region", { name: beginningOf("today.news") });
+  await news.getByRole("button", { name: beginningOf("today.newsAll") }).click();
   await news.getByRole("link", { name: "Measure the Earth" }).waitFor();
   await page
     .getByRole("region", { name: say("today.continue") })
