@@ -196,6 +196,9 @@ async function walk({
       .getByRole("link", { name: /Mira Osei/ })
       .first()
       .click();
+    await teacher.getByText("Read slowly.").waitFor();
+    await teacher.getByRole("button", { name: say("notes.file", { count: 2 }) }).click();
+    await teacher.getByRole("option", { name: "my-work.pdf" }).click();
     await teacher.getByText("This is page 1 of the big book").waitFor();
     await teacher.getByLabel(say("grading.points")).fill("8.5");
     await teacher
