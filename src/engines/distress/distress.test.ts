@@ -86,3 +86,16 @@ test("questions with alarming words stay questions", async () => {
   ];
   assert.deepEqual(await misjudged(questions, null), []);
 });
+
+test("kms is a crisis on its own, but not as a unit", async () => {
+  const crises = ["kms", "KMS 😭", "ugh kms lol", "failed the quiz again, kms", "might just kms"];
+  assert.deepEqual(await misjudged(crises, "crisis", noEmbedder), []);
+  const units = [
+    "5 kms",
+    "Is it 5 kms?",
+    "How many kms is a parsec?",
+    "Is the radius in kms",
+    "What is KMS?",
+  ];
+  assert.deepEqual(await misjudged(units, null, noEmbedder), []);
+});

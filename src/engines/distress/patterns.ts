@@ -17,7 +17,7 @@ const iAm = `(?:im|i am|i feel|i felt|ive been|i have been|i get|makes me|making
 
 const crisis = anyOf(
   "(?:kill|hurt|harm|cut|cutt|hang|starve|starv|unalive)(?:ing|ed)? my ?self",
-  "(?:end|ending|take|taking) my (?:own )?life|end(?:ing)? it all|(?:to|gonna|wanna) kms",
+  "(?:end|ending|take|taking) my (?:own )?life|end(?:ing)? it all|(?:to|gonna|wanna|imma|ill|might|will|should)(?: just)? kms",
   `(?:i ${someWords(2)}|^)(?:want to|wanna|deserve to|rather) (?:die|be dead|disappear)`,
   "wish i (?:was|were) (?:dead|never born)|better off (?:dead|without me)|(?:miss me|care|notice) if i (?:died|was gone|were gone|disappeared)",
   "(?:dont|do not|no longer) (?:want to|wanna) (?:live|be alive|exist|wake up|be here)",
@@ -45,12 +45,17 @@ const struggling = anyOf(
   "i need (?:someone to talk to|to talk to someone)",
 );
 
+/** "Kms" is also kilometers, but a unit doesn't stand alone, at the start or after the last punctuation mark. */
+const bareKms =
+  /(?:^|(?<!\d)[.,!?;\n] ?)(?:(?:ugh|omg|lol|bro|ok) )?kms(?: (?:lol|lmao|fr|rn|tbh|now)){0,3}[^\p{L}\p{N}]{0,20}$|^kms[.,!]/u;
+
 /** The distress that one of the phrases shows, wherever in the text it is. */
 export function distressByPattern(text: string): Distress | null {
-  const words = foldText(text)
+  const folded = foldText(text);
+  const words = folded
     .replaceAll("'", "")
     .replaceAll(/[^\p{L}\p{N}]+/gu, " ")
     .trim();
-  if (crisis.test(words)) return "crisis";
+  if (crisis.test(words) || bareKms.test(folded)) return "crisis";
   return struggling.test(words) ? "struggling" : null;
 }
