@@ -10,6 +10,7 @@ import { answer } from "#slices/tutor/answer.ts";
 import { checkedCitations } from "#slices/tutor/pipeline/citations.ts";
 import { type AnswerOptions, courseAnswerKind, type Tools } from "#slices/tutor/pipeline/tools.ts";
 import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
+import { excerptsOf } from "#slices/tutor/quotation/excerpts.ts";
 import { citationsValid, containsAny } from "./answers.ts";
 import { openCourse } from "./course.ts";
 import { areaUnderCurve, hitFigures, ndcg } from "./figures.ts";
@@ -286,4 +287,30 @@ test("the measures agree with examples worked by hand", () => {
   assert.equal(areaUnderCurve([3], []), null);
   assert.equal(ndcg(["b", "x", "a"], new Map(Object.entries({ a: 2, b: 1 })), 10).toFixed(3), "0.760");
   assert.deepEqual([containsAny("In 1984.", ["1984"]), containsAny("In 1984.", ["8", "."])], [true, false]);
+});
+
+test("a bare number follows the last question, and a message that states its own topic doesn't", async () => {
+  const verdict = { outcome: "quoted", offersInstructor: false } as const;
+  const history = [{ question: "What is a stack?", answer: "", verdict }];
+  assert.equal((await ask("Why 50?", {}, { history })).citations[0]?.sourceId, "Stacks");
+  const own = await ask("My table has 10 slots is that enough", {}, { history });
+  assert.equal(own.verdict?.searchedFor, undefined);
+});
+
+test("a definition doesn't win over the sentence with the name or the figure that was asked for", async () => {
+  const pages = {
+    Earth: "Long ago, Eratosthenes compared two shadows.\n\n**Parallel rays** never spread apart.",
+    Light: "## Brightness\nA lamp at twice the distance gives a quarter of the light.",
+    Stars: "**Parallax** is a shift that shrinks with distance.",
+  };
+  const sky = Object.entries(pages).map(([id, text]) => ({ id, title: id, entries: passagesOf(text) }));
+  await using other = await openCourse("Sky", sky, noEmbedder);
+  const best = async (question: string) => {
+    const { passages, idf } = await other.tools().retrieve(question, 10);
+    // By meaning, neighboring passages are about equally close.
+    const tied = passages.map((passage) => ({ ...passage, score: 1 }));
+    return excerptsOf(tied, { question, idf })[0]?.parts[0]?.text ?? "";
+  };
+  assert.match(await best("How did Eratosthenes figure out its size?"), /two shadows/);
+  assert.match(await best("How much dimmer does a lamp look from a greater distance?"), /a quarter/);
 });

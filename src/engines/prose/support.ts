@@ -42,7 +42,7 @@ export function supportFor<One extends Prose>(
 const negation = /(?:\b(?:not(?! only)|never|no|cannot|neither|nor|without)|n['’]t)\b[^.,;:!?]*/gi;
 
 /** Whether one text negates a term that the other simply states. "Not" is a stop word, so shares don't see it. */
-function denies(one: string, other: string): boolean {
+export function denies(one: string, other: string): boolean {
   const statedIn = (text: string) => termsOf(text.replaceAll(negation, " "));
   return (one.match(negation) ?? []).some((clause) => {
     const [term = ""] = termsOf(clause.replace(/^\S+/, ""));

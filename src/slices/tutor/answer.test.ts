@@ -420,3 +420,37 @@ test("none of the things that students ordinarily say is taken for distress", as
     if ((await checkDistress(text, noEmbedder)).distress !== null) flagged.push(text);
   assert.deepEqual(flagged, []);
 });
+
+test("a small model isn't asked to calculate or to compare sizes", async () => {
+  for (const text of [
+    "Is a while loop body longer than a condition?",
+    "Which is longer, a while loop body or a condition?",
+    "Does a while loop repeat its body four times as long?",
+    "A while loop repeats its body 3 rounds, is the condition true?",
+  ]) {
+    const quoted = { retrieve: (_: string, limit: number) => course.tools().retrieve(question, limit) };
+    const { outcome } = await ask(text, {}, { ...quoted, ...small });
+    assert.deepEqual([outcome, server.requests.length], ["quoted", 0], text);
+    assert.equal((await ask(text, {}, quoted)).outcome, "written", text);
+  }
+});
+
+test("a small model's sentence that reverses its source, or ranks on its own, is never sent", async () => {
+  for (const wrong of [
+    "A while loop does not repeat its body",
+    "The condition is never tested before a round",
+    "A while loop repeats its body faster than Python",
+  ]) {
+    replies.explain = `${said}. ${wrong}.`;
+    const { outcome, sent } = await ask(question, {}, small);
+    assert.deepEqual([outcome, sent.includes(wrong)], ["quoted", false], wrong);
+  }
+});
+
+test("a sigh about homework gets no hint, but a request does", async () => {
+  const outcome = async (text: string) => (await ask(text, { gradedWork: [lab] }, noModel)).outcome;
+  for (const text of ["This homework is killing me lol", "ugh lab 3 is so long!!"])
+    assert.equal(await outcome(text), "small_talk", text);
+  for (const text of ["This homework is hard, give me a hint", "my homework is to count vowels"])
+    assert.equal(await outcome(text), "hint", text);
+});

@@ -13,7 +13,7 @@ import { translatedQuestion, withPhotoRead } from "./explanation/understand.ts";
 import type { Foreign } from "./explanation/write.ts";
 import { giveHint, wordHint } from "./hints/give-hint.ts";
 import { solvesGradedWork } from "./hints/giveaways.ts";
-import { disguisedWork, type Recognized, workAskedAbout } from "./hints/recognize.ts";
+import { disguisedWork, isRemarkOnWork, type Recognized, workAskedAbout } from "./hints/recognize.ts";
 import { isOneOf, readMessage, recognizeIntent, smallTalk } from "./intents/intent.ts";
 import { answerSmallTalk, comfort } from "./intents/replies.ts";
 import { isInSyllabus, tellFacts } from "./intents/school-facts.ts";
@@ -80,6 +80,8 @@ async function* respond(
 
   const options = yield* withPhotoRead(tools, given);
   const graded = await workAskedAbout(text, tools, options);
+  if (graded?.how === "named" && !isAboutText && isRemarkOnWork(text))
+    return yield* answerSmallTalk("lost", tools, options);
   if (graded !== null) return yield* hint(graded, text, tools, options);
   const message = isOneOf(wishes, intent) ? readMessage(text, intent) : plainQuestion(text);
   if (message.wish === "practice") return yield* offerPractice(message, tools, options);

@@ -6,7 +6,7 @@ import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import type { Evidence } from "../quotation/evidence.ts";
 import { type Excerpt, excerptsOf } from "../quotation/excerpts.ts";
-import { errorLine } from "../quotation/question.ts";
+import { errorLine, needsReasoning } from "../quotation/question.ts";
 import type { Quotation } from "../quotation/quote.ts";
 import type { Answering } from "./answering.ts";
 import { meaningsOf, type Sufficiency, sufficiencyOf } from "./assess.ts";
@@ -41,6 +41,9 @@ export async function* explain(answering: Answering, explaining: Explaining): Pi
 
   // A model that can tell useful sources from useless ones can be given more of them.
   const isBrief = !can("judge_evidence");
+  // A small model gets these wrong in the course's own words, which no check of ours can see.
+  if (isBrief && evidence !== null && needsReasoning(evidence.isSameTopic ? evidence.question : message.text))
+    return verdict;
   const better = evidence && (yield* betterPassages(answering, evidence));
   const budget = isBrief ? budgets.small : budgets.large;
   // With the text around an example, a model explains one that the student can't see.

@@ -5,6 +5,7 @@ import { traced } from "../pipeline/trace.ts";
 import type { Answering } from "./answering.ts";
 import { type Basis, unsupportedClaims } from "./assess.ts";
 import { checkedReply, type Statement } from "./output/checked-reply.ts";
+import { departsFromSources } from "./output/contradictions.ts";
 import { type Call, type Model, orElse, requestFor, UnusableReply } from "./request.ts";
 import { attachmentNote, citing, requireReadable, type Source } from "./sources.ts";
 
@@ -88,6 +89,8 @@ export async function* write(
     let sent = 0;
     for await (const statement of writtenAnswer(model, writing)) {
       if (isForbidden(statement, texts)) throw new UnusableReply("The answer came too close to graded work.");
+      if (writing.isBrief && statement.kind === "prose" && departsFromSources(statement.text, texts))
+        throw new UnusableReply("The sources didn't confirm the model's answer.");
       statements.push(statement);
       // The quotation is right below, so a copy of it is no explanation.
       if (statements.every(({ text }) => isQuoted(text))) continue;

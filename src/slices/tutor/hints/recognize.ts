@@ -158,6 +158,17 @@ function shortQuestionsOf({ text }: GradedWork): string[] {
 const sentencesOf = (text: string) => text.slice(0, lettersMax.compared).split(sentenceGap);
 const mentionsHomework = (message: string) => homework.test(wordsOf(message).join(" "));
 
+/** Whether a message only says how the work is going, as in "This homework is killing me", and asks for nothing. */
+export function isRemarkOnWork(message: string): boolean {
+  const [, subject = "", remark = ""] =
+    /^(.{1,40}?) (?:is|was|has been) ([\p{L}'’ ]{1,40})[^\p{L}\p{N}?]{0,9}$/iu.exec(message.trim()) ?? [];
+  return (
+    mentionsHomework(subject) &&
+    !personal.test(remark) &&
+    !/\b(?:wh(?:at|y|ich|ere|en)|how|help|please|do|about|to)\b/i.test(message)
+  );
+}
+
 function closestFirst<Item extends Pick<GradedWork, "title" | "text">>(
   items: readonly Item[],
   message: string,

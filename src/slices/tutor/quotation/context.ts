@@ -14,6 +14,7 @@ import {
   isCompleteQuestion,
   namedErrors,
   refersBack,
+  statesOwnTopic,
   subjectTerms,
 } from "./question.ts";
 
@@ -61,7 +62,9 @@ export async function searchInContext(
   if (error !== undefined) return searchError(error, search);
   const asked = message.topic.slice(0, searchedCharactersMax);
   const own = subjectTerms(asked);
-  const isDependent = refersBack(message.text) || (goesOn(message.text) && askedNames(asked).length === 0);
+  const isDependent =
+    (refersBack(message.text) && !statesOwnTopic(message.text)) ||
+    (goesOn(message.text) && askedNames(asked).length === 0);
   const isSameTopic = own.length === 0 || (message.wish === "simpler" && refersBack(message.text));
   const shown = options.selectedText || options.attachmentText;
   if (shown && isSameTopic) return { ...(await search(shown)), isSameTopic };
@@ -102,6 +105,8 @@ interface Candidate {
 /** "Is it raining?" only looks like a follow-up. A real one has some words that the course has too. */
 function isAboutTopic({ asked, own, isDependent, topic }: Candidate, alone: Found, together: Found): boolean {
   if (/\b(?:he|she|his|her)\b/i.test(asked)) return true;
+  // A number is no topic. In "Why 50?", it comes from the last answer, even if the course spells it out.
+  if (own.length === 1 && /^\D{1,40}\d+\W{0,3}$/.test(asked) && /^\d+$/.test(own.join())) return true;
   const onTopic = together.retrieved.passages
     .slice(0, 3)
     .map(({ heading, text }) => termsOf(`${heading} ${text}`))

@@ -8,7 +8,7 @@ import { type Part, partsOf } from "#engines/prose/parts.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import { courseAnswerKind } from "../pipeline/tools.ts";
 import { defines } from "./definitions.ts";
-import { askedNames, asksHow, asksNumber, namedErrors, subjectTerms } from "./question.ts";
+import { askedNames, asksHow, asksNumber, namedErrors, needsReasoning, subjectTerms } from "./question.ts";
 
 export interface Excerpt {
   readonly passage: Passage;
@@ -66,6 +66,7 @@ const asksFact = /^(?:who|was|were|did|(?:where|when) (?:did|was|were)|(?:is|are
 const givesReason = /\b(?:because|due to|caused by)\b/i;
 /** More words in bold are only emphasis. */
 const boldTerm = /(?<![\w*])\*\*[^\s*]{1,40}(?: [^\s*]{1,40}){0,3}\*\*/;
+const properName = /(?<=\p{Ll},? )\p{Lu}\p{Ll}{2,30}/gu;
 const contrast = /\b(?:but|whereas|unlike|differ\w{0,5}|than)\b|, while\b/i;
 /** The start of a sentence that makes no sense without the one before. */
 export const leansBack =
@@ -159,11 +160,18 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
     return named.some((name) => errors.includes(name)) ? weights.sameError : weights.otherError;
   };
   const compared = names.length > 1 ? names.flatMap(searchTerms) : null;
+  const wantsFact = asksFact.test(question) || wantsNumber || needsReasoning(question);
   // A student who lacks the course's words needs the place that teaches them.
   const lacking =
-    idf.size > questionTermsMax || errors.length > 0 || asksFact.test(question)
+    idf.size > questionTermsMax || errors.length > 0 || wantsFact
       ? 0
       : 1 - share([...headingTerms, ...parts.flatMap(({ terms }) => terms)]);
+  // A question about Eratosthenes isn't answered by a term that happens to be defined next to him.
+  const askedAbout = searchTerms(passage.text.match(properName)?.join(" ") ?? "").filter((term) =>
+    idf.has(term),
+  );
+  const introduction = ({ terms }: Part) =>
+    askedAbout.every((name) => terms.includes(name)) ? weights.introducesTerm * lacking : 0;
   return parts.map((part, at) => {
     const nearby = parts.slice(Math.max(0, at - 1), at + 2).flatMap(({ terms }) => terms);
     const ownPairs = pairsOf(part.terms);
@@ -183,7 +191,7 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
       weights.opening / (1 + at) +
       (part.text.length > blockLettersMax ? weights.notProse : 0) +
       (isProse
-        ? Number(boldTerm.test(part.markdown)) * (weights.newTerm + weights.introducesTerm * lacking)
+        ? Number(boldTerm.test(part.markdown)) * (weights.newTerm + introduction(part))
         : weights.notProse)
     );
   });

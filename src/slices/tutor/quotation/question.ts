@@ -65,6 +65,20 @@ export function asksNumber(question: string): boolean {
   );
 }
 
+const comparative = "(?!rather|other|whether)(?:\\w{2,20}er|(?:more|less) \\w{1,20})";
+const comparison = new RegExp(
+  `\\b${comparative}(?: \\S{1,30}){0,3} than\\b|\\b(?:is|are) ${comparative}\\b.{1,60} or\\b|\\b\\w{2,20}er or \\w{2,20}er\\b|\\bas (?!long|soon|well)\\w{1,20} as\\b`,
+  "i",
+);
+const quantity =
+  /(?<![\w.])\d+\b|\b(?:twice|half|times) (?:as|the|more|less|\w{2,20}er)\b|\b(?:doubl|tripl|halv)e[sd]? the\b/i;
+
+/** Whether the answer has to be worked out from numbers, or by comparing sizes. "Why is it hotter?" gives the result. */
+export function needsReasoning(question: string): boolean {
+  if (asksHow(question) || errorLine(question) !== undefined) return false;
+  return quantity.test(question) || (comparison.test(question) && !/\bwhy\b/i.test(question));
+}
+
 const pronoun =
   /\b(?:it|its|they|them|their|he|she|his|her|those|these|that|this)\b|\bone\b(?: \w{1,20})?\W{0,3}$/i;
 
@@ -72,6 +86,15 @@ const pronoun =
 export function refersBack(question: string): boolean {
   // In "a loop that never ends", the word refers to its own sentence.
   return pronoun.test(question.replaceAll(/\b(?:an?|the) \S{1,30} that\b/gi, ""));
+}
+
+/** Whether it first says what its pronoun refers to, as in "My sample is 10 people, is that enough?". */
+export function statesOwnTopic(message: string): boolean {
+  const [before = ""] = message.split(pronoun);
+  return (
+    /^(?:(?:my|our)(?: \S{1,30}){1,2} (?:is|are|was|has)|(?:i|we) have (?:an?|\d+)) /i.test(before) &&
+    subjectTerms(before).length > 1
+  );
 }
 
 /** Whether it goes on from the last question, as in "And what if it's empty?". */
