@@ -86,7 +86,7 @@ async function proveSending(
   operation: RegisteredOperation,
   { asking, isSample }: Extent,
 ): Promise<void> {
-  const { by, file } = handOf(present(sides[0], "a school"), operation);
+  const { by, file, refusal = null } = handOf(present(sides[0], "a school"), operation);
   const send = async (what: string, asker: Asker, sendingOf: (side: Side) => Promise<Sent>) => {
     const answers: JsonValue[] = [];
     for (const side of sides) {
@@ -130,7 +130,7 @@ async function proveSending(
     assert.equal(await send("about what is not there", by, elsewhere), "not_found", operation.name);
   }
   for (const asker of asking) if (asker !== by) await send("a file that fits", asker, fitting);
-  assert.equal(await send("a file that fits", by, fitting), null, `${operation.name} is done`);
+  assert.equal(await send("a file that fits", by, fitting), refusal, `${operation.name} is done`);
 }
 
 interface Sent {

@@ -74,6 +74,16 @@ eachCourse("a course with work and grades, deleted for good", [materialsSlice, a
     await mark("assistant", "assignments.gradeSubmission");
     await mark("instructor", "assignments.gradeSubmission");
     await mark("instructor", "assignments.agreeGrade");
+    const { sha256 } = await must<{ sha256: string }>("student", "assignments.downloadSubmission", {
+      submissionId,
+    });
+    await must("instructor", "assignments.saveAnnotation", {
+      submissionId,
+      annotationId: "0198c0de-0000-7000-8000-000000000001",
+      sha256,
+      shape: { kind: "comment", page: 1, coordinates: [], offset: 0, quote: "" },
+      comment: "Label this.",
+    });
     const uploadId = await give("assistant", "annotated.md");
     await must("assistant", "assignments.addFeedbackFile", { submissionId, uploadId });
     await must("instructor", "assignments.releaseGrades", { assignmentId });

@@ -122,6 +122,7 @@ eachEngine("system", (engine) => {
       "system.listAuditEntries": {},
       "system.exportAuditEntries": {},
       "system.getRestore": {},
+      "system.getBackup": {},
       "system.openSchool": {},
       "system.checkFiles": {},
     };

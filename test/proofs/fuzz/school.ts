@@ -1,5 +1,6 @@
 /** The demo school behind a real HTTP door, with hidden things that only some people may see. */
-import { createHash } from "node:crypto";
+
+import { createHash, hash } from "node:crypto";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { openNode } from "#app/compose.ts";
@@ -11,7 +12,8 @@ import { idsIn, type KnownIds, rowsOf, type TableRows } from "#app/testing/known
 import { type Author, type Marker, makeMarkedCourse, type Role } from "#app/testing/marked-course.ts";
 import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import type { RegisteredOperation, Registry } from "#kernel/run/registry.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { Asked } from "./inputs.ts";
 import { watchMarkers } from "./marked-texts.ts";
 
@@ -162,7 +164,7 @@ export async function openFuzzedSchool(folder: string): Promise<FuzzedSchool> {
       .map((each) => sendText(url, present(each.token, each.name), "A text.\n")),
   );
   const hidden = await hide(must, everybody, (token, text) => sendText(url, token, text));
-  const marked = await markCourse(kernel.registry, everybody, { must, url });
+  const marked = await markCourse(kernel, everybody, { must, url });
   await kernel.settle();
   const watch = watchMarkers(marked, await rows());
 
@@ -212,7 +214,7 @@ export async function openFuzzedSchool(folder: string): Promise<FuzzedSchool> {
 
 /** Creates the course in which every text has a unique word, through the same door. */
 async function markCourse(
-  registry: Registry,
+  kernel: Kernel,
   everybody: readonly Somebody[],
   door: {
     readonly must: (path: string, body: JsonValue, token: string | null) => Promise<JsonObject>;
@@ -236,7 +238,7 @@ async function markCourse(
     now: Date.now(),
     people: authors,
     async must<Output>(author: Author, name: string, input: JsonObject) {
-      const { method, path } = present(registry.byName(name), name);
+      const { method, path, returns } = present(kernel.registry.byName(name), name);
       const { token } = authors[author];
       if (method === "POST") return (await door.must(path.replace("/api/v1/", ""), input, token)) as Output;
       const query = new URLSearchParams(
@@ -244,9 +246,11 @@ async function markCourse(
       );
       const response = await fetch(`${door.url}${path}?${query}`, { headers: bearer(token) });
       assert(response.ok, `${name} was answered ${response.status}`);
+      // HTTP sends a file's bytes instead of its description.
+      if (returns === "blob") return { sha256: hash("sha256", await response.bytes()) } as Output;
       return (await response.json()) as Output;
     },
-    settle: () => new Promise((resolve) => setTimeout(resolve, 1_000)),
+    settle: () => kernel.settle(),
     upload: (author, fileName, text) => sendText(door.url, authors[author].token, text, fileName),
   });
   return markers;

@@ -24,6 +24,8 @@ export interface Hand {
   readonly file: SentFile;
   /** Added to the matrix's input. */
   readonly input?: JsonObject;
+  /** The refusal that comes after the file has passed its checks, if these schools can't do the rest. */
+  readonly refusal?: string;
 }
 
 /** What each school has at the start, so that there is a recording for captions and something to download. */
@@ -34,6 +36,8 @@ export interface Things {
   readonly feedToken: string;
   /** Takes several files, because its draft also accepts some of the wrong ones. */
   readonly assignmentId: string;
+  /** Shows the quiz's image. */
+  readonly gameId: string;
   readonly quiz: Readonly<Record<"imageId" | "itemId" | "quizId" | "attemptId", string>>;
 }
 
@@ -50,9 +54,23 @@ export async function makeThings(school: SchoolBehindDoor): Promise<Things> {
   const { assignmentId } = await school.must<Things>("teacher", "assignments.createAssignment", {
     ...{ courseId, title: "Programs", pointsMax: 10, filesMax: 10, published: true },
   });
+  const quiz = await startQuiz(school, courseId);
+  const options = [
+    { id: "a", text: "Orion", credit: 1 },
+    { id: "b", text: "Leo", credit: 0 },
+  ];
+  const { itemId } = await school.must<Things["quiz"]>("teacher", "items.createItem", {
+    courseId,
+    content: { type: "single_choice", text: `Which is this? ![Stars](image:${quiz.imageId})`, options },
+  });
+  const { gameId } = await school.must<Things>("teacher", "games.createGame", {
+    courseId,
+    itemIds: [itemId],
+  });
   return {
     assignmentId,
-    quiz: await startQuiz(school, courseId),
+    quiz,
+    gameId,
     recordingId,
     documentId,
     exportId,
@@ -98,6 +116,12 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
       input: { materialId: recordingId },
     },
     "courses.addAnnouncementFile": { by: "teacher", file: fromDemo("04-orion.png") },
+    "courses.addCourseImage": { by: "teacher", file: fromDemo("04-orion.png") },
+    "models.setAdapter": {
+      by: "admin",
+      file: text("tutor.gguf", ["GGUF", "adapter.type"]),
+      refusal: "no_downloaded_model",
+    },
     "courses.uploadRoster": {
       by: "teacher",
       file: text("members.csv", ["email,role", "x@y.example,student"]),
@@ -167,6 +191,7 @@ export function preferencesOfPeople(
     "materials.getCaptions": { materialId: things.recordingId, captionId },
     "materials.getMaterialDocument": { materialId: things.documentId },
     "items.getItemImages": { ...school.inputOf("items.getItemImages"), imageIds: [things.quiz.imageId] },
+    "games.getGameImage": { gameId: things.gameId, imageId: things.quiz.imageId },
     "items.getItem": { itemId: things.quiz.itemId },
     "quizzes.getAttempt": { attemptId: things.quiz.attemptId },
     "quizzes.reviewAttempt": { attemptId: things.quiz.attemptId },
