@@ -109,7 +109,7 @@ test("the queue is limited for each person, in all, and in time", async () => {
   assert.equal((await others.at(-1))?.at(-1), "busy");
 });
 
-test("if the server hangs, those who wait give up with it", async () => {
+test("if the server hangs, the calls in its queue fail too", async () => {
   const { clock, ask } = openModel();
   const answers = Promise.all(["ada", "ben", "cleo", "dev"].map((id) => ask(id)));
   for (const _timeout of [1, 2]) {

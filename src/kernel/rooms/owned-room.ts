@@ -56,7 +56,7 @@ export class OwnedRoom {
   readonly roomId: string;
   /** Those that have opened it. */
   readonly gateways = new Set<Gateway>();
-  /** Resolves when there is nothing to do for now. Null if that is so. */
+  /** Resolves when the current work is done. Null if there is none. */
   running: Promise<void> | null;
   readonly #parts: OwnerParts;
   readonly #room: Room;
