@@ -16,6 +16,7 @@ import { materialsSlice } from "#slices/materials/slice.ts";
 import { modelsSlice } from "#slices/models/slice.ts";
 import { noticesSlice } from "#slices/notices/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
+import { predictionsSlice } from "#slices/predictions/slice.ts";
 import { progressSlice } from "#slices/progress/slice.ts";
 import { proposalsSlice } from "#slices/proposals/slice.ts";
 import { queriesSlice } from "#slices/queries/slice.ts";
@@ -46,6 +47,7 @@ const owners = [
   proposalsSlice,
   decksSlice,
   gamesSlice,
+  predictionsSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

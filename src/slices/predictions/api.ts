@@ -1,0 +1,13 @@
+/** What other slices may use from predictions. Everything else in this folder is private. */
+export { modelActivated } from "./events.ts";
+export { type ActiveVersion, activeVersion } from "./registry/active-version.ts";
+export { dotProduct, fitLogisticRegression, logit, sigmoid } from "./statistics/logistic-regression.ts";
+export { auc, type Calibration, calibration, logLoss } from "./statistics/scores.ts";
+export {
+  type Example,
+  type ExampleSource,
+  type ModelInput,
+  type TrainableModel,
+  trainableModel,
+  trainingOptOuts,
+} from "./trainable-model.ts";

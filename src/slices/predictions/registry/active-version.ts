@@ -1,0 +1,46 @@
+/** Decides which parameters a model uses: those of the approved version if this release can use them, or the shipped ones. */
+import type { JsonObject } from "#base/json.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { predictions } from "../migrations/0001-predictions.ts";
+import type { PredictionsTables, PredictionVersionsTable } from "../tables.ts";
+import type { TrainableModel } from "../trainable-model.ts";
+
+export interface ActiveVersion<Parameters> {
+  /** Null for the shipped parameters. */
+  readonly versionId: string | null;
+  readonly parameters: Parameters;
+}
+
+/** Versions never change, so each model's last one is parsed only once. */
+const parsed = new WeakMap<object, { readonly id: string; readonly parameters: JsonObject | null }>();
+
+/** Null if the version comes from a release with other features or another format. */
+export function usableParameters<Parameters extends JsonObject>(
+  model: TrainableModel<Parameters>,
+  row: Pick<PredictionVersionsTable, "format" | "feature_names" | "parameters">,
+): Parameters | null {
+  if (row.format !== model.format || row.feature_names !== JSON.stringify(model.featureNames)) return null;
+  return model.parametersSchema.safeParse(JSON.parse(row.parameters)).data ?? null;
+}
+
+/** The parameters to forecast with. It costs one small query, so call it once in each operation. */
+export async function activeVersion<Parameters extends JsonObject>(
+  database: Database,
+  model: TrainableModel<Parameters>,
+): Promise<ActiveVersion<Parameters>> {
+  const shipped = { versionId: null, parameters: model.shipped };
+  if (!(await hasMigration(database, predictions.name))) return shipped;
+  const active = tablesOf<PredictionsTables>(database)
+    .selectFrom("prediction_versions")
+    .where("model", "=", model.name)
+    .where("status", "=", "active");
+  const id = (await active.select("id").executeTakeFirst())?.id;
+  if (id === undefined) return shipped;
+  if (parsed.get(model)?.id !== id) {
+    const row = await active.select(["format", "feature_names", "parameters"]).executeTakeFirstOrThrow();
+    parsed.set(model, { id, parameters: usableParameters(model, row) });
+  }
+  const parameters = parsed.get(model)?.parameters ?? null;
+  return parameters === null ? shipped : { versionId: id, parameters: parameters as Parameters };
+}
