@@ -5,11 +5,10 @@
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import test from "node:test";
 import { sharedWithWeb } from "#app/web-build.ts";
-
-const root = resolve(import.meta.dirname, "../..");
+import { assertNoCycles, filesUnder, importsOf, root } from "./imports.ts";
 
 /** Who may import whom, from the bottom up. Every folder may import its own files and the folders listed. */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
@@ -50,32 +49,6 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
 
 /** Names that say nothing about the content. */
 const emptyNames = ["index.ts", "utils.ts", "util.ts", "helpers.ts", "types.ts", "common.ts", "misc.ts"];
-
-interface Import {
-  readonly from: string;
-  readonly to: string;
-  readonly line: string;
-}
-
-function filesUnder(folder: string): string[] {
-  return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name))
-    .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll("\\", "/"));
-}
-
-function importsOf(file: string): Import[] {
-  const text = readFileSync(join(root, file), "utf8");
-  const found = text.matchAll(/^(?:import|export)\b[^;]*?\bfrom\s+"([^"]+)"|\bimport\("([^"]+)"\)/gms);
-  return [...found].map((match) => {
-    const specifier = match[1] ?? match[2] ?? "";
-    const to = specifier.startsWith("#")
-      ? `src/${specifier.slice(1)}`
-      : specifier.startsWith(".")
-        ? relative(root, resolve(root, dirname(file), specifier)).replaceAll("\\", "/")
-        : specifier;
-    return { from: file, to, line: match[0].split("\n")[0] ?? "" };
-  });
-}
 
 const sources = filesUnder("src");
 const isTest = (file: string) =>
@@ -137,16 +110,12 @@ test("a slice meets another only through its api.ts, and only where the table al
   );
 });
 
-test("the table of slices has no circles and names every slice", () => {
+test("the table of slices has no cycles and names every slice", () => {
   const folders = readdirSync(join(root, "src/slices"), { withFileTypes: true }).filter((entry) =>
     entry.isDirectory(),
   );
   assert.deepEqual(folders.map((entry) => entry.name).sort(), Object.keys(sliceMayUse).sort());
-  const reaches = (slice: string, seen: readonly string[]): void => {
-    assert(!seen.includes(slice), `slices use each other in a circle: ${[...seen, slice].join(" > ")}`);
-    for (const used of sliceMayUse[slice] ?? []) reaches(used, [...seen, slice]);
-  };
-  for (const slice of Object.keys(sliceMayUse)) reaches(slice, []);
+  assertNoCycles(sliceMayUse);
 });
 
 /** The code of the product under a folder, without comments. */

@@ -6,7 +6,7 @@ import { things } from "../features.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
 import { useMe } from "../frame/me.ts";
 import { RefreshButton } from "../frame/refresh-button.tsx";
-import { FindPerson } from "../identity/people/find-person.tsx";
+import { FindPerson } from "../shared/people/find-person.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { Badge, EmptyState, PageHead } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";

@@ -1,6 +1,6 @@
 /** Files that people add while they write a text. They're kept with the form's draft until it's sent. */
 import { useRef } from "react";
-import { useUploads } from "../materials/uploads/upload-queue.ts";
+import { useUploads } from "../shared/files/upload-queue.ts";
 import { useKeptState } from "../ui/forms/draft.tsx";
 import { useText } from "../ui/text.ts";
 import { type Attached, AttachmentList } from "./attachment-list.tsx";

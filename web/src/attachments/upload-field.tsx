@@ -1,6 +1,6 @@
 /** An area to drop files on, and the progress of their uploads. */
-import { UploadList } from "../materials/uploads/upload-list.tsx";
-import type { Uploads } from "../materials/uploads/upload-queue.ts";
+import { UploadList } from "../shared/files/upload-list.tsx";
+import type { Uploads } from "../shared/files/upload-queue.ts";
 import { FileDrop, type FileDropProps } from "../ui/forms/file-drop.tsx";
 
 export interface UploadFieldProps extends Omit<FileDropProps, "many" | "onFiles"> {

@@ -1,7 +1,7 @@
 /** The next 7 days on the home page. Due dates are left out, because the page already lists them. */
 import { Link } from "@tanstack/react-router";
-import { zoneName } from "../assignments/deadlines/local-time.ts";
 import { useRead } from "../data.ts";
+import { zoneName } from "../shared/dates/local-time.ts";
 import { useText } from "../ui/text.ts";
 import { comingWeek } from "./coming-week.ts";
 import { type Day, dayAt, daysLater, daysShown } from "./days.ts";

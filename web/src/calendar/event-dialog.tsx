@@ -1,10 +1,10 @@
 /** Creates an event, once or weekly, or edits one. */
 import { useState } from "react";
 import { numberIn } from "../../../src/base/typed-number.ts";
-import { CourseDateField } from "../assignments/deadlines/course-date-field.tsx";
-import { instantOf } from "../assignments/deadlines/course-time.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useCommand } from "../data.ts";
+import { CourseDateField } from "../shared/dates/course-date-field.tsx";
+import { instantOf } from "../shared/dates/course-time.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Select } from "../ui/forms/choices.tsx";

@@ -4,9 +4,9 @@
  */
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { zoneName } from "../assignments/deadlines/local-time.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { zoneName } from "../shared/dates/local-time.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { Select } from "../ui/forms/choices.tsx";
 import { useMedia } from "../ui/media.ts";

@@ -1,5 +1,5 @@
 /** The details of an event, and the list of everything on one day. */
-import { zoneName } from "../assignments/deadlines/local-time.ts";
+import { zoneName } from "../shared/dates/local-time.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { useText } from "../ui/text.ts";

@@ -1,8 +1,8 @@
 /** A calendar item in a list. Instructors can edit and remove events. */
 
-import { zoneName } from "../assignments/deadlines/local-time.ts";
 import { useCommand } from "../data.ts";
-import { PlaceLink } from "../materials/material/place-link.tsx";
+import { zoneName } from "../shared/dates/local-time.ts";
+import { PlaceLink } from "../shared/links/place-link.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { Badge } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";

@@ -1,12 +1,11 @@
 /** Creates the command that adds a server to the cluster. */
 import { useState } from "react";
 import { useCommand } from "../data.ts";
-import { CopyField } from "../identity/copy-field.tsx";
+import { CopyField } from "../shared/copy-field.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { useText } from "../ui/text.ts";
-import "../identity/messages.ts";
 import "./messages.ts";
 
 export interface AddNodeDialogProps {

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { command } from "../client.ts";
 import { useCommand, useRead } from "../data.ts";
-import { Gate } from "../identity/gate.tsx";
+import { Gate } from "../shared/gate/gate.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";

@@ -3,7 +3,7 @@
 import { createRootRoute, createRoute, Link, lazyRouteComponent, Outlet } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { CourseHeader } from "../courses/places/course-header.tsx";
-import { Gate } from "../identity/gate.tsx";
+import { Gate } from "../shared/gate/gate.tsx";
 import { useText } from "../ui/text.ts";
 import { Frame } from "./frame.tsx";
 

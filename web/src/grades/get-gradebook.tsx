@@ -2,11 +2,11 @@
 import { Link } from "@tanstack/react-router";
 import { useDeferredValue, useState, useSyncExternalStore } from "react";
 import type { ReadOutput } from "../contract.ts";
-import { useCourse } from "../courses/course-context.ts";
-import { IfOpen, useIsOpen } from "../courses/if-open.tsx";
 import { usePages, useRead } from "../data.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
-import { everyGroup, GroupFilter } from "../progress/group-filter.tsx";
+import { useCourse } from "../shared/course/course-context.ts";
+import { everyGroup, GroupFilter } from "../shared/course/group-filter.tsx";
+import { IfOpen, useIsOpen } from "../shared/course/if-open.tsx";
 import "../progress/progress.css";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/forms/fields.tsx";

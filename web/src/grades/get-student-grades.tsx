@@ -2,13 +2,13 @@
 import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { PlaceLink } from "../materials/material/place-link.tsx";
+import { PlaceLink } from "../shared/links/place-link.tsx";
 import { Badge, EmptyState } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
 import { useText } from "../ui/text.ts";
 import "./grades.css";
 import "./messages.ts";
-import { percentText, pointsText } from "./numbers.ts";
+import { percentText, pointsText } from "../shared/numbers.ts";
 
 type Grades = ReadOutput<"grades.getStudentGrades">;
 type Cell = Grades["cells"][number];

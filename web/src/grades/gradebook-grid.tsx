@@ -6,11 +6,11 @@
 
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
+import { percentText, pointsText } from "../shared/numbers.ts";
 import { type Text, useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import { beginsTyping, moveBy, readPasted, type Spot } from "./cell-text.ts";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
-import { percentText, pointsText } from "./numbers.ts";
 import { changeFor, readPaste, skippedText, type Table } from "./paste.ts";
 import type { CellChange, CellSaver } from "./use-cells.ts";
 import { cellIdAt, spotOf, useSpot } from "./use-spot.ts";

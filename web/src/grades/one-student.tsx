@@ -1,10 +1,10 @@
 /** The gradebook on a phone: one student at a time. */
 import { useState } from "react";
+import { percentText, pointsText } from "../shared/numbers.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { useText } from "../ui/text.ts";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
 import { wordsOf } from "./gradebook-grid.tsx";
-import { percentText, pointsText } from "./numbers.ts";
 
 export function OneStudent({
   book,

@@ -2,10 +2,10 @@
 import { useState } from "react";
 import { numberIn } from "../../../src/base/typed-number.ts";
 import type { ReadOutput } from "../contract.ts";
-import { IfOpen } from "../courses/if-open.tsx";
 import { useCommand, usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
-import { PlaceLink } from "../materials/material/place-link.tsx";
+import { IfOpen } from "../shared/course/if-open.tsx";
+import { PlaceLink } from "../shared/links/place-link.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";
@@ -16,7 +16,7 @@ import { DateTime } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./messages.ts";
-import { pointsText } from "./numbers.ts";
+import { pointsText } from "../shared/numbers.ts";
 
 type Column = ReadOutput<"grades.getGradebook">["columns"][number];
 type Row = ReadOutput<"grades.listGradebookRows">["items"][number];

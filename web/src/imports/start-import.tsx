@@ -2,7 +2,7 @@
 import { Link } from "@tanstack/react-router";
 import { UploadField } from "../attachments/upload-field.tsx";
 import { Paged, type PagedProps } from "../frame/loaded.tsx";
-import { useUploads } from "../materials/uploads/upload-queue.ts";
+import { useUploads } from "../shared/files/upload-queue.ts";
 import { DateTime } from "../ui/pieces.tsx";
 import { type AnyImport, ImportState } from "./import-view.tsx";
 import "./imports.css";

@@ -2,15 +2,15 @@
 import type { ReactNode } from "react";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { Markdown } from "../materials/pages/markdown.tsx";
-import { imageUrlOf } from "../materials/pages/markdown-image.tsx";
+import { Markdown } from "../shared/markdown/markdown.tsx";
+import { imageUrlOf } from "../shared/markdown/markdown-image.tsx";
+import { ShortText } from "../shared/markdown/short-text.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Badge } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import type { Gap } from "./editor/blanks.ts";
 import type { ItemContent, ItemImage } from "./item-types.ts";
 import { RegionPicture } from "./region-picture.tsx";
-import { ShortText } from "./short-text.tsx";
 import "./bank/messages.ts";
 
 export interface ItemSummaryProps {

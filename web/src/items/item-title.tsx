@@ -1,8 +1,8 @@
 /** A question's title. It's plain text, but often the start of the question, with its formulas. */
 import type { ReactNode } from "react";
 import { formulaPattern } from "../../../src/base/plain-text.ts";
-import { Formula } from "../materials/pages/formula.tsx";
-import "../materials/materials.css";
+import { Formula } from "../shared/markdown/formula.tsx";
+import "../shared/markdown/markdown.css";
 
 const formulas = new RegExp(formulaPattern.source, "g");
 

@@ -1,8 +1,8 @@
 /** A hotspot's image with its regions, for people who may see the key. */
 import type { ReactNode } from "react";
 import { imageIn } from "../../../src/slices/items/item/image-ids.ts";
-import { PatientImage } from "../materials/material/patient-image.tsx";
-import { imageUrlOf } from "../materials/pages/markdown-image.tsx";
+import { PatientImage } from "../shared/files/patient-image.tsx";
+import { imageUrlOf } from "../shared/markdown/markdown-image.tsx";
 import type { Region } from "./editor/blanks.ts";
 import type { ItemImage } from "./item-types.ts";
 

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { SystemPath } from "../system/system-path.tsx";
+import { SystemPath } from "../shared/system-path.tsx";
 import { Button } from "../ui/button.tsx";
 import { PageHead } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";

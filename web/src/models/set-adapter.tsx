@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { UploadField } from "../attachments/upload-field.tsx";
 import { useCommand } from "../data.ts";
-import { useUploads } from "../materials/uploads/upload-queue.ts";
+import { useUploads } from "../shared/files/upload-queue.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../ui/dialog.tsx";
 import { useText } from "../ui/text.ts";

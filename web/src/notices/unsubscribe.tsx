@@ -5,9 +5,9 @@
 import { useEffect, useState } from "react";
 import { CallError, command } from "../client.ts";
 import type { CommandOutput } from "../contract.ts";
-import { useAddressToken } from "../identity/address-token.ts";
-import { Gate } from "../identity/gate.tsx";
-import "../identity/gate-messages.ts";
+import { useAddressToken } from "../shared/gate/address-token.ts";
+import { Gate } from "../shared/gate/gate.tsx";
+import "../shared/gate/gate-messages.ts";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { labelOf, useText } from "../ui/text.ts";

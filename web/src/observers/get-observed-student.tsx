@@ -1,9 +1,9 @@
 /** A student's page for observers: what's due, what's new, and their courses. */
 import { Link, useParams } from "@tanstack/react-router";
-import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
 import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { dateTimeIn } from "../shared/dates/course-dates.ts";
 import "../progress/messages.ts";
 import { Badge, EmptyState, PageHead, relativeText } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";

@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { CommandOutput, ReadOutput } from "../contract.ts";
 import { useCommand, usePages, useRead } from "../data.ts";
 import { Loaded, Paged } from "../frame/loaded.tsx";
-import { CopyField } from "../identity/copy-field.tsx";
+import { CopyField } from "../shared/copy-field.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";

@@ -1,14 +1,15 @@
 /** A student's assignments and grades, for observers. */
-import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
-import { pointsText } from "../assignments/grading/points-text.ts";
-import { RubricResult } from "../assignments/rubrics/rubric-result.tsx";
+
 import type { ReadOutput } from "../contract.ts";
 import { usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
-import { useOverrides } from "../grades/overrides.ts";
-import { Markdown } from "../materials/pages/markdown.tsx";
+import { dateTimeIn } from "../shared/dates/course-dates.ts";
+import { useOverrides } from "../shared/grading/overrides.ts";
+import { pointsText } from "../shared/grading/points-text.ts";
+import { RubricResult } from "../shared/grading/rubric-result.tsx";
+import { Markdown } from "../shared/markdown/markdown.tsx";
 import "../progress/messages.ts";
-import { stateTones } from "../progress/state-tones.ts";
+import { stateTones } from "../shared/state-tones.ts";
 import { Badge, EmptyState } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";

@@ -2,8 +2,8 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError } from "../client.ts";
-import { refusedField } from "../courses/refused-field.ts";
 import { useCommand } from "../data.ts";
+import { refusedField } from "../shared/refused-field.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { TextField } from "../ui/forms/fields.tsx";

@@ -1,9 +1,9 @@
 /** What's due, soonest first. */
-import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
+import { dateTimeIn } from "../shared/dates/course-dates.ts";
+import { Line, ShortList } from "../shared/short-list.tsx";
 import { Badge, relativeText } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import type { Today } from "./get-today.tsx";
-import { Line, ShortList } from "./short-list.tsx";
 
 type Due = Today["due"][number];
 const buckets = ["overdue", "today", "week", "later", "undated"] as const;

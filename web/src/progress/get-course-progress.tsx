@@ -1,13 +1,13 @@
 /** A student's progress in a course. */
 import { Link, useParams } from "@tanstack/react-router";
-import { dateTimeIn } from "../assignments/deadlines/course-dates.ts";
 import type { ReadOutput } from "../contract.ts";
-import { useCourse } from "../courses/course-context.ts";
 import { useRead } from "../data.ts";
 import { iconOf } from "../features.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { LockReasons } from "../materials/contents/lock-reasons.tsx";
-import { PlaceLink } from "../materials/material/place-link.tsx";
+import { useCourse } from "../shared/course/course-context.ts";
+import { LockReasons } from "../shared/course/lock-reasons.tsx";
+import { dateTimeIn } from "../shared/dates/course-dates.ts";
+import { PlaceLink } from "../shared/links/place-link.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { Badge, EmptyState } from "../ui/pieces.tsx";
@@ -16,7 +16,7 @@ import { useText } from "../ui/text.ts";
 import { StudentsProgress } from "./list-student-progress.tsx";
 import "./messages.ts";
 import "./progress.css";
-import { stateTones } from "./state-tones.ts";
+import { stateTones } from "../shared/state-tones.ts";
 
 type Progress = ReadOutput<"progress.getCourseProgress">;
 type Item = Progress["modules"][number]["items"][number];

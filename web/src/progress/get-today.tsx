@@ -3,11 +3,11 @@ import { useEffect } from "react";
 import { command } from "../client.ts";
 import type { ReadOutput } from "../contract.ts";
 import { newsKinds } from "../features.ts";
-import { PlaceLink, places } from "../materials/material/place-link.tsx";
+import { PlaceLink, places } from "../shared/links/place-link.tsx";
+import { Line, ShortList } from "../shared/short-list.tsx";
 import { Badge, dateTimeText, relativeText } from "../ui/pieces.tsx";
 import { labelOf, useText } from "../ui/text.ts";
 import { DueList } from "./due-list.tsx";
-import { Line, ShortList } from "./short-list.tsx";
 import "./messages.ts";
 import "./progress.css";
 

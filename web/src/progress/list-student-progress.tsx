@@ -5,13 +5,13 @@ import type { ReadInput, ReadOutput } from "../contract.ts";
 import { usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { RefreshButton } from "../frame/refresh-button.tsx";
-import { percentText } from "../grades/numbers.ts";
+import { everyGroup, GroupFilter } from "../shared/course/group-filter.tsx";
+import { percentText } from "../shared/numbers.ts";
 import { Select } from "../ui/forms/choices.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { EmptyState, relativeText } from "../ui/pieces.tsx";
 import { type Column, Table } from "../ui/table.tsx";
 import { useText } from "../ui/text.ts";
-import { everyGroup, GroupFilter } from "./group-filter.tsx";
 import "./messages.ts";
 
 type Listed = ReadOutput<"progress.listStudentProgress">;

@@ -4,9 +4,9 @@ import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-route
 import { useState } from "react";
 import { AttachmentsField } from "../attachments/attachments-field.tsx";
 import type { Course } from "../contract.ts";
-import { isOpen } from "../courses/course-context.ts";
 import { useCommand, useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { isOpen } from "../shared/course/course-context.ts";
 import { RichTextField } from "../shared/editor/rich-text-field.tsx";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/forms/choices.tsx";

@@ -2,9 +2,9 @@
 import { Link, Navigate, useLocation } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { Course, Query } from "../contract.ts";
-import { isOpen, useCourse } from "../courses/course-context.ts";
 import { usePages } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
+import { isOpen, useCourse } from "../shared/course/course-context.ts";
 import { Icon } from "../ui/icon.tsx";
 import { EmptyState, PageHead } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";

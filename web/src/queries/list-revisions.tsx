@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { QueryThread } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { Loaded } from "../frame/loaded.tsx";
-import { Markdown } from "../materials/pages/markdown.tsx";
+import { Markdown } from "../shared/markdown/markdown.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { dateTimeText } from "../ui/pieces.tsx";

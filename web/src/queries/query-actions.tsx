@@ -3,8 +3,8 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { Query, QueryThread } from "../contract.ts";
-import { IfOpen } from "../courses/if-open.tsx";
 import { useCommand } from "../data.ts";
+import { IfOpen } from "../shared/course/if-open.tsx";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { useText } from "../ui/text.ts";

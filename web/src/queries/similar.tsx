@@ -1,7 +1,7 @@
 /** Suggests similar questions and materials while people type, because the answer may already exist. */
 import { Link } from "@tanstack/react-router";
 import { useRead } from "../data.ts";
-import { addressOf } from "../search/place-address.ts";
+import { addressOf } from "../shared/links/place-address.ts";
 import { useSettled } from "../ui/settled.ts";
 import { labelOf, useText } from "../ui/text.ts";
 import "./messages.ts";

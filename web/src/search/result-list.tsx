@@ -4,10 +4,10 @@ import { Link } from "@tanstack/react-router";
 import { createElement, Fragment, type ReactNode } from "react";
 import type { SearchPlace, SearchResult } from "../contract.ts";
 import { iconOf } from "../features.ts";
-import { placeLabel } from "../materials/places/place-label.ts";
+import { addressOf } from "../shared/links/place-address.ts";
+import { placeLabel } from "../shared/links/place-label.ts";
 import { Icon } from "../ui/icon.tsx";
 import { labelOf, useText } from "../ui/text.ts";
-import { addressOf } from "./place-address.ts";
 import "./messages.ts";
 import "./search.css";
 

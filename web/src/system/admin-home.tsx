@@ -1,7 +1,7 @@
 /** An admin's home: what is left to set up, and whether all is well. */
 import { useRead } from "../data.ts";
 import { useMe } from "../frame/me.ts";
-import { Line } from "../progress/short-list.tsx";
+import { Line } from "../shared/short-list.tsx";
 import { Badge, bytesText, relativeText } from "../ui/pieces.tsx";
 import { text, useText } from "../ui/text.ts";
 import "./messages.ts";

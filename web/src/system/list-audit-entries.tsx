@@ -5,7 +5,7 @@ import { read } from "../client.ts";
 import { usePages, useRead } from "../data.ts";
 import { Paged } from "../frame/loaded.tsx";
 import { RefreshButton } from "../frame/refresh-button.tsx";
-import { FindPerson } from "../identity/people/find-person.tsx";
+import { FindPerson } from "../shared/people/find-person.tsx";
 import { Button } from "../ui/button.tsx";
 import { Select } from "../ui/forms/choices.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
@@ -17,7 +17,7 @@ import { type AuditAddress, auditAddress, doors, filterOf, outcomes } from "./au
 import { AuditTable } from "./audit-table.tsx";
 import "./messages.ts";
 import "./system.css";
-import { SystemPath } from "./system-path.tsx";
+import { SystemPath } from "../shared/system-path.tsx";
 
 export function AuditPage() {
   const text = useText();

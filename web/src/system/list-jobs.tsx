@@ -14,7 +14,7 @@ import { useText } from "../ui/text.ts";
 import { toast } from "../ui/toast.tsx";
 import "./messages.ts";
 import "./system.css";
-import { SystemPath } from "./system-path.tsx";
+import { SystemPath } from "../shared/system-path.tsx";
 
 type Job = ReadOutput<"system.listJobs">["items"][number];
 type JobState = Job["state"];

@@ -19,7 +19,7 @@ import { PaperView, paperKind } from "./paper-view.tsx";
 import { scrollToShape, shapeInMargin } from "./paper-viewport.ts";
 import { shapeFromSelection, shapeFromWords } from "./shapes.ts";
 import { type Tool, usePointerTool } from "./use-pointer-tool.ts";
-import "../../materials/documents/reader.css";
+import "../../shared/files/reader.css";
 import "./annotations.css";
 import "./messages.ts";
 

@@ -1,9 +1,9 @@
 /** The notes of a paper as a list. Graders write their comments here, and every keystroke is kept. */
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { CommentLibrary } from "../../shared/grading/comment-library.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
-import { CommentLibrary } from "../grading/comment-library.tsx";
 import type { NumberedAnnotation } from "./annotation.ts";
 import "./messages.ts";
 

@@ -3,12 +3,12 @@ import { useParams } from "@tanstack/react-router";
 import type { MySubmission } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { EmptyState, PageTitle } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnnotatedWork } from "./annotated-work.tsx";
 import { usePapers } from "./annotation.ts";
-import "../../materials/documents/reader.css";
+import "../../shared/files/reader.css";
 import "./messages.ts";
 
 export function MyNotesPage() {

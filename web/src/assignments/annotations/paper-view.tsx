@@ -2,8 +2,8 @@
 import { memo } from "react";
 import { FileInPage } from "../../materials/documents/file-in-page.tsx";
 import { PdfReader } from "../../materials/documents/pdf-reader.tsx";
-import { kindOf } from "../../materials/material/file-kind.ts";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { kindOf } from "../../shared/files/file-kind.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Sheet } from "../../shared/sheet.tsx";
 import type { Paper } from "./annotation.ts";
 

@@ -1,6 +1,6 @@
 /** Says if the school doesn't have all of a grader's notes yet, on whichever student they are. */
 import { useParams } from "@tanstack/react-router";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { useText } from "../../ui/text.ts";
 import { useOutbox } from "./outbox.ts";
 import "./messages.ts";

@@ -1,9 +1,10 @@
 /** Regrade requests, for students and graders. */
 import { useState } from "react";
 import type { Appeal } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { Button } from "../../ui/button.tsx";
 import { Draft, hasDraft } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -11,7 +12,6 @@ import { Form } from "../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { dateTimeIn } from "../deadlines/course-dates.ts";
 import "../messages.ts";
 
 export function AppealThread({ appeal, timeZone }: { readonly appeal: Appeal; readonly timeZone: string }) {

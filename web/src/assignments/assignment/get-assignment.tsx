@@ -2,15 +2,15 @@
 
 import { useParams } from "@tanstack/react-router";
 import { type ReactElement, type ReactNode, useState } from "react";
-import { AccessLink } from "../../access/access-link.tsx";
 import type { Assignment } from "../../contract.ts";
 import { PreviewCourse } from "../../courses/course/preview-course.tsx";
-import { IfOpen, useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { HiddenByModule } from "../../materials/contents/hidden-by-module.tsx";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { AccessLink } from "../../shared/access-link.tsx";
+import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
+import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Button } from "../../ui/button.tsx";

@@ -1,15 +1,15 @@
 /** The assignments of a course, with each student's own status or the instructors' to-do counts. */
 import { useState } from "react";
 import type { Assignment } from "../../contract.ts";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Badge, EmptyState, type Tone } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { dateTimeIn } from "../deadlines/course-dates.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
 import "../messages.ts";
 import "../assignments.css";

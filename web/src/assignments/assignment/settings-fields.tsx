@@ -3,12 +3,12 @@ import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { Assignment } from "../../contract.ts";
 import { useRead } from "../../data.ts";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../shared/dates/course-time.ts";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { type MessageKey, useText } from "../../ui/text.ts";
-import { CourseDateField } from "../deadlines/course-date-field.tsx";
-import { instantOf } from "../deadlines/course-time.ts";
 
 export interface SettingsFieldsProps {
   readonly courseId: string;

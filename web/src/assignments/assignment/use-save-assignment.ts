@@ -6,9 +6,9 @@ import { useRef, useState } from "react";
 import { CallError, read } from "../../client.ts";
 import type { Assignment, DatesPreview, ReadOutput } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
+import { type CriterionDraft, draftsOf, inputOf } from "../../shared/grading/rubric-draft.ts";
 import { changedFields, contestedFields } from "../../ui/forms/changed-fields.ts";
 import { countDraftsOf } from "../drafts/count-drafts.ts";
-import { type CriterionDraft, draftsOf, inputOf } from "../rubrics/rubric-draft.ts";
 import type { settingsSaid } from "./settings-fields.tsx";
 
 type Settings = ReturnType<typeof settingsSaid>;

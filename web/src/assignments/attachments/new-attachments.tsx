@@ -2,7 +2,7 @@
 import { useRef } from "react";
 import { UploadField } from "../../attachments/upload-field.tsx";
 import { command } from "../../client.ts";
-import { useUploads } from "../../materials/uploads/upload-queue.ts";
+import { useUploads } from "../../shared/files/upload-queue.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { useText } from "../../ui/text.ts";

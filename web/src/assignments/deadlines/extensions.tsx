@@ -4,6 +4,9 @@ import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { Assignment, Extension } from "../../contract.ts";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { instantOf } from "../../shared/dates/course-time.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
@@ -13,9 +16,6 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { CourseDateField } from "./course-date-field.tsx";
-import { dateTimeIn } from "./course-dates.ts";
-import { instantOf } from "./course-time.ts";
 
 export interface ExtensionsDialogProps {
   readonly assignment: Assignment;

@@ -1,14 +1,14 @@
 /** After the dates or the late policy change, shows whose grades would change and recalculates them. */
 import { useState } from "react";
 import { useCommand, usePages } from "../../data.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Table } from "../../ui/table.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { pointsText } from "../grading/points-text.ts";
-import "../grading/grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 /** Only appears if some late deductions are out of date. */
 export function LateDeductions({ assignmentId }: { readonly assignmentId: string }) {

@@ -11,7 +11,7 @@ import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import "../grading/grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 const schemes = ["single", "double_blind", "second_reads_first"] as const;
 const places = ["first", "second"] as const;

@@ -1,11 +1,10 @@
 /** What is in a student's draft but can't be submitted, because the instructor has changed what the assignment accepts. */
 import type { Assignment, MySubmission } from "../../contract.ts";
-import { CopyField } from "../../identity/copy-field.tsx";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import type { DraftText } from "./draft-text.ts";
-import "../../identity/messages.ts";
 
 export interface LeftoversProps {
   readonly assignment: Assignment;

@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import type { MySubmission } from "../../contract.ts";
 import { draftOf, keepField } from "../../drafts.ts";
-import type { UploadItem } from "../../materials/uploads/upload-queue.ts";
+import type { UploadItem } from "../../shared/files/upload-queue.ts";
 
 export interface UnfinishedFiles {
   /** The names of files from an earlier visit. */

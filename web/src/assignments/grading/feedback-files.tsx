@@ -4,11 +4,11 @@ import { AttachmentList } from "../../attachments/attachment-list.tsx";
 import { UploadField } from "../../attachments/upload-field.tsx";
 import { command, read } from "../../client.ts";
 import type { SubmissionToGrade } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { refresh, useCommand } from "../../data.ts";
-import { useUploads } from "../../materials/uploads/upload-queue.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { useUploads } from "../../shared/files/upload-queue.ts";
 import { useText } from "../../ui/text.ts";
-import "./grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 type Files = SubmissionToGrade["feedbackFiles"];
 

@@ -1,14 +1,14 @@
 /** Someone else has saved a grade in the meantime: shows both and lets the grader choose. */
 import { useEffect, useRef } from "react";
 import type { SubmittedWork } from "../../contract.ts";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { RubricResult } from "../../shared/grading/rubric-result.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { RubricResult } from "../rubrics/rubric-result.tsx";
-import { pointsText } from "./points-text.ts";
-import "./grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export interface GradeConflictProps {
   readonly work: SubmittedWork;

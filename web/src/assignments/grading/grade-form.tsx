@@ -5,11 +5,22 @@
 import { type KeyboardEvent, useState } from "react";
 import { CallError } from "../../client.ts";
 import type { CommandInput, SubmissionToGrade, SubmittedWork } from "../../contract.ts";
-import { IfOpen, useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
 import { replaceDraft } from "../../drafts.ts";
 import { useEditing } from "../../live/editing.ts";
+import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import { CommentLibrary } from "../../shared/grading/comment-library.tsx";
+import {
+  type GradeDraft,
+  gradeDraftName,
+  pointsOf,
+  savedGrade,
+  useGradeDraft,
+} from "../../shared/grading/grade-draft.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { openCriteria, RubricLevels } from "../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../ui/forms/draft.tsx";
@@ -17,14 +28,9 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { dateTimeIn } from "../deadlines/course-dates.ts";
-import { openCriteria, RubricLevels } from "../rubrics/rubric-levels.tsx";
-import { CommentLibrary } from "./comment-library.tsx";
 import { GradeConflict } from "./grade-conflict.tsx";
-import { type GradeDraft, gradeDraftName, pointsOf, savedGrade, useGradeDraft } from "./grade-draft.ts";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
-import { pointsText } from "./points-text.ts";
-import "./grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export interface GradeFormProps {
   readonly found: SubmissionToGrade;

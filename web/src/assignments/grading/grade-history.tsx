@@ -2,10 +2,10 @@
 import { useState } from "react";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
 import { DateTime } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { pointsText } from "./points-text.ts";
-import "./grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export function GradeHistory({ submissionId }: { readonly submissionId: string }) {
   const text = useText();

@@ -3,10 +3,11 @@ import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import type { KeyboardEvent } from "react";
 import { CallError } from "../../client.ts";
 import type { SubmissionToGrade, SubmittedWork } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
 import { useMe } from "../../frame/me.ts";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Avatar, Badge, EmptyState, PageTitle, Skeleton } from "../../ui/pieces.tsx";
@@ -15,15 +16,14 @@ import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { AnswerAppeal } from "../appeals/appeals.tsx";
-import { dateTimeIn } from "../deadlines/course-dates.ts";
 import { FeedbackFiles } from "./feedback-files.tsx";
 import { GradeForm } from "./grade-form.tsx";
 import { GradeHistory } from "./grade-history.tsx";
 import { Marks } from "./marks.tsx";
 import "../../materials/messages.ts";
-import "./grading-messages.ts";
-import "../../materials/documents/reader.css";
-import "./grading.css";
+import "../../shared/grading/grading-messages.ts";
+import "../../shared/files/reader.css";
+import "../../shared/grading/grading.css";
 
 /** Opens the submission from `?submission=`, or else the first ungraded one. */
 export function GradePage() {

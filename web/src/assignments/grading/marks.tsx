@@ -1,10 +1,10 @@
 /** The points from two graders side by side, as far as this person may see them. */
 import type { SubmissionToGrade } from "../../contract.ts";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { pointsText } from "./points-text.ts";
-import "./grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export function Marks({ found }: { readonly found: SubmissionToGrade }) {
   const text = useText();

@@ -1,10 +1,10 @@
 /** Group members who get different points from the rest of their group. */
 import type { SubmissionToGrade } from "../../contract.ts";
+import { pointsOf } from "../../shared/grading/grade-draft.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
-import { pointsOf } from "./grade-draft.ts";
-import { pointsText } from "./points-text.ts";
-import "./grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export interface MemberPointsProps {
   readonly members: SubmissionToGrade["memberPoints"];

@@ -1,21 +1,22 @@
 /** A student's released grade with feedback, and the way to request a regrade. */
 import { useParams } from "@tanstack/react-router";
 import type { MySubmission } from "../../contract.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
 import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { RubricResult } from "../../shared/grading/rubric-result.tsx";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { AppealThread, OpenAppeal } from "../appeals/appeals.tsx";
-import { dateTimeIn } from "../deadlines/course-dates.ts";
-import { RubricResult } from "../rubrics/rubric-result.tsx";
 import { FileLinks } from "./feedback-files.tsx";
-import { pointsText } from "./points-text.ts";
 import "../messages.ts";
 import "../assignments.css";
-import "./grading.css";
+import "../../shared/grading/grading.css";
+import "../../shared/messages.ts";
 
 /** The points that count, in large type. */
 function Points({ points, pointsMax }: { readonly points: number; readonly pointsMax: number }) {

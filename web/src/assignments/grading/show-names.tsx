@@ -5,7 +5,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
-import "./grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export interface ShowNamesDialogProps {
   readonly assignmentId: string;

@@ -8,7 +8,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import "../grading/grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export interface ChosenBarProps {
   readonly assignmentId: string;

@@ -4,7 +4,7 @@ import { useCommand } from "../../data.ts";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import "../grading/grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export interface ReleaseGradesDialogProps {
   readonly assignmentId: string;

@@ -10,7 +10,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import "../grading/grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export interface ReleaseProgressProps {
   readonly assignmentId: string;

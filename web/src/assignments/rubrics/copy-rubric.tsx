@@ -7,7 +7,7 @@ import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import "../grading/grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export interface CopyRubricDialogProps {
   readonly courseId: string;

@@ -4,12 +4,21 @@ import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { forgetDraft, replaceDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useEditing } from "../../live/editing.ts";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import {
+  bestOf,
+  type CriterionDraft,
+  criteriaOf,
+  draftsOf,
+  inputOf,
+} from "../../shared/grading/rubric-draft.ts";
+import { RubricGrid } from "../../shared/grading/rubric-grid.tsx";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../ui/forms/draft.tsx";
@@ -17,13 +26,10 @@ import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { pointsText } from "../grading/points-text.ts";
 import { CopyRubricDialog } from "./copy-rubric.tsx";
-import { bestOf, type CriterionDraft, criteriaOf, draftsOf, inputOf } from "./rubric-draft.ts";
-import { RubricGrid } from "./rubric-grid.tsx";
 import { RubricProposal } from "./rubric-proposal.tsx";
-import "../grading/grading-messages.ts";
-import "../grading/grading.css";
+import "../../shared/grading/grading-messages.ts";
+import "../../shared/grading/grading.css";
 
 export function RubricPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });

@@ -2,13 +2,13 @@
 import type { Rubric } from "../../contract.ts";
 import { useCommand, usePages } from "../../data.ts";
 import { JobProgress, useJob } from "../../job.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Table } from "../../ui/table.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { pointsText } from "../grading/points-text.ts";
-import "../grading/grading-messages.ts";
+import "../../shared/grading/grading-messages.ts";
 
 export function RubricProposal({
   assignmentId,

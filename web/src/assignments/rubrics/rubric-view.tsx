@@ -1,9 +1,9 @@
 /** The rubric as students see it before they submit. */
 import { useRead } from "../../data.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
 import { useText } from "../../ui/text.ts";
-import { pointsText } from "../grading/points-text.ts";
 import "../messages.ts";
-import "./rubric-grid.css";
+import "../../shared/grading/rubric-grid.css";
 
 export function RubricView({ assignmentId }: { readonly assignmentId: string }) {
   const text = useText();

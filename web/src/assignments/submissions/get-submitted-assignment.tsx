@@ -4,11 +4,12 @@ import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { read } from "../../client.ts";
 import type { SubmissionListLine } from "../../contract.ts";
-import { isOpen } from "../../courses/course-context.ts";
 import { usePages, useRead } from "../../data.ts";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
 import { atNode } from "../../nodes.ts";
 import { GradeWithAi } from "../../proposals/task/open-task.tsx";
+import { isOpen } from "../../shared/course/course-context.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -21,13 +22,12 @@ import { toast } from "../../ui/toast.tsx";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { GradingDialog } from "../deadlines/update-grading.tsx";
-import { pointsText } from "../grading/points-text.ts";
 import { ShowNamesDialog } from "../grading/show-names.tsx";
 import { ChosenBar } from "../release/release-chosen.tsx";
 import { ReleaseGradesDialog } from "../release/release-grades.tsx";
 import { ReleaseProgress } from "../release/release-progress.tsx";
-import "../grading/grading-messages.ts";
-import "../grading/grading.css";
+import "../../shared/grading/grading-messages.ts";
+import "../../shared/grading/grading.css";
 
 const filters = [
   "all",

@@ -1,12 +1,12 @@
 /** The signed receipt that proves what a student submitted and when. */
 import type { SubmissionReceipt } from "../../contract.ts";
-import { saveFile } from "../../shared/save-file.ts";
+import { fullDateTimeIn } from "../../shared/dates/course-dates.ts";
+import { saveFile } from "../../shared/files/save-file.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { fullDateTimeIn } from "../deadlines/course-dates.ts";
 
 export function Receipt(props: { readonly receipt: SubmissionReceipt; readonly timeZone: string }) {
   const text = useText();

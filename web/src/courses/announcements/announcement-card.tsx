@@ -1,19 +1,19 @@
 /** An announcement, in the list or on its own page. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
 import { AttachmentList } from "../../attachments/attachment-list.tsx";
 import { read } from "../../client.ts";
 import type { Announcement, Course } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { isOpen } from "../../shared/course/course-context.ts";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Avatar, Badge, DateTime, dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { isOpen } from "../course-context.ts";
 import { AnnouncementDialog } from "./announcement-dialog.tsx";
 import { ReadersDialog } from "./announcement-readers.tsx";
 import { useReadOnSight } from "./read-on-sight.ts";

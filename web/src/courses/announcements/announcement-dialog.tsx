@@ -1,13 +1,13 @@
 /** Creates or edits an announcement. */
 
 import { useState } from "react";
-import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
-import { fieldOf, instantOf } from "../../assignments/deadlines/course-time.ts";
 import { AttachmentsField, useFiles } from "../../attachments/attachments-field.tsx";
 import { CallError, command, read } from "../../client.ts";
 import type { Announcement, Course } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
-import { PageConflict } from "../../materials/pages/page-conflict.tsx";
+import { PageConflict } from "../../shared/conflicts/page-conflict.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { fieldOf, instantOf } from "../../shared/dates/course-time.ts";
 import { courseImages } from "../../shared/editor/course-images.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";

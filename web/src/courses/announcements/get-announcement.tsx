@@ -3,10 +3,10 @@ import { Link, useParams } from "@tanstack/react-router";
 import { CallError } from "../../client.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { useCourse } from "../course-context.ts";
 import { AnnouncementCard } from "./announcement-card.tsx";
 import "../messages.ts";
 

@@ -7,7 +7,7 @@ import { useCommand, useRead } from "../../data.ts";
 import { copyChoices } from "../../features.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { hasStopped, JobProgress, useJob } from "../../job.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

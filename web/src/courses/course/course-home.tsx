@@ -3,12 +3,12 @@ import { Link } from "@tanstack/react-router";
 import type { Course } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
 import { News, ToDo } from "../../progress/get-today.tsx";
 import { ModuleProgress } from "../../progress/module-progress.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnnouncementCard } from "../announcements/announcement-card.tsx";
-import { useCourse } from "../course-context.ts";
 import { RoleBadge } from "../members/role-badge.tsx";
 import "../messages.ts";
 

@@ -5,6 +5,7 @@ import { command } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { refresh, useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
@@ -15,7 +16,6 @@ import { ErrorNotice } from "../../ui/notice.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { IfOpen, useIsOpen } from "../if-open.tsx";
 import type { GroupSet } from "./list-groups.tsx";
 
 type Group = ReadOutput<"courses.listGroups">["items"][number];

@@ -1,8 +1,9 @@
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
-import { CourseDateField } from "../../assignments/deadlines/course-date-field.tsx";
-import { instantOf } from "../../assignments/deadlines/course-time.ts";
 import { useCommand } from "../../data.ts";
+import { useCourse } from "../../shared/course/course-context.ts";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../shared/dates/course-time.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -10,7 +11,6 @@ import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { useCourse } from "../course-context.ts";
 import type { GroupSet } from "./list-groups.tsx";
 
 interface GroupSetFormProps {

@@ -1,11 +1,11 @@
 /** A student's own groups. If sign-up is open, they can choose or leave one. */
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { useIsOpen } from "../if-open.tsx";
 import type { GroupSet } from "./list-groups.tsx";
 
 export function MyGroups({ sets }: { readonly sets: readonly GroupSet[] }) {

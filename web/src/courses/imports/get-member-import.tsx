@@ -15,10 +15,10 @@ import {
 } from "../../imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../imports/person-lines.tsx";
 import { useJob } from "../../job.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { useIsOpen } from "../if-open.tsx";
 import "../course-pages.css";
 import "../messages.ts";
 

@@ -4,10 +4,10 @@ import { useState } from "react";
 import { command } from "../../client.ts";
 import { usePages, useRead } from "../../data.ts";
 import { csvTypes, EarlierImports, ImportUpload } from "../../imports/start-import.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { useText } from "../../ui/text.ts";
-import { useCourse } from "../course-context.ts";
-import { useIsOpen } from "../if-open.tsx";
 import "../course-pages.css";
 import "../messages.ts";
 

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { CallError } from "../../client.ts";
 import type { Course, CourseRole } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
+import { refusedField } from "../../shared/refused-field.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
@@ -10,7 +11,6 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { refusedField } from "../refused-field.ts";
 import "../course-pages.css";
 import "../messages.ts";
 

@@ -2,6 +2,7 @@ import { useNavigate, useSearch } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import { CallError } from "../../client.ts";
 import { useCommand } from "../../data.ts";
+import { refusedField } from "../../shared/refused-field.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -9,7 +10,6 @@ import { Form } from "../../ui/forms/form.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { refusedField } from "../refused-field.ts";
 import "../course-pages.css";
 import "../messages.ts";
 

@@ -2,14 +2,14 @@
 import { useEffect, useState } from "react";
 import { CallError, command, read } from "../../client.ts";
 import type { CommandOutput } from "../../contract.ts";
-import { useAddressToken } from "../../identity/address-token.ts";
-import { Gate } from "../../identity/gate.tsx";
-import "../../identity/gate-messages.ts";
+import { useAddressToken } from "../../shared/gate/address-token.ts";
+import { Gate } from "../../shared/gate/gate.tsx";
+import "../../shared/gate/gate-messages.ts";
+import { forgetLink, keepLink, keptLink } from "../../shared/kept-link.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { forgetLink, keepLink, keptLink } from "./kept-link.ts";
 import "../messages.ts";
 
 type Opened = CommandOutput<"courses.openCourseLink">;

@@ -1,6 +1,7 @@
 /** The line above every page of a course: its name and its places. Below it are the tabs of the open place. */
 import { Link, useMatch, useParams } from "@tanstack/react-router";
 import { PaletteButton } from "../../frame/palette/palette-button.tsx";
+import { isOpen } from "../../shared/course/course-context.ts";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { PageTitle } from "../../ui/pieces.tsx";
@@ -8,7 +9,6 @@ import { labelOf, useText } from "../../ui/text.ts";
 import { StateBadge } from "../course/course-state.tsx";
 import { PreviewCourse } from "../course/preview-course.tsx";
 import { hueOf } from "../course/spine.tsx";
-import { isOpen } from "../course-context.ts";
 import { NavLink, PlaceLinks, UnreadAnnouncements } from "./place-links.tsx";
 import { mainPlaces } from "./places.ts";
 import { type CoursePlaces, useCoursePlaces } from "./use-places.ts";

@@ -5,7 +5,7 @@ import type { ReadOutput } from "../../contract.ts";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { RefreshButton } from "../../frame/refresh-button.tsx";
-import { SystemPath } from "../../system/system-path.tsx";
+import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Form } from "../../ui/forms/form.tsx";

@@ -2,10 +2,10 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
-import { useCourse } from "../../courses/course-context.ts";
 import { useCommand } from "../../data.ts";
 import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
 import { ModelNotice } from "../../models/get-course-model.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

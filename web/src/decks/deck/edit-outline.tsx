@@ -1,9 +1,9 @@
 /** The outline, which instructors edit before the slides are written. */
 import { useRef, useState } from "react";
 import { command } from "../../client.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { refresh } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";

@@ -1,8 +1,8 @@
 /** The slide decks of a course. */
 import { Link } from "@tanstack/react-router";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge, DateTime, EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

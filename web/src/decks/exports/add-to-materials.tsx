@@ -2,9 +2,9 @@
 import { useNavigate } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import { useCommand, useRead } from "../../data.ts";
-import { bytesOf } from "../../materials/documents/file-bytes.ts";
-import { UploadList } from "../../materials/uploads/upload-list.tsx";
-import { useUploads } from "../../materials/uploads/upload-queue.ts";
+import { bytesOf } from "../../shared/files/file-bytes.ts";
+import { UploadList } from "../../shared/files/upload-list.tsx";
+import { useUploads } from "../../shared/files/upload-queue.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { Form } from "../../ui/forms/form.tsx";

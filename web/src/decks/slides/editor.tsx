@@ -1,8 +1,8 @@
 /** The slides of a deck, with one of them large and what can be done with it. */
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";

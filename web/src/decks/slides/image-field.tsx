@@ -1,8 +1,8 @@
 /** Uploads the image of a figure. */
 import { command } from "../../client.ts";
-import { PatientImage } from "../../materials/material/patient-image.tsx";
-import { UploadList } from "../../materials/uploads/upload-list.tsx";
-import { useUploads } from "../../materials/uploads/upload-queue.ts";
+import { PatientImage } from "../../shared/files/patient-image.tsx";
+import { UploadList } from "../../shared/files/upload-list.tsx";
+import { useUploads } from "../../shared/files/upload-queue.ts";
 import { FileDrop } from "../../ui/forms/file-drop.tsx";
 import { useKeptField } from "../../ui/forms/kept-field.tsx";
 import { useText } from "../../ui/text.ts";

@@ -2,7 +2,7 @@
 
 import { useParams } from "@tanstack/react-router";
 import { placeAddress } from "../../../../src/base/place-address.ts";
-import { placeLabel } from "../../materials/places/place-label.ts";
+import { placeLabel } from "../../shared/links/place-label.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { type DeckView, numbered, type Slide } from "../deck/decks.ts";

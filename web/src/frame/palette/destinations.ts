@@ -9,6 +9,7 @@ import { useSettled } from "../../ui/settled.ts";
 import { labelOf, text } from "../../ui/text.ts";
 import { useMe } from "../me.ts";
 import { matching } from "./match.ts";
+import "../../shared/messages.ts";
 
 export interface Destination {
   readonly href: string;

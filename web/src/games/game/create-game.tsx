@@ -1,11 +1,11 @@
 /** Starts a game in two clicks: every field has a default. */
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { instantOf } from "../../assignments/deadlines/course-time.ts";
 import { CallError } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, usePages, useRead } from "../../data.ts";
-import { FormDialog } from "../../quizzes/quiz/form-dialog.tsx";
+import { instantOf } from "../../shared/dates/course-time.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

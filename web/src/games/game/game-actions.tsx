@@ -1,10 +1,10 @@
 /** Play again, edit and delete. */
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { CourseDateField } from "../../assignments/deadlines/course-date-field.tsx";
-import { instantOf } from "../../assignments/deadlines/course-time.ts";
 import { useCommand, useRead } from "../../data.ts";
-import { FormDialog } from "../../quizzes/quiz/form-dialog.tsx";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../shared/dates/course-time.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";

@@ -1,5 +1,5 @@
 /** Games in a list, each with its state and the link that opens it for playing or hosting. */
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge, dateTimeText } from "../../ui/pieces.tsx";
 import { text } from "../../ui/text.ts";

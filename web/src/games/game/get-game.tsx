@@ -1,10 +1,10 @@
 /** The page of a game: the way in, a student's own result, and the report for instructors. */
 import { useParams } from "@tanstack/react-router";
-import { AccessLink } from "../../access/access-link.tsx";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { AccessLink } from "../../shared/access-link.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { locale, useText } from "../../ui/text.ts";
 import type { Game } from "../game-types.ts";

@@ -1,9 +1,9 @@
 /** The games of one course, and of all of a person's courses. */
 import { useState } from "react";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

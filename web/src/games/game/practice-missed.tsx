@@ -1,8 +1,8 @@
 /** Opens the practice game of what most players missed. The first person to ask creates it. */
 import { useRouter } from "@tanstack/react-router";
 import { CallError } from "../../client.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";

@@ -1,6 +1,6 @@
 /** The fields for the rules of a new game, and how to read them. */
 import { useState } from "react";
-import { CourseDateField } from "../../assignments/deadlines/course-date-field.tsx";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

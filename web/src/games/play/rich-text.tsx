@@ -13,7 +13,7 @@ const plainLine = /^\p{L}[\p{L}\p{M}\p{N} ,.;?!'’"“”()%°-]*$/u;
 /** Loads the code for formatting and formulas, so that no question has to wait for it. */
 export function usePreloadedFormatting(isWanted: boolean): void {
   useEffect(() => {
-    if (isWanted) Promise.all([load(), import("../../materials/pages/draw-formula.ts")]).catch(() => {});
+    if (isWanted) Promise.all([load(), import("../../shared/markdown/draw-formula.ts")]).catch(() => {});
   }, [isWanted]);
 }
 

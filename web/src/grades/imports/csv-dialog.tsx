@@ -2,9 +2,9 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { command, read } from "../../client.ts";
-import { IfOpen, useIsOpen } from "../../courses/if-open.tsx";
 import { usePages } from "../../data.ts";
 import { csvTypes, EarlierImports, ImportUpload } from "../../imports/start-import.tsx";
+import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { saveCsv } from "../../ui/csv-pieces.ts";
 import { Dialog } from "../../ui/dialog.tsx";

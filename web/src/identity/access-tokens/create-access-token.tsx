@@ -1,6 +1,7 @@
 /** Creates an access token. The secret is only shown once. */
 import { useState } from "react";
 import { useCommand } from "../../data.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
@@ -8,7 +9,6 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { CopyField } from "../copy-field.tsx";
 import { type ChosenLimits, TokenLimitsFields } from "./token-limits.tsx";
 
 const daysOffered = ["7", "30", "90", "365"] as const;

@@ -3,16 +3,16 @@
 import { useCallback, useEffect, useState } from "react";
 import { CallError, command } from "../../client.ts";
 import type { CommandOutput } from "../../contract.ts";
-import { keptLink } from "../../courses/members/kept-link.ts";
+import { useAddressToken } from "../../shared/gate/address-token.ts";
+import { Gate } from "../../shared/gate/gate.tsx";
+import { keptLink } from "../../shared/kept-link.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { locale, useText } from "../../ui/text.ts";
-import { useAddressToken } from "../address-token.ts";
 import { besideField } from "../field-problems.ts";
-import { Gate } from "../gate.tsx";
-import "../gate-messages.ts";
+import "../../shared/gate/gate-messages.ts";
 import { NewPassword } from "../passwords/new-password.tsx";
 import { deviceKey } from "../sessions/sign-in.tsx";
 

@@ -1,9 +1,9 @@
 /** An invitation link to copy. It's only shown once. */
 import type { Person } from "../../contract.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { CopyField } from "../copy-field.tsx";
 
 export interface InvitationLinkProps {
   readonly person: Person;

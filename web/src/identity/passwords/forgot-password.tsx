@@ -2,13 +2,13 @@
 import { useEffect, useState } from "react";
 import { command, read } from "../../client.ts";
 import type { School } from "../../contract.ts";
+import { Gate } from "../../shared/gate/gate.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { Gate } from "../gate.tsx";
-import "../gate-messages.ts";
+import "../../shared/gate/gate-messages.ts";
 
 export function ForgotPasswordPage() {
   const text = useText();

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
-import "../gate-messages.ts";
+import "../../shared/gate/gate-messages.ts";
 import { passwordLengthMax, passwordLengthMin, strengthOf } from "./password-strength.ts";
 
 export interface NewPasswordProps {

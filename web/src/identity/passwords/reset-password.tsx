@@ -2,15 +2,15 @@
 import { useCallback, useEffect, useState } from "react";
 import { CallError, command } from "../../client.ts";
 import type { CommandOutput } from "../../contract.ts";
+import { useAddressToken } from "../../shared/gate/address-token.ts";
+import { Gate } from "../../shared/gate/gate.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { useAddressToken } from "../address-token.ts";
 import { besideField } from "../field-problems.ts";
-import { Gate } from "../gate.tsx";
-import "../gate-messages.ts";
+import "../../shared/gate/gate-messages.ts";
 import { NewPassword } from "./new-password.tsx";
 
 type Opened = CommandOutput<"identity.getPasswordReset">;

@@ -1,12 +1,12 @@
 /** Confirms a new email address. People must press a button, because mail scanners open links. */
 import { useEffect, useState } from "react";
 import { CallError, command } from "../../client.ts";
+import { useAddressToken } from "../../shared/gate/address-token.ts";
+import { Gate } from "../../shared/gate/gate.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { useAddressToken } from "../address-token.ts";
-import { Gate } from "../gate.tsx";
-import "../gate-messages.ts";
+import "../../shared/gate/gate-messages.ts";
 
 export function ConfirmEmailPage() {
   const text = useText();

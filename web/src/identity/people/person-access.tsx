@@ -3,6 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { ViewAsButton } from "../../shared/people/view-as.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
@@ -11,7 +12,6 @@ import { toast } from "../../ui/toast.tsx";
 import { ReissueInvitationDialog } from "../invitations/reissue-invitation.tsx";
 import { CreatePasswordResetDialog } from "../passwords/create-password-reset.tsx";
 import { useDeviceText } from "../sessions/list-sessions.tsx";
-import { ViewAsButton } from "../sessions/view-as.tsx";
 import type { PersonDetails } from "./get-person.tsx";
 
 type Step = "reset" | "invite" | "end" | "keys" | "deactivate";

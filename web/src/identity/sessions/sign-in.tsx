@@ -3,12 +3,12 @@ import { useEffect, useRef, useState } from "react";
 import { command, nextAddress, read } from "../../client.ts";
 import type { School } from "../../contract.ts";
 import { lazyPart } from "../../lazy-part.ts";
+import { Gate } from "../../shared/gate/gate.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { PlainForm } from "../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { Gate } from "../gate.tsx";
 import type { SecondStepProps } from "../two-step/second-step.tsx";
 
 /** Loaded when needed, because most people have no second step and the sign-in page should stay small. */

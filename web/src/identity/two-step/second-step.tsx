@@ -2,12 +2,12 @@
 import { useEffect, useState } from "react";
 import { command } from "../../client.ts";
 import type { CommandOutput } from "../../contract.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { PlainForm } from "../../ui/forms/plain-form.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
-import { CopyField } from "../copy-field.tsx";
 import { answerWithPasskey } from "../passkeys/passkeys.ts";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 import { TotpQr } from "./totp-qr.tsx";

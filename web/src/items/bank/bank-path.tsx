@@ -1,6 +1,6 @@
 /** The way back from the bank's pages. */
 import { useRead } from "../../data.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { useText } from "../../ui/text.ts";
 import "./messages.ts";
 

@@ -2,10 +2,10 @@
 
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

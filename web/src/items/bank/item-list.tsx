@@ -3,9 +3,9 @@
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useRef, useState } from "react";
 import { read } from "../../client.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

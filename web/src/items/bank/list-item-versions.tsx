@@ -1,8 +1,8 @@
 /** The versions of a question, to look at and restore. */
 import { useState } from "react";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";

@@ -3,10 +3,10 @@
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError, read } from "../../client.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { replaceDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { changedFields } from "../../ui/forms/changed-fields.ts";
 import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";

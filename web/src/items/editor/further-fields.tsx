@@ -1,8 +1,8 @@
 /** What all types have: feedback, variables, and where the question is filed. */
 import { useContext } from "react";
-import type { CriterionDraft } from "../../assignments/rubrics/rubric-draft.ts";
-import { RubricGrid } from "../../assignments/rubrics/rubric-grid.tsx";
 import { useRead } from "../../data.ts";
+import type { CriterionDraft } from "../../shared/grading/rubric-draft.ts";
+import { RubricGrid } from "../../shared/grading/rubric-grid.tsx";
 import { useText } from "../../ui/text.ts";
 import { difficulties, type ItemContent, type NewItem } from "../item-types.ts";
 import { MarkdownField } from "./markdown-field.tsx";

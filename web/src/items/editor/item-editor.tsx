@@ -4,10 +4,10 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { imageIdsIn } from "../../../../src/slices/items/item/image-ids.ts";
-import { type CriterionDraft, draftsOf, inputOf } from "../../assignments/rubrics/rubric-draft.ts";
 import { readQuery } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import type { SurfaceHandle } from "../../shared/editor/surface.ts";
+import { type CriterionDraft, draftsOf, inputOf } from "../../shared/grading/rubric-draft.ts";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { useKeptState } from "../../ui/forms/draft.tsx";
@@ -25,7 +25,7 @@ import { EditorContext, field, type Slot } from "./slot.ts";
 import { ProblemList, TryIt, tryItem, useTrial } from "./try-item.tsx";
 import { TypeFields } from "./type-fields.tsx";
 import "../bank/messages.ts";
-import "../../assignments/grading/grading.css";
+import "../../shared/grading/grading.css";
 
 export interface ItemEditorProps {
   readonly courseId: string;

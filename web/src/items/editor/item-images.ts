@@ -1,7 +1,7 @@
 import { useContext } from "react";
 import { command } from "../../client.ts";
-import { imageUrlOf } from "../../materials/pages/markdown-image.tsx";
 import type { ImageStore } from "../../shared/editor/surface.ts";
+import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
 import { useText } from "../../ui/text.ts";
 import { EditorContext } from "./slot.ts";
 import "../bank/messages.ts";

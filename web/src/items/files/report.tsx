@@ -1,7 +1,7 @@
 /** What the reports of imports and exports share. */
 
 import type { ReactNode } from "react";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { useText } from "../../ui/text.ts";

@@ -2,9 +2,9 @@
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { command, read } from "../../client.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { usePages } from "../../data.ts";
 import { csvTypes, EarlierImports, ImportUpload } from "../../imports/start-import.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { saveCsv } from "../../ui/csv-pieces.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";

@@ -1,11 +1,11 @@
 /** Asks for questions about some materials. */
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand, usePages, useRead } from "../../data.ts";
 import { Loaded, Paged } from "../../frame/loaded.tsx";
 import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
 import { ModelNotice, useHasChatModel } from "../../models/get-course-model.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

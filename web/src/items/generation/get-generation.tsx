@@ -1,11 +1,11 @@
 /** A set of drafts: its progress, its review, and the step from there to a quiz. */
 import { useParams, useRouter } from "@tanstack/react-router";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { JobProgress, useJob } from "../../job.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { NoModelReason } from "../../models/get-course-model.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../ui/pieces.tsx";

@@ -1,9 +1,9 @@
 /** Earlier sets of drafts, to continue their review or delete them. */
 import { useState } from "react";
 import type { ReadOutput } from "../../contract.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Badge, DateTime } from "../../ui/pieces.tsx";

@@ -1,9 +1,9 @@
 /** One draft at a time, next to its source. Single keys decide, but only while the focus is here (WCAG 2.1.4). */
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import type { CommandInput, ReadOutput } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";

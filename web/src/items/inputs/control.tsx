@@ -1,10 +1,10 @@
 /** What the controls of all item types share. */
 import { formulaPattern } from "../../../../src/base/plain-text.ts";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { ShortText } from "../../shared/markdown/short-text.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import type { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
-import { ShortText } from "../short-text.tsx";
 import "./messages.ts";
 
 export interface ControlProps {

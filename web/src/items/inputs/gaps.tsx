@@ -1,7 +1,7 @@
 /** A text with fields in it. Where no field fits, as in a formula, the gap shows its number and the field follows below. */
 import { useMemo } from "react";
-import { Markdown } from "../../materials/pages/markdown.tsx";
-import { tokensOf } from "../../materials/pages/markdown-tokens.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { tokensOf } from "../../shared/markdown/markdown-tokens.ts";
 import { text, useText } from "../../ui/text.ts";
 import type { ShownItem } from "../item-types.ts";
 import { type ControlProps, PartScore, partOf, typedLengthMax, unaided } from "./control.tsx";

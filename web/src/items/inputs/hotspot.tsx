@@ -1,6 +1,6 @@
 /** An image to put a pin on: by pointer, by arrow keys, or from a list of its regions. */
 import { type KeyboardEvent, type MouseEvent, useId } from "react";
-import { PatientImage } from "../../materials/material/patient-image.tsx";
+import { PatientImage } from "../../shared/files/patient-image.tsx";
 import { useText } from "../../ui/text.ts";
 import { Choices } from "./choices.tsx";
 import type { ControlProps } from "./control.tsx";

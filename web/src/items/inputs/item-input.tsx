@@ -1,7 +1,7 @@
 /** A question as students see it, with the controls for its type. */
 import { type ReactNode, useId } from "react";
-import { Markdown } from "../../materials/pages/markdown.tsx";
-import { imageUrlOf } from "../../materials/pages/markdown-image.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
 import { useText } from "../../ui/text.ts";
 import type { ItemImage, ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
 import { Choices } from "./choices.tsx";

@@ -4,6 +4,7 @@ import { UploadField } from "../../attachments/upload-field.tsx";
 import type { Material } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
+import { useUploads } from "../../shared/files/upload-queue.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Draft } from "../../ui/forms/draft.tsx";
@@ -12,7 +13,6 @@ import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { useUploads } from "../uploads/upload-queue.ts";
 import "../messages.ts";
 
 export interface CaptionsDialogProps {

@@ -1,8 +1,8 @@
 /** Subtitles as text to read, with the time of each sentence. */
 import { useMemo } from "react";
 import { speechOf } from "../../../../src/base/subtitles.ts";
+import { placeLabel } from "../../shared/links/place-label.ts";
 import { useText } from "../../ui/text.ts";
-import { placeLabel } from "../places/place-label.ts";
 import "../messages.ts";
 
 export interface TranscriptProps {

@@ -1,14 +1,14 @@
 /** An assignment or another activity among the materials. */
 import { useCommand } from "../../data.ts";
 import { iconOf } from "../../features.ts";
+import { useActivity } from "../../shared/course/use-activity.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { Badge, Skeleton } from "../../ui/pieces.tsx";
 import { labelOf, useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
-import { PlaceLink } from "../material/place-link.tsx";
 import { type Moves, moveActions } from "./moves.ts";
-import { useActivity } from "./use-activity.ts";
 import "../messages.ts";
 
 export interface AssignmentRowProps {

@@ -2,9 +2,9 @@
 
 import { type DragEvent, useState } from "react";
 import type { Course, Outline } from "../../contract.ts";
-import { isOpen } from "../../courses/course-context.ts";
 import { OutlineActions } from "../../courses/outline/outline-actions.tsx";
 import { useCommand } from "../../data.ts";
+import { isOpen } from "../../shared/course/course-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

@@ -1,9 +1,9 @@
 /** The contents of a course. Instructors can also add, sort, publish and remove them. */
 import { useState } from "react";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { OutlineActions } from "../../courses/outline/outline-actions.tsx";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

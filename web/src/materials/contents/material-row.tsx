@@ -3,14 +3,14 @@ import { plainText } from "../../../../src/base/plain-text.ts";
 import type { Material } from "../../contract.ts";
 import { useCommand } from "../../data.ts";
 import { IndexingProblem, IndexingState } from "../../search/get-course-index.tsx";
+import { LockReasons } from "../../shared/course/lock-reasons.tsx";
+import { iconOfKind, kindKey, kindOfMaterial } from "../../shared/files/file-kind.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Badge, bytesText, dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
-import { iconOfKind, kindKey, kindOfMaterial } from "../material/file-kind.ts";
-import { PlaceLink, places } from "../material/place-link.tsx";
-import { LockReasons } from "./lock-reasons.tsx";
 import { type Moves, moveActions, type OpenDialog } from "./moves.ts";
 import "../messages.ts";
 

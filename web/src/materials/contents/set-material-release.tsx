@@ -1,10 +1,10 @@
 /** Sets when and for whom a material opens. */
 import { useState } from "react";
-import { CourseDateField } from "../../assignments/deadlines/course-date-field.tsx";
-import { instantOf } from "../../assignments/deadlines/course-time.ts";
 import type { Material } from "../../contract.ts";
-import { useCourse } from "../../courses/course-context.ts";
 import { useCommand, useRead } from "../../data.ts";
+import { useCourse } from "../../shared/course/course-context.ts";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../shared/dates/course-time.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";

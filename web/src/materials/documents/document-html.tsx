@@ -3,8 +3,8 @@
  * the server's cleaning alone.
  */
 import { createElement, Fragment, type ReactNode } from "react";
-import { headingLevels } from "../pages/heading-levels.ts";
-import "../materials.css";
+import { headingLevels } from "../../shared/markdown/heading-levels.ts";
+import "../../shared/markdown/markdown.css";
 
 const elements = new Set([
   ...["h1", "h2", "h3", "h4", "h5", "h6", "p", "br", "hr", "blockquote", "pre", "code"],

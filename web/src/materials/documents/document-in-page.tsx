@@ -3,15 +3,15 @@ import type { ReactNode } from "react";
 import type { Material } from "../../contract.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { JobProgress, useJob } from "../../job.tsx";
+import { kindOfMaterial } from "../../shared/files/file-kind.ts";
+import { useDocumentHtml } from "../../shared/files/use-document-html.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { EmptyState, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { kindOfMaterial } from "../material/file-kind.ts";
 import { EndMark } from "../reading/end-mark.tsx";
 import { DocumentHtml } from "./document-html.tsx";
-import { useDocumentHtml } from "./use-document-html.ts";
 import "../messages.ts";
-import "./reader.css";
+import "../../shared/files/reader.css";
 
 export interface DocumentInPageProps {
   readonly material: Material;

@@ -5,18 +5,18 @@ import { type ReactNode, useState } from "react";
 import { decodeText, textTypeOf } from "../../../../src/base/text-kinds.ts";
 import type { MaterialFile } from "../../contract.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { anotherUrl, bytesOf } from "../../shared/files/file-bytes.ts";
+import type { FileKind } from "../../shared/files/file-kind.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Sheet } from "../../shared/sheet.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { Transcript } from "../captions/transcript.tsx";
-import type { FileKind } from "../material/file-kind.ts";
-import { Markdown } from "../pages/markdown.tsx";
 import { EndMark } from "../reading/end-mark.tsx";
-import { anotherUrl, bytesOf } from "./file-bytes.ts";
 import { TextLines } from "./text-lines.tsx";
 import "../messages.ts";
-import "./reader.css";
+import "../../shared/files/reader.css";
 
 /** Longer texts are slow to show. */
 const textBytesMax = 2_000_000;

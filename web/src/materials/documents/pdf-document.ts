@@ -1,6 +1,6 @@
 /** An open PDF for a component. Opens it again if a part can't be loaded or drawn. */
 import { useCallback, useEffect, useRef, useState } from "react";
-import { bytesOf } from "./file-bytes.ts";
+import { bytesOf } from "../../shared/files/file-bytes.ts";
 import { isLocked, openPdf, type PDFDocumentProxy } from "./pdf-open.ts";
 
 export interface OpenPdf {

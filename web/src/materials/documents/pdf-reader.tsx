@@ -1,7 +1,7 @@
 /** Loads pdf.js only when people open a PDF. */
 import { lazyPart } from "../../lazy-part.ts";
 import { Skeleton } from "../../ui/pieces.tsx";
-import "./reader.css";
+import "../../shared/files/reader.css";
 
 export const PdfReader = lazyPart(
   async () => (await import("./pdf-view.tsx")).PdfView,

@@ -17,7 +17,7 @@ import { type OpenPdf, usePdf } from "./pdf-document.ts";
 import { useFind } from "./pdf-find.ts";
 import { PdfToolbar } from "./pdf-toolbar.tsx";
 import "../messages.ts";
-import "./reader.css";
+import "../../shared/files/reader.css";
 
 export interface PdfViewProps {
   readonly title: string;

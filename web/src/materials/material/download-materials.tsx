@@ -10,6 +10,7 @@ import { ErrorNotice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import "../messages.ts";
+import "../materials.css";
 
 export interface DownloadMaterialsProps {
   readonly courseId: string;

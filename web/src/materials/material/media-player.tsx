@@ -8,13 +8,14 @@ import { read } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { atNode } from "../../nodes.ts";
+import { anotherUrl, bytesOf } from "../../shared/files/file-bytes.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { Transcript } from "../captions/transcript.tsx";
-import { anotherUrl, bytesOf } from "../documents/file-bytes.ts";
 import "../messages.ts";
-import "../documents/reader.css";
+import "../../shared/files/reader.css";
+import "../materials.css";
 
 const speeds = ["0.75", "1", "1.25", "1.5", "2"] as const;
 type Speed = (typeof speeds)[number];

@@ -4,21 +4,22 @@ import { Navigate, useParams, useRouter } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
 import { CallError, command, read } from "../../client.ts";
 import type { Material } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand, useRead } from "../../data.ts";
 import { draftOf, forgetDraft, keepField } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { PageConflict } from "../../shared/conflicts/page-conflict.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { PageTitle } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { PlaceLink, places } from "../material/place-link.tsx";
-import { imageUrlOf } from "./markdown-image.tsx";
-import { PageConflict } from "./page-conflict.tsx";
 import "../messages.ts";
-import "../documents/reader.css";
+import "../../shared/files/reader.css";
+import "../../shared/messages.ts";
 
 const keptAfterMs = 1_200;
 

@@ -2,13 +2,13 @@
 import type { Material } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { EndMark } from "../reading/end-mark.tsx";
-import { Markdown } from "./markdown.tsx";
-import { imageUrlOf } from "./markdown-image.tsx";
 import "../messages.ts";
-import "../documents/reader.css";
+import "../../shared/files/reader.css";
 
 export function PageInPage({ material, onEnd }: { readonly material: Material; readonly onEnd: () => void }) {
   const text = useText();

@@ -1,5 +1,6 @@
 /** Marks a text as read when its end has been on the screen for a moment. */
 import { useEffect, useRef } from "react";
+import "../materials.css";
 
 const seenForMs = 1_500;
 

@@ -1,10 +1,11 @@
 /** Shows instructors who has read what. */
-import { useCourse } from "../../courses/course-context.ts";
+
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { EmptyState, relativeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { PlaceLink, places } from "../material/place-link.tsx";
 import "../messages.ts";
 import "../materials.css";
 

@@ -1,7 +1,7 @@
 /** Materials that the person has started to read. */
 import { useRead } from "../../data.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { useText } from "../../ui/text.ts";
-import { PlaceLink, places } from "../material/place-link.tsx";
 import "../messages.ts";
 
 export function RecentReading({ courseId }: { readonly courseId: string }) {

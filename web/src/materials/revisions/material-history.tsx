@@ -3,14 +3,14 @@ import { UploadField } from "../../attachments/upload-field.tsx";
 import type { Material } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { useUploads } from "../../shared/files/upload-queue.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, DateTime } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { PlaceLink, places } from "../material/place-link.tsx";
-import { useUploads } from "../uploads/upload-queue.ts";
 import "../messages.ts";
 
 export interface MaterialHistoryDialogProps {

@@ -2,9 +2,9 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { UploadField } from "../../attachments/upload-field.tsx";
 import { command } from "../../client.ts";
+import { titleOfFile } from "../../shared/files/file-kind.ts";
+import { useUploads } from "../../shared/files/upload-queue.ts";
 import { useText } from "../../ui/text.ts";
-import { titleOfFile } from "../material/file-kind.ts";
-import { useUploads } from "./upload-queue.ts";
 import "../messages.ts";
 
 export function CourseMaterialUpload({ courseId }: { readonly courseId: string }) {

@@ -1,9 +1,9 @@
 /** Accepts all proposals that aren't flagged, after a reminder of how far to trust them. */
 import { useState } from "react";
 import { command } from "../../client.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { refresh } from "../../data.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";

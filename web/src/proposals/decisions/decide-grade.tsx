@@ -2,11 +2,11 @@
 
 import { useEffect, useRef, useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
-import { pointsText } from "../../assignments/grading/points-text.ts";
-import { RubricLevels } from "../../assignments/rubrics/rubric-levels.tsx";
 import { CallError, command } from "../../client.ts";
 import { refresh } from "../../data.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { RubricLevels } from "../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../ui/button.tsx";
 import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { Form, notSent } from "../../ui/forms/form.tsx";

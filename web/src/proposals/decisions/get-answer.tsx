@@ -1,12 +1,12 @@
 /** One answer with its evidence highlighted, next to the form that decides its grade. */
 import { useParams, useRouter } from "@tanstack/react-router";
 import { type ReactNode, useEffect, useState } from "react";
-import { pointsText } from "../../assignments/grading/points-text.ts";
 import { read } from "../../client.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { refresh, useRead } from "../../data.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { PageTitle, Skeleton } from "../../ui/pieces.tsx";
@@ -16,7 +16,7 @@ import { DecideGrade } from "./decide-grade.tsx";
 import { Group } from "./grade-group.tsx";
 import { useKeys } from "./keys.ts";
 import "../messages.ts";
-import "../../materials/documents/reader.css";
+import "../../shared/files/reader.css";
 import "../proposals.css";
 
 export function AnswerPage() {

@@ -1,6 +1,6 @@
 /** Pairs of answers that share wording, with the passages side by side. */
 import { useRead } from "../../data.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

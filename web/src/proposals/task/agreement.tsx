@@ -1,6 +1,6 @@
 /** How well the latest trial agreed with people's grades, where it didn't, and how earlier trials did. */
-import { pointsText } from "../../assignments/grading/points-text.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";

@@ -1,7 +1,7 @@
 /** All answers of a task. Those that need a person come first. */
 import { useState } from "react";
-import { pointsText } from "../../assignments/grading/points-text.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { Table } from "../../ui/table.tsx";

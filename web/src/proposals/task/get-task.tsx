@@ -1,8 +1,8 @@
 /** The steps of grading with AI, from reading the answers to the release. */
 import type { ReactNode } from "react";
 import { useRead } from "../../data.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
 import { ModelNotice } from "../../models/get-course-model.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";

@@ -1,8 +1,8 @@
 /** The button on a grading page that leads to grading with AI. */
 import { useRouter } from "@tanstack/react-router";
 import type { CommandInput } from "../../contract.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";

@@ -1,9 +1,9 @@
 /** The button that starts a step, then its progress, or why it stopped. */
 import { type ReactNode, useState } from "react";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
 import { JobProgress } from "../../job.tsx";
 import { ModelNotice, NoModelReason, useHasChatModel } from "../../models/get-course-model.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";

@@ -2,13 +2,13 @@
 import { Link, useParams } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import { useJob } from "../../job.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import type { Task } from "./task.ts";
 import "../messages.ts";
-import "../../assignments/grading/grading.css";
+import "../../shared/grading/grading.css";
 import "../proposals.css";
 
 const tabs = [

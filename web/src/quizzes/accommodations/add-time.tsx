@@ -2,12 +2,12 @@
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand } from "../../data.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { FormDialog } from "../quiz/form-dialog.tsx";
 import { hasAttempts, useQuiz } from "../quiz/quiz-context.ts";
 import "../results/messages.ts";
 

@@ -1,11 +1,11 @@
 /** Who has more time or attempts, in all quizzes of a course or in one. */
 import { useState } from "react";
-import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
-import { pointsText } from "../../assignments/grading/points-text.ts";
-import { useCourse } from "../../courses/course-context.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";

@@ -1,5 +1,5 @@
 /** Says which rules apply, so that students can check that their accommodation is included. */
-import { pointsText } from "../../assignments/grading/points-text.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
 import { text } from "../../ui/text.ts";
 import type { Quiz } from "../quiz/quiz-context.ts";
 import "../quiz/messages.ts";

@@ -1,11 +1,12 @@
 /** Gives a student more time or attempts. The form starts with what they already have. */
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
-import { CourseDateField } from "../../assignments/deadlines/course-date-field.tsx";
-import { instantOf } from "../../assignments/deadlines/course-time.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../shared/dates/course-time.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -14,7 +15,6 @@ import { ErrorNotice } from "../../ui/notice.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { FormDialog } from "../quiz/form-dialog.tsx";
 import "../quiz/messages.ts";
 
 export type Accommodation = ReadOutput<"quizzes.listAccommodations">["items"][number];

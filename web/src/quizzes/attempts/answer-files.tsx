@@ -4,7 +4,7 @@ import { AttachmentList } from "../../attachments/attachment-list.tsx";
 import { UploadField } from "../../attachments/upload-field.tsx";
 import { command, read } from "../../client.ts";
 import { blankResponse } from "../../items/inputs/control.tsx";
-import { useUploads } from "../../materials/uploads/upload-queue.ts";
+import { useUploads } from "../../shared/files/upload-queue.ts";
 import { useText } from "../../ui/text.ts";
 import type { AnsweredQuestion } from "./answer-queue.ts";
 import type { OpenQuestionProps } from "./sitting.ts";

@@ -5,7 +5,7 @@ import { useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react"
 import type { ReadOutput } from "../../contract.ts";
 import { readQuery, useCommand } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { PageHead } from "../../ui/pieces.tsx";

@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { ReadOutput } from "../../contract.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { pointsText } from "../../grades/numbers.ts";
+import { pointsText } from "../../shared/numbers.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

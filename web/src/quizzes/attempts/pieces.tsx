@@ -2,12 +2,12 @@
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import type { ReadOutput } from "../../contract.ts";
-import { pointsText } from "../../grades/numbers.ts";
 import { Verdict } from "../../items/inputs/control.tsx";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
 import type { ItemImage } from "../../items/item-types.ts";
-import { Markdown } from "../../materials/pages/markdown.tsx";
-import { imageUrlOf } from "../../materials/pages/markdown-image.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
+import { pointsText } from "../../shared/numbers.ts";
 import { useText } from "../../ui/text.ts";
 import type { AnsweredQuestion } from "./answer-queue.ts";
 import "./attempts.css";

@@ -1,20 +1,20 @@
 /** The receipt for an attempt, with as much of its grade, answers and feedback as the quiz shows. */
 import { useParams } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
-import { RubricResult } from "../../assignments/rubrics/rubric-result.tsx";
 import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { draftOf, forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { pointsText } from "../../grades/numbers.ts";
 import { ItemInput } from "../../items/inputs/item-input.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
 import { GradeOrigin } from "../../proposals/decisions/get-grade-origin.tsx";
+import { RubricResult } from "../../shared/grading/rubric-result.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { quizPath } from "../../shared/links/quiz-path.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { pointsText } from "../../shared/numbers.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, DateTime, PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { quizPath } from "../quiz/quiz-context.ts";
 import { AnswerFileList } from "./answer-files.tsx";
 import { outcomeText } from "./my-attempts.tsx";
 import { BackToQuiz, Feedback, QuestionCard } from "./pieces.tsx";

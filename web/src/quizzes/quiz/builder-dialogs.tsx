@@ -10,12 +10,12 @@ import { ItemTitle } from "../../items/item-title.tsx";
 import type { ItemPool } from "../../items/item-types.ts";
 import { courseImages } from "../../shared/editor/course-images.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
-import { FormDialog } from "./form-dialog.tsx";
 import { useQuiz } from "./quiz-context.ts";
 import type { Section, ShownSection, ShownSlot, Slot } from "./sections.ts";
 

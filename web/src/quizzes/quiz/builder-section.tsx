@@ -1,11 +1,11 @@
 /** One section in the builder, with its questions and draws. */
 
 import { useId, useState } from "react";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { ItemPicker } from "../../items/bank/item-picker.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";

@@ -1,21 +1,22 @@
 /** The page of a quiz: rules and attempts for students, tabs for instructors. */
 import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { Fragment } from "react";
-import { AccessLink } from "../../access/access-link.tsx";
-import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
-import { isOpen } from "../../courses/course-context.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { HiddenByModule } from "../../materials/contents/hidden-by-module.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { AccessLink } from "../../shared/access-link.tsx";
+import { isOpen } from "../../shared/course/course-context.ts";
+import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { quizPath } from "../../shared/links/quiz-path.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { PageHead } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
 import { MyAttempts } from "../attempts/my-attempts.tsx";
 import { QuizActions } from "./quiz-actions.tsx";
-import { type Quiz, QuizContext, quizPath } from "./quiz-context.ts";
+import { type Quiz, QuizContext } from "./quiz-context.ts";
 import { factsText, QuizBadges, sizeText } from "./quiz-facts.tsx";
 import { reviewTimesOf } from "./review-times.ts";
 

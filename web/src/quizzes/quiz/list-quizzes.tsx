@@ -1,17 +1,18 @@
 /** The quizzes of a course. Instructors also reach accommodations from here. */
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { CreateQuiz } from "../../items/bank/create-quiz.tsx";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Button } from "../../ui/button.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { CreateQuiz } from "./create-quiz.tsx";
-import { quizPath } from "./quiz-context.ts";
 import { factsText, QuizBadges } from "./quiz-facts.tsx";
+import "../../items/bank/messages.ts";
 
 export function QuizzesPage() {
   const text = useText();

@@ -1,14 +1,15 @@
 /** Publishing can't be undone once a student starts, so this first shows who could start, and when. */
 import { useRouter } from "@tanstack/react-router";
-import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
 import { useCommand, useRead } from "../../data.ts";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { quizPath } from "../../shared/links/quiz-path.ts";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { hasDraft } from "../../ui/forms/draft.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
-import { quizPath, settingsDraftOf, useQuiz } from "./quiz-context.ts";
+import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
 import { sizeText } from "./quiz-facts.tsx";
 
 export function PublishDialog({ onClose }: { readonly onClose: () => void }) {

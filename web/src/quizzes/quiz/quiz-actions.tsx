@@ -2,18 +2,20 @@
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { read } from "../../client.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
 import { PlayLiveButton } from "../../games/game/create-game.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { PublishDialog } from "./publish-quiz.tsx";
-import { hasAttempts, quizPath, useQuiz } from "./quiz-context.ts";
+import { hasAttempts, useQuiz } from "./quiz-context.ts";
 import { inputOf } from "./sections.ts";
+import "../../items/bank/messages.ts";
 
 type Action = "unpublish" | "duplicate" | "delete";
 

@@ -13,10 +13,6 @@ export function useQuiz() {
   return quiz;
 }
 
-export function quizPath({ courseId, quizId }: Pick<Quiz, "courseId" | "quizId">): string {
-  return `/courses/${courseId}/quizzes/${quizId}`;
-}
-
 /** The name under which unsaved settings are kept. */
 export function settingsDraftOf({ quizId }: Pick<Quiz, "quizId">): string {
   return `quiz:${quizId}`;

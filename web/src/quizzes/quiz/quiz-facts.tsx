@@ -1,6 +1,6 @@
 /** What lists and headings say about a quiz. */
-import { dateTimeIn } from "../../assignments/deadlines/course-dates.ts";
-import { pointsText } from "../../assignments/grading/points-text.ts";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
 import { Badge, type Tone } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
 import type { QuizSummary } from "./quiz-context.ts";

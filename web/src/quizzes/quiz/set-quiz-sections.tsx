@@ -2,10 +2,10 @@
 import { useState } from "react";
 import { CallError } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { refresh, useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { InView } from "../../ui/forms/conflict-notice.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";

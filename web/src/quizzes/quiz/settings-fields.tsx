@@ -2,8 +2,8 @@
 
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
-import { CourseDateField } from "../../assignments/deadlines/course-date-field.tsx";
-import { instantOf } from "../../assignments/deadlines/course-time.ts";
+import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { instantOf } from "../../shared/dates/course-time.ts";
 import { courseImages } from "../../shared/editor/course-images.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";

@@ -1,9 +1,9 @@
 /** The settings of a quiz. Only changes are sent, so that two instructors can edit different ones. */
 import { useState } from "react";
 import { read } from "../../client.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Button } from "../../ui/button.tsx";
 import { changedFields, contestedFields } from "../../ui/forms/changed-fields.ts";

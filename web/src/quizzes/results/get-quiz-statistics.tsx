@@ -1,20 +1,21 @@
 /** How the class did, and which questions look wrong. */
 
 import { useEffect } from "react";
-import { pointsText } from "../../assignments/grading/points-text.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
-import { ShortText } from "../../items/short-text.tsx";
 import { JobProgress } from "../../job.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { quizPath } from "../../shared/links/quiz-path.ts";
+import { ShortText } from "../../shared/markdown/short-text.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { Table } from "../../ui/table.tsx";
 import { locale, text, useText } from "../../ui/text.ts";
-import { quizPath, useQuiz } from "../quiz/quiz-context.ts";
+import { useQuiz } from "../quiz/quiz-context.ts";
 import { Regrade } from "./regrade-item.tsx";
 import "./messages.ts";
 

@@ -2,15 +2,15 @@
 
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
-import { CommentLibrary } from "../../assignments/grading/comment-library.tsx";
-import { pointsText } from "../../assignments/grading/points-text.ts";
-import { RubricLevels } from "../../assignments/rubrics/rubric-levels.tsx";
 import { CallError, command } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { refresh } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import { CommentLibrary } from "../../shared/grading/comment-library.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { RubricLevels } from "../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";

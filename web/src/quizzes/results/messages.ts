@@ -1,7 +1,7 @@
 import { addMessages } from "../../ui/text.ts";
 import quizResults from "../en/results.json";
-import "../../assignments/grading/grading-messages.ts";
-import "../../assignments/grading/grading.css";
+import "../../shared/grading/grading-messages.ts";
+import "../../shared/grading/grading.css";
 import "../quiz/messages.ts";
 
 addMessages(quizResults);

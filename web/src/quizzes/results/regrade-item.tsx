@@ -1,10 +1,10 @@
 /** Regrades one question, after showing whose grade changes. */
 import { useEffect, useState } from "react";
-import { pointsText } from "../../assignments/grading/points-text.ts";
 import { queryClient, useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { ItemTitle } from "../../items/item-title.tsx";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";

@@ -1,12 +1,12 @@
 /** The dialogs for links and formulas. */
 import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { Formula } from "../../materials/pages/formula.tsx";
-import { safeAddress } from "../../materials/pages/markdown-tokens.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
+import { Formula } from "../markdown/formula.tsx";
+import { safeAddress } from "../markdown/markdown-tokens.ts";
 import { EditorDialog } from "./editor-dialog.tsx";
 import { splitAtSelection } from "./source-area.tsx";
 

@@ -1,11 +1,11 @@
 /** Uploads an image, and asks for its description for people who can't see it. */
 import { useEffect, useState } from "react";
 import { UploadField } from "../../attachments/upload-field.tsx";
-import { MarkdownImage } from "../../materials/pages/markdown-image.tsx";
-import { useUploads } from "../../materials/uploads/upload-queue.ts";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
+import { useUploads } from "../files/upload-queue.ts";
+import { MarkdownImage } from "../markdown/markdown-image.tsx";
 import { EditorDialog } from "./editor-dialog.tsx";
 import type { ImageStore } from "./surface.ts";
 import "./messages.ts";

@@ -2,9 +2,9 @@
 import type { Command, EditorState } from "prosemirror-state";
 import { useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import { Formula } from "../../materials/pages/formula.tsx";
-import { MarkdownImage } from "../../materials/pages/markdown-image.tsx";
 import { useText } from "../../ui/text.ts";
+import { Formula } from "../markdown/formula.tsx";
+import { MarkdownImage } from "../markdown/markdown-image.tsx";
 import { insertAtom, linkRange, selectedAtom, setLink } from "./commands.ts";
 import { FormulaDialog, LinkDialog } from "./dialogs.tsx";
 import { ImageDialog, imageTypes } from "./image-dialog.tsx";
@@ -14,7 +14,7 @@ import { ContextToolbar, type DialogName, FormattingToolbar } from "./toolbar.ts
 import { useEditorView } from "./use-editor-view.ts";
 import "prosemirror-view/style/prosemirror.css";
 import "prosemirror-gapcursor/style/gapcursor.css";
-import "../../materials/materials.css";
+import "../markdown/markdown.css";
 
 const { nodes } = schema;
 

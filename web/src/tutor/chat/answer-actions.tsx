@@ -1,7 +1,7 @@
 /** Below an answer: copy it, ask again, rate it, and see how it was made. */
 import { useState } from "react";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand } from "../../data.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

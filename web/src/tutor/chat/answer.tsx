@@ -1,8 +1,8 @@
 /** The text of an answer and where it comes from. */
 import type { ReactNode } from "react";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
-import { placeLabel } from "../../materials/places/place-label.ts";
+import { placeLabel } from "../../shared/links/place-label.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/pieces.tsx";

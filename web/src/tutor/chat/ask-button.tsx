@@ -1,8 +1,8 @@
 /** Buttons that open the tutor's panel. They load with many pages, so they ask the server nothing. */
 import { useEffect, useState } from "react";
 import type { Course } from "../../contract.ts";
-import { isOpen } from "../../courses/course-context.ts";
 import { useMe } from "../../frame/me.ts";
+import { isOpen } from "../../shared/course/course-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { labelOf } from "../../ui/text.ts";
 import { showPanel, useIsTutorTab } from "./opening.ts";

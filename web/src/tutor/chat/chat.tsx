@@ -1,9 +1,9 @@
 /** A conversation with the tutor: its turns, and the field for the next question. */
 import { useLayoutEffect, useRef } from "react";
 import { plainText } from "../../../../src/base/plain-text.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useRead } from "../../data.ts";
-import { PlaceLink } from "../../materials/material/place-link.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Skeleton } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

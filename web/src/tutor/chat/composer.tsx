@@ -4,7 +4,7 @@ import { FileTrigger } from "react-aria-components/FileTrigger";
 import { useFiles } from "../../attachments/attachments-field.tsx";
 import { command } from "../../client.ts";
 import { forgetDraft } from "../../drafts.ts";
-import { UploadList } from "../../materials/uploads/upload-list.tsx";
+import { UploadList } from "../../shared/files/upload-list.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useKeptState } from "../../ui/forms/draft.tsx";
 import { Icon } from "../../ui/icon.tsx";

@@ -1,9 +1,9 @@
 /** Your earlier conversations in a course: open, rename or delete them. */
 import { useState } from "react";
 import type { ReadOutput } from "../../contract.ts";
-import { useIsOpen } from "../../courses/if-open.tsx";
 import { useCommand, usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

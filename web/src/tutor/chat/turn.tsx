@@ -1,6 +1,6 @@
 /** A question and its answer, with what people can do next. */
 import { useRead } from "../../data.ts";
-import { PlaceLink, places } from "../../materials/material/place-link.tsx";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";

@@ -1,9 +1,9 @@
 /** The Tutor tab of a course: the chat, next to earlier conversations. */
 import { useEffect, useRef } from "react";
-import { useCourse } from "../../courses/course-context.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { useMe } from "../../frame/me.ts";
 import { AdminModelHint } from "../../models/admin-hint.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
+import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";

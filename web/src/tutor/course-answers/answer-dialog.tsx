@@ -1,8 +1,8 @@
 /** Writes a course answer: a new one, one for a question that students asked, or a new version. */
 
 import { useState } from "react";
-import { useCourse } from "../../courses/course-context.ts";
 import { useCommand } from "../../data.ts";
+import { useCourse } from "../../shared/course/course-context.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

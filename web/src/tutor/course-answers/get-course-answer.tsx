@@ -1,10 +1,10 @@
 /** One course answer. Citations and search results open this page. */
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { dateTimeText } from "../../ui/pieces.tsx";

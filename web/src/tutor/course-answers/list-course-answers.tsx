@@ -1,9 +1,9 @@
 /** The answers that instructors have published in a course. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { DateTime, EmptyState } from "../../ui/pieces.tsx";
 import { labelOf, useText } from "../../ui/text.ts";

@@ -2,9 +2,9 @@
 import { useState } from "react";
 import { pathOf } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
-import { useCourse } from "../../courses/course-context.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { Segments } from "../../ui/segments.tsx";

@@ -2,10 +2,10 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { ReadInput, ReadOutput } from "../../contract.ts";
-import { IfOpen } from "../../courses/if-open.tsx";
 import { usePages } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
-import { Markdown } from "../../materials/pages/markdown.tsx";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Badge, EmptyState } from "../../ui/pieces.tsx";

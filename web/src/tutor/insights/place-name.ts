@@ -1,5 +1,5 @@
 import type { ReadOutput } from "../../contract.ts";
-import { placeLabel } from "../../materials/places/place-label.ts";
+import { placeLabel } from "../../shared/links/place-label.ts";
 
 type TopicPlace = ReadOutput<"tutor.listTopics">["items"][number]["place"];
 

@@ -1,9 +1,9 @@
 /** A course's rules for the tutor, for its instructors. */
 import { Link } from "@tanstack/react-router";
 import type { ReadOutput } from "../../contract.ts";
-import { isOpen, useCourse } from "../../courses/course-context.ts";
 import { useCommand, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { Notice } from "../../ui/notice.tsx";

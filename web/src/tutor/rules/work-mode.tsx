@@ -1,6 +1,7 @@
 /** Says on the page of an assignment how the tutor helps with it. */
-import { isOpen } from "../../courses/course-context.ts";
+
 import { useRead } from "../../data.ts";
+import { isOpen } from "../../shared/course/course-context.ts";
 import { useText } from "../../ui/text.ts";
 import { ChangeWorkMode } from "./set-work-mode.tsx";
 

@@ -1,7 +1,7 @@
 /** Turns Markdown into the editor's nodes. It uses the tokens that our pages render, so both always agree. */
 import type { Token, Tokens } from "marked";
 import type { Mark, Node } from "prosemirror-model";
-import { type MarkdownToken, safeAddress, tokensOf } from "../../../materials/pages/markdown-tokens.ts";
+import { type MarkdownToken, safeAddress, tokensOf } from "../../markdown/markdown-tokens.ts";
 import { schema, wordJoiner } from "./schema.ts";
 
 const { nodes, marks } = schema;

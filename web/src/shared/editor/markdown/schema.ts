@@ -4,7 +4,7 @@
  */
 import { type MarkSpec, type NodeSpec, Schema } from "prosemirror-model";
 import { tableNodes } from "prosemirror-tables";
-import { safeAddress } from "../../../materials/pages/markdown-tokens.ts";
+import { safeAddress } from "../../markdown/markdown-tokens.ts";
 
 const listAttrs = { isLoose: { default: false } };
 const verbatim = { content: "text*", group: "block", marks: "", code: true, defining: true };

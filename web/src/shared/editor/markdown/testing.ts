@@ -1,6 +1,6 @@
 /** For tests and proofs of the editor's Markdown. */
 import type { Token } from "marked";
-import { type MarkdownToken, tokensOf } from "../../../materials/pages/markdown-tokens.ts";
+import { type MarkdownToken, tokensOf } from "../../markdown/markdown-tokens.ts";
 import { openMarkdown } from "./document.ts";
 import { wordJoiner } from "./schema.ts";
 

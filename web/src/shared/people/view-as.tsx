@@ -4,7 +4,7 @@ import { useCommand } from "../../data.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { useText } from "../../ui/text.ts";
-import "../people/people-messages.ts";
+import "../messages.ts";
 
 /** For admins. */
 export function ViewAsButton({ personId, name }: { readonly personId: string; readonly name: string }) {

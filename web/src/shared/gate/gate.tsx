@@ -1,11 +1,11 @@
 /** The layout of all pages before sign-in: the logo on one side, a form on the other. */
 
 import { type ReactNode, useEffect, useState } from "react";
-import { read } from "../client.ts";
-import type { School } from "../contract.ts";
-import { SchoolMark } from "../ui/mark.tsx";
-import { useText } from "../ui/text.ts";
-import "./sessions/sign-in.css";
+import { read } from "../../client.ts";
+import type { School } from "../../contract.ts";
+import { SchoolMark } from "../../ui/mark.tsx";
+import { useText } from "../../ui/text.ts";
+import "./gate.css";
 
 export interface GateProps {
   /** The school, if the page loads it. Null until then. Without this, it is loaded. */

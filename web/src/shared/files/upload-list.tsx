@@ -8,7 +8,6 @@ import { ProgressBar } from "../../ui/progress.tsx";
 import { locale, type text as textOf, useText } from "../../ui/text.ts";
 import type { UploadItem, UploadQueue } from "./upload-queue.ts";
 import "../messages.ts";
-import "../materials.css";
 
 export interface UploadListProps {
   readonly queue: UploadQueue;

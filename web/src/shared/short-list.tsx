@@ -1,8 +1,9 @@
 /** The lists of the home pages. */
 import { type ReactNode, useState } from "react";
-import { PlaceLink } from "../materials/material/place-link.tsx";
 import { Button } from "../ui/button.tsx";
 import { useText } from "../ui/text.ts";
+import { PlaceLink } from "./links/place-link.tsx";
+import "./messages.ts";
 
 const shownMax = 5;
 

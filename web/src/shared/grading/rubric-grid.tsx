@@ -4,7 +4,7 @@ import { Button, IconButton } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
 import { type CriterionDraft, type LevelDraft, newLevel, numberOf } from "./rubric-draft.ts";
 import { nextCriterion, rubricFromTemplate, templates } from "./rubric-templates.ts";
-import "../grading/grading-messages.ts";
+import "./grading-messages.ts";
 import "./rubric-grid.css";
 
 const criteriaMax = 30;

@@ -1,9 +1,9 @@
 /** Filters students by group. Hidden if the course has no groups. */
 import { useQueries } from "@tanstack/react-query";
-import { readQuery, useRead } from "../data.ts";
-import { Select } from "../ui/forms/choices.tsx";
-import { useText } from "../ui/text.ts";
-import "./messages.ts";
+import { readQuery, useRead } from "../../data.ts";
+import { Select } from "../../ui/forms/choices.tsx";
+import { useText } from "../../ui/text.ts";
+import "../messages.ts";
 
 export const everyGroup = "all";
 

@@ -1,6 +1,6 @@
 /** A picture that has to be fetched: one of the course's own, or one from a page or a document in a quotation. */
 import { useRead } from "../../data.ts";
-import { useDocumentHtml } from "../documents/use-document-html.ts";
+import { useDocumentHtml } from "../files/use-document-html.ts";
 import { imageUrlOf, Picture } from "./picture.tsx";
 
 /** The third picture of a document has the id `document-3`. */

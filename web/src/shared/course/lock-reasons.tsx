@@ -2,9 +2,10 @@
 import type { Material } from "../../contract.ts";
 import { dateTimeText } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { PlaceLink, places } from "../material/place-link.tsx";
+import { PlaceLink, places } from "../links/place-link.tsx";
 import { useActivity } from "./use-activity.ts";
 import "../messages.ts";
+import "./lock-reasons.css";
 
 type Lock = Material["locks"][number];
 

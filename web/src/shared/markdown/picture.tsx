@@ -1,6 +1,6 @@
 /** A stored picture, or its description if there's no address for it. */
 import { atNode } from "../../nodes.ts";
-import { PatientImage } from "../material/patient-image.tsx";
+import { PatientImage } from "../files/patient-image.tsx";
 
 export function Picture({ url, alt }: { readonly url: string | null | undefined; readonly alt: string }) {
   return url ? <PatientImage className="markdown-image" src={url} alt={alt} /> : <em>{alt}</em>;

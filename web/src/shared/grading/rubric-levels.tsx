@@ -3,10 +3,10 @@ import { type KeyboardEvent, type ReactNode, useRef } from "react";
 import type { Rubric } from "../../contract.ts";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
-import type { ChosenLevel } from "../grading/grade-draft.ts";
-import { pointsText } from "../grading/points-text.ts";
-import "../grading/grading-messages.ts";
-import "../grading/grading.css";
+import type { ChosenLevel } from "./grade-draft.ts";
+import { pointsText } from "./points-text.ts";
+import "./grading-messages.ts";
+import "./grading.css";
 
 export interface RubricLevelsProps {
   readonly rubric: Pick<Rubric, "criteria" | "pointsMax">;

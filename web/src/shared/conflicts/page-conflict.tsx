@@ -5,6 +5,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
 import { differences, merged } from "./page-merge.ts";
 import "../messages.ts";
+import "./page-conflict.css";
 
 export interface PageConflictProps {
   readonly conflict: { readonly base: string; readonly theirs: string; readonly revision: number };

@@ -1,10 +1,10 @@
 /** The texts that people see before they sign in. They're separate to keep the sign-in page small. */
-import gate from "../messages/en/gate.json";
-import { addMessages } from "../ui/text.ts";
+import gate from "../../messages/en/gate.json";
+import { addMessages } from "../../ui/text.ts";
 
 addMessages(gate);
 
-declare module "../ui/text.ts" {
+declare module "../../ui/text.ts" {
   interface Catalogs {
     gate: typeof gate;
   }

@@ -1,11 +1,11 @@
 /** An option or another short text of a question. `src/base/short-text.ts` has the rule. */
 
 import { createElement, Fragment, type ReactNode } from "react";
-import { parseShortText, type ShortTextPart } from "../../../src/base/short-text.ts";
-import { Formula } from "../materials/pages/formula.tsx";
-import { CodeBlock } from "../materials/pages/markdown.tsx";
-import { MarkdownImage, type MarkdownImageProps } from "../materials/pages/markdown-image.tsx";
-import { ColoredCode } from "../shared/code/colored-code.tsx";
+import { parseShortText, type ShortTextPart } from "../../../../src/base/short-text.ts";
+import { ColoredCode } from "../code/colored-code.tsx";
+import { Formula } from "./formula.tsx";
+import { CodeBlock } from "./markdown.tsx";
+import { MarkdownImage, type MarkdownImageProps } from "./markdown-image.tsx";
 
 export interface ShortTextProps {
   readonly source: string;

@@ -1,8 +1,8 @@
 /** Makes the pages of an archived course read-only. */
 import { Link, useParams } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { useRead } from "../data.ts";
-import { useText } from "../ui/text.ts";
+import { useRead } from "../../data.ts";
+import { useText } from "../../ui/text.ts";
 import { isOpen } from "./course-context.ts";
 
 function useCourseOfAddress() {

@@ -2,12 +2,12 @@
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { useCommand } from "../../data.ts";
-import type { ListedItem } from "../../items/item-types.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
+import { quizPath } from "../../shared/links/quiz-path.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useText } from "../../ui/text.ts";
-import { FormDialog } from "./form-dialog.tsx";
-import { quizPath } from "./quiz-context.ts";
+import type { ListedItem } from "../item-types.ts";
 import "./messages.ts";
 
 /** What differs from the server's defaults. */

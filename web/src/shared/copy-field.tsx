@@ -3,6 +3,7 @@ import { useRef, useState } from "react";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
 import { useText } from "../ui/text.ts";
+import "./messages.ts";
 
 export interface CopyFieldProps {
   readonly label: string;

@@ -1,9 +1,9 @@
 /** A dialog with a form that closes once it's saved. */
 import type { ReactNode } from "react";
-import { Button } from "../../ui/button.tsx";
-import { Dialog } from "../../ui/dialog.tsx";
-import { Form, type FormProps } from "../../ui/forms/form.tsx";
-import { useText } from "../../ui/text.ts";
+import { Button } from "../ui/button.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { Form, type FormProps } from "../ui/forms/form.tsx";
+import { useText } from "../ui/text.ts";
 
 interface FormDialogProps extends Pick<FormProps, "draft" | "onSubmit"> {
   readonly title: ReactNode;

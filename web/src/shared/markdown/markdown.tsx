@@ -5,12 +5,12 @@
 
 import type { Token, Tokens } from "marked";
 import { createElement, Fragment, type ReactNode, useMemo } from "react";
-import { ColoredCode } from "../../shared/code/colored-code.tsx";
+import { ColoredCode } from "../code/colored-code.tsx";
 import { Formula } from "./formula.tsx";
 import { headingLevels } from "./heading-levels.ts";
 import { MarkdownImage } from "./markdown-image.tsx";
 import { type MarkdownToken, safeAddress, tokensOf } from "./markdown-tokens.ts";
-import "../materials.css";
+import "./markdown.css";
 
 export interface MarkdownProps {
   readonly source: string;

@@ -1,7 +1,7 @@
 /** The rubric levels that a student got. */
 import type { Grade } from "../../contract.ts";
 import { useText } from "../../ui/text.ts";
-import { pointsText } from "../grading/points-text.ts";
+import { pointsText } from "./points-text.ts";
 import "../messages.ts";
 
 export function RubricResult({ levels }: { readonly levels: Grade["levels"] }) {

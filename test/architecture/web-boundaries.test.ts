@@ -1,0 +1,52 @@
+/** Checks that the features of the web app form layers, as the slices of the server do. */
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import test from "node:test";
+import { assertNoCycles, filesUnder, importsOf, root } from "./imports.ts";
+
+/**
+ * Which feature may show parts of which. It differs from the server's table, because a page embeds what belongs on it: the
+ * course's header has the tutor's button. Everything else that features share is in `web/src/shared`.
+ */
+const featureMayUse: Readonly<Record<string, readonly string[]>> = {
+  tutor: ["models"],
+  proposals: ["models"],
+  courses: ["tutor", "notices", "progress"],
+  calendar: ["courses"],
+  materials: ["courses", "search", "tutor"],
+  assignments: ["courses", "materials", "proposals", "tutor"],
+  grades: ["courses", "progress"],
+  observers: ["courses", "grades", "progress"],
+  identity: ["courses", "models", "observers"],
+  cluster: ["search", "system"],
+  decks: ["materials", "models"],
+  items: ["games", "materials", "models"],
+  quizzes: ["games", "items", "proposals", "tutor"],
+};
+
+/** These files put the app together, so they know every feature. */
+const assembly = [/^web\/src\/frame\//, /^web\/src\/app\.tsx$/];
+
+const features = readdirSync(join(root, "src/slices"));
+const folderOf = (file: string) => file.split("/")[2] ?? "";
+
+const importsOfFeatures = filesUnder("web/src")
+  .filter((file) => !/\.test\.tsx?$/.test(file) && !assembly.some((pattern) => pattern.test(file)))
+  .flatMap(importsOf)
+  .filter(({ from, to }) => to.startsWith("web/src/") && folderOf(from) !== folderOf(to))
+  .filter(({ to }) => features.includes(folderOf(to)));
+
+test("a feature only imports the features that the table allows, and shared code imports none", () => {
+  assert.deepEqual(
+    importsOfFeatures
+      .filter(({ from, to }) => !featureMayUse[folderOf(from)]?.includes(folderOf(to)))
+      .map(({ from, to }) => `${from} imports ${to}`),
+    [],
+    "Move what is shared to web/src/shared. To embed a part of another feature, allow it in featureMayUse.",
+  );
+});
+
+test("the table of features has no cycles", () => {
+  assertNoCycles(featureMayUse);
+});
