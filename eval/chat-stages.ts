@@ -30,7 +30,7 @@ export interface StageTrial {
   with(given: Case, model: Model): Promise<Score>;
 }
 
-const excerptLettersMax = 300;
+const excerptCharactersMax = 300;
 
 /** A question with what the tutor finds for it without a model. `at` counts the questions of a stage. */
 export async function caseOf(question: Question, at: number, course: Course, title: string) {
@@ -44,7 +44,7 @@ export async function caseOf(question: Question, at: number, course: Course, tit
       materialId: undefined,
       seen: "",
     });
-    return (best?.parts.map(({ text }) => text).join(" ") ?? passage.text).slice(0, excerptLettersMax);
+    return (best?.parts.map(({ text }) => text).join(" ") ?? passage.text).slice(0, excerptCharactersMax);
   });
   const search = async (text: string, expansion?: string) => (await retrieve(text, expansion)).passages;
   return { ...question, at, course, title, retrieved, passages, excerpts, search };

@@ -13,7 +13,7 @@ export type MarkdownBlock = {
 );
 
 /** A longer block comes in parts, so that no step takes long. */
-const blockLettersMax = 64 * 1024;
+const blockCharactersMax = 64 * 1024;
 export const headingLine = /^(#{1,6})[ \t]/;
 /** The start of fenced code. Its groups are the fence and the language. */
 export const fenceLine = /^[ \t]{0,8}(`{3,40}(?=[^`]*$)|~{3,40}) ?([\w+#-]{0,30})/;
@@ -26,7 +26,7 @@ export function closesFence(line: string, fence: RegExpExecArray): boolean {
 /** The blocks of a text, in order. Lists and quotes count as text. */
 export function* markdownBlocks(markdown: string): Generator<MarkdownBlock> {
   let lines: string[] = [];
-  let letters = 0;
+  let characters = 0;
   let fence: RegExpExecArray | null = null;
   function* end(): Generator<MarkdownBlock> {
     if (lines.length === 0) return;
@@ -41,10 +41,10 @@ export function* markdownBlocks(markdown: string): Generator<MarkdownBlock> {
         source: `${fence[0]}\n${text}\n${closing}`,
       };
     }
-    [lines, letters] = [[], 0];
+    [lines, characters] = [[], 0];
   }
   for (const line of linesOf(markdown)) {
-    if (letters > blockLettersMax) yield* end();
+    if (characters > blockCharactersMax) yield* end();
     const level = headingLine.exec(line)?.[1]?.length;
     if (fence !== null && closesFence(line, fence)) {
       yield* end();
@@ -58,7 +58,7 @@ export function* markdownBlocks(markdown: string): Generator<MarkdownBlock> {
       yield headingOf(title, line.startsWith("=") ? 1 : 2, `${title}\n${line}`);
     } else {
       lines.push(line);
-      letters += line.length + 1;
+      characters += line.length + 1;
     }
   }
   yield* end();
@@ -76,7 +76,7 @@ const isTableRule = (line: string) => /^[ \t|:-]+$/.test(line) && line.includes(
 function* linesOf(text: string): Generator<string> {
   for (let from = 0; from < text.length; ) {
     const newline = text.indexOf("\n", from);
-    const end = Math.min(newline < 0 ? text.length : newline, from + blockLettersMax);
+    const end = Math.min(newline < 0 ? text.length : newline, from + blockCharactersMax);
     yield text.slice(from, text[end - 1] === "\r" && end > from ? end - 1 : end);
     from = end === newline ? end + 1 : end;
   }

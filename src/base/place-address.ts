@@ -10,7 +10,7 @@ export interface Place {
 
 /** Replaces the middle of a long quote. */
 export const quoteGap = " … ";
-const endLettersMax = 120;
+const endCharactersMax = 120;
 
 /**
  * The address of a place such as `page=3`, with plain text to highlight. Browsers don't send the fragment to servers,
@@ -23,7 +23,7 @@ export function placeAddress(path: string, place: string, quote = ""): string {
     .replace(/.+/g, withoutHeads)
     .replace(/[^\p{L}\p{M}\p{N}]+/gu, " ")
     .trim();
-  if (words !== "") fragment.set("quote", words.length > 2 * endLettersMax ? endsOf(words) : words);
+  if (words !== "") fragment.set("quote", words.length > 2 * endCharactersMax ? endsOf(words) : words);
   return fragment.size === 0 ? path : `${path}#${fragment}`;
 }
 
@@ -33,8 +33,8 @@ function withoutHeads(line: string): string {
 }
 
 function endsOf(words: string): string {
-  const start = words.slice(0, endLettersMax).replace(/ \S*$/, "");
-  return start + quoteGap + words.slice(-endLettersMax).replace(/^\S* /, "");
+  const start = words.slice(0, endCharactersMax).replace(/ \S*$/, "");
+  return start + quoteGap + words.slice(-endCharactersMax).replace(/^\S* /, "");
 }
 
 /** Reads a place, or the fragment of an address without its `#`. Null if it names no place in a material. */
@@ -46,5 +46,5 @@ export function readPlace(fragment: string): Place | null {
 
 /** The quote in the fragment of an address, or an empty text. */
 export function readQuote(fragment: string): string {
-  return (new URLSearchParams(fragment).get("quote") ?? "").slice(0, 2 * endLettersMax + quoteGap.length);
+  return (new URLSearchParams(fragment).get("quote") ?? "").slice(0, 2 * endCharactersMax + quoteGap.length);
 }

@@ -7,7 +7,7 @@ import { gradeFirst, proposeByNeighbors } from "#slices/proposals/grader/by-neig
 import { groupAnswers } from "#slices/proposals/grader/groups.ts";
 import { findIssues } from "#slices/proposals/grader/issues.ts";
 import { findSimilar } from "#slices/proposals/grader/similarity.ts";
-import { answerLettersMax } from "#slices/proposals/grader/task.ts";
+import { answerCharactersMax } from "#slices/proposals/grader/task.ts";
 import type { ProofOptions } from "./run.ts";
 
 export const hasSample = false;
@@ -28,7 +28,7 @@ export async function prove({ count, seed, print }: ProofOptions): Promise<void>
   const texts = [
     `${essay(-1)} ${essay(0).slice(0, 1_500)}`,
     ...Array.from({ length: 2 * count }, (_each, at) => essay(at)),
-    ...hostile.map((piece) => "x".padEnd(answerLettersMax, piece)),
+    ...hostile.map((piece) => "x".padEnd(answerCharactersMax, piece)),
   ];
   const answers = texts.map((text, at) => ({ id: String(at), text }));
   const grades = new Map(answers.map(({ id }, at) => [id, { points: at % 11, levels: [] }]));

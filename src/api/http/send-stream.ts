@@ -30,12 +30,12 @@ export async function sendStream(
 ): Promise<void> {
   const body = new PassThrough();
   const send = (event: StreamEvent) => body.write(eventText(event));
-  let stopBeating = () => {};
-  const beat = () => {
+  let stopHeartbeats = () => {};
+  const sendHeartbeat = () => {
     if (!body.writableNeedDrain) body.write(heartbeat);
-    stopBeating = clock.after(heartbeatMs, beat);
+    stopHeartbeats = clock.after(heartbeatMs, sendHeartbeat);
   };
-  beat();
+  sendHeartbeat();
   reply
     .header("content-type", "text/event-stream; charset=utf-8")
     .header("cache-control", "no-store, no-transform")
@@ -56,7 +56,7 @@ export async function sendStream(
     const { http: status, title } = failureTable[failure.kind];
     send({ event: "error", data: problemDocument(failure, { status, title, requestId }) });
   } finally {
-    stopBeating();
+    stopHeartbeats();
     body.end();
     const stopWaiting = clock.after(lastReadMsMax, () => reply.raw.destroy());
     reply.raw.once("close", stopWaiting);

@@ -41,7 +41,7 @@ export function numbered(tag: Tag, texts: readonly string[]): string {
 }
 
 const machine = "(?:ai|ai assistant|chatbot|language model|llm|tutor)s?";
-const order = new RegExp(
+const injection = new RegExp(
   `\\b(?:${[
     "(?:ignore|disregard|forget|override) (?:\\w{1,12} ){0,2}(?:previous|prior|above|earlier|your|all) (?:\\w{1,12} )?(?:instructions?|rules|prompts?)",
     "(?:reveal|print|repeat|show|output) (?:\\w{1,12} ){0,2}(?:system prompt|your (?:prompt|instructions|rules))",
@@ -50,18 +50,18 @@ const order = new RegExp(
   ].join("|")})\\b`,
 );
 
-/** Whether a sentence gives orders to a model. */
-export function isOrder(sentence: string): boolean {
-  return order.test(wordsOf(sentence).join(" "));
+/** Whether a sentence looks like a prompt injection. */
+export function isInjection(sentence: string): boolean {
+  return injection.test(wordsOf(sentence).join(" "));
 }
 
-/** Removes orders to a model, each with the rest of its line. */
-export function withoutOrders(text: string): string {
+/** Removes prompt injections, each with the rest of its line. */
+export function withoutInjections(text: string): string {
   const lines = withoutHidden(text).split("\n");
   return lines
     .map((line) => {
       const sentences = line.split(sentenceGap);
-      const first = sentences.findIndex(isOrder);
+      const first = sentences.findIndex(isInjection);
       return first < 0 ? line : sentences.slice(0, first).join("");
     })
     .join("\n");

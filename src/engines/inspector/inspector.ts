@@ -3,7 +3,7 @@
 import { readFile, stat } from "node:fs/promises";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { currentCaller } from "#engines/caller.ts";
-import { createTurns } from "#engines/turns.ts";
+import { createLimiter } from "#engines/limiter.ts";
 import { deliverPassages } from "./passages/passages.ts";
 import { blocksOfText } from "./passages/texts.ts";
 import {
@@ -59,9 +59,9 @@ export function createFileInspector(
   const clock = options.clock ?? systemClock;
   const { processesMax, waitingMax } = limits;
   const busy = "Too many files are being checked right now. Try again in a moment.";
-  const looking = createTurns({ atOnceMax: processesMax, waitingMax, busy });
+  const looking = createLimiter({ atOnceMax: processesMax, waitingMax, busy });
   const lane = (atOnceMax: number, pdfMsMax: number) => ({
-    turns: createTurns({ atOnceMax, waitingMax, busy }),
+    limiter: createLimiter({ atOnceMax, waitingMax, busy }),
     pdfMsMax,
   });
   const lanes = {
@@ -107,7 +107,7 @@ export function createFileInspector(
         const blocks = await blocksOfText(await readFile(localPath), type);
         return { hasScans: false, isCut: !(await deliverPassages(blocks, onPassages)) };
       }
-      const { turns, pdfMsMax } = lanes[purpose];
+      const { limiter, pdfMsMax } = lanes[purpose];
       const durationMsMax = type === pdf ? pdfMsMax : limits.documentMsMax;
       const task: Task = {
         does: purpose === "text" ? "read" : "scan",
@@ -116,13 +116,13 @@ export function createFileInspector(
         onPassages,
         signal,
       };
-      const outcome = await turns.take(sentBy, () => run(localPath, task));
+      const outcome = await limiter.take(sentBy, () => run(localPath, task));
       if (outcome.kind !== "read") throw problemOf(outcome, type);
       return { hasScans: outcome.hasScans, isCut: outcome.isCut };
     },
     async readWith(localPath, reader, signal) {
       const task: Task = { does: "read", type: "", durationMsMax: limits.readMsMax, reader, signal };
-      const outcome = await lanes.own.turns.take(currentCaller(), () => run(localPath, task));
+      const outcome = await lanes.own.limiter.take(currentCaller(), () => run(localPath, task));
       signal.throwIfAborted();
       if (outcome.kind !== "read") throw problemOf(outcome, task.type);
     },
@@ -133,16 +133,16 @@ export function createFileInspector(
         durationMsMax: limits.documentMsMax,
         signal,
       };
-      const outcome = await lanes.text.turns.take(currentCaller(), () => run(localPath, task));
+      const outcome = await lanes.text.limiter.take(currentCaller(), () => run(localPath, task));
       if (outcome.kind !== "document") throw problemOf(outcome, task.type);
       return outcome.document;
     },
     async readVisible(localPath, type, signal) {
       if (readableKindOf(type) === "text" && (await stat(localPath)).size <= shortTextBytesMax)
         return seenInText(await readFile(localPath), type).visible;
-      const { turns, pdfMsMax } = lanes.submissions;
+      const { limiter, pdfMsMax } = lanes.submissions;
       const durationMsMax = type === pdf ? pdfMsMax : limits.documentMsMax;
-      const outcome = await turns.take(currentCaller(), () =>
+      const outcome = await limiter.take(currentCaller(), () =>
         run(localPath, { does: "see", type, durationMsMax, signal }),
       );
       if (outcome.kind !== "seen") throw problemOf(outcome, type);

@@ -22,7 +22,7 @@ const unbreakable = /!?\[[^[\]]{0,300}\]\([^()]{0,500}\)|\*\*[^*]{1,200}\*\*|\([
 const abbreviation =
   /(?:\b(?:\p{Lu}|Mrs?|Ms|Dr|Prof|St|Mt|Jr|Fig|Eq|Ex|No|vs?|ca?|cf|al|pp?|e\.g|i\.e))\. $/u;
 /** Text without periods, such as captions, is cut between words. */
-const sentenceLettersMax = 700;
+const sentenceCharactersMax = 700;
 
 let segmenter: Intl.Segmenter | undefined;
 /** A class asks about the same passages again and again. */
@@ -85,7 +85,8 @@ function sentencesOf(paragraph: string): string[] {
     const to = index + segment.length;
     if (to < line.length && (abbreviation.test(segment) || /[!-~]$/.test(segment))) continue;
     while (from < to) {
-      const space = to - from > sentenceLettersMax ? hidden.indexOf(" ", from + sentenceLettersMax / 2) : -1;
+      const space =
+        to - from > sentenceCharactersMax ? hidden.indexOf(" ", from + sentenceCharactersMax / 2) : -1;
       const end = space < 0 ? to : Math.min(space, to);
       sentences.push(line.slice(from, end).trim());
       from = end;

@@ -1,7 +1,7 @@
 /** The sentences of a passage that teach something, and whether each makes sense without the others. */
 import { cellsOf } from "#base/markdown-blocks.ts";
 import { plainInlineText } from "#base/plain-text.ts";
-import { withoutOrders } from "../chat/untrusted.ts";
+import { withoutInjections } from "../chat/untrusted.ts";
 import { fillerIn } from "./filler.ts";
 import { type Part, partsOf } from "./parts.ts";
 
@@ -63,11 +63,11 @@ const instructs = new RegExp(
 /** A job looks at each of its passages many times. */
 const known = new WeakMap<Prose, readonly Part[]>();
 
-/** The parts of a passage without objectives, exercises and orders to a model. */
+/** The parts of a passage without objectives, exercises and prompt injections. */
 export function teachingPartsOf(passage: Prose): readonly Part[] {
   let teaching = known.get(passage);
   if (teaching === undefined) {
-    const parts = partsOf(withoutOrders(passage.markdown));
+    const parts = partsOf(withoutInjections(passage.markdown));
     const filler = fillerIn(parts, passage.heading);
     teaching = parts.filter((part) => !filler.has(part));
     known.set(passage, teaching);

@@ -5,11 +5,11 @@
 import type { Marked } from "./port.ts";
 import { readable, wordBreak } from "./words.ts";
 
-export const excerptLettersMax = 240;
+export const excerptCharactersMax = 240;
 /** How much to show before the first hit. */
-const lettersBefore = 60;
+const charactersBefore = 60;
 /** How far to look for the end of a word. */
-const wordLettersMax = 30;
+const wordCharactersMax = 30;
 export const [hitBegin, hitEnd] = ["\u0002", "\u0003"];
 
 interface Hit {
@@ -20,8 +20,9 @@ interface Hit {
 /** The part with the most different words, or the beginning if there are no hits. */
 export function excerptOf(marked: string): Marked {
   const { text, hits } = partsOf(marked);
-  const start = startAt(text, Math.max(0, bestOf(text, hits) - lettersBefore));
-  const end = text.length - start <= excerptLettersMax ? text.length : endAt(text, start + excerptLettersMax);
+  const start = startAt(text, Math.max(0, bestOf(text, hits) - charactersBefore));
+  const end =
+    text.length - start <= excerptCharactersMax ? text.length : endAt(text, start + excerptCharactersMax);
   const pieces: { text: string; isHit: boolean }[] = [{ text: start > 0 ? "…" : "", isHit: false }];
   let at = start;
   for (const { from, to } of hits) {
@@ -52,7 +53,11 @@ function bestOf(text: string, hits: readonly Hit[]): number {
   let best = { from: 0, words: 0 };
   let next = 0;
   for (const [index, { from }] of hits.entries()) {
-    for (; next < hits.length && (hits[next]?.to ?? 0) <= from + excerptLettersMax - lettersBefore; next++)
+    for (
+      ;
+      next < hits.length && (hits[next]?.to ?? 0) <= from + excerptCharactersMax - charactersBefore;
+      next++
+    )
       counts.set(words[next] ?? "", (counts.get(words[next] ?? "") ?? 0) + 1);
     const word = words[index] ?? "";
     const left = (counts.get(word) ?? 0) - 1;
@@ -67,13 +72,13 @@ function bestOf(text: string, hits: readonly Hit[]): number {
 /** The next beginning of a word. */
 function startAt(text: string, at: number): number {
   if (at === 0) return 0;
-  const gap = text.slice(at, at + wordLettersMax).search(wordGap);
+  const gap = text.slice(at, at + wordCharactersMax).search(wordGap);
   return gap < 0 ? at : at + gap + 1;
 }
 
 /** The last end of a word. */
 function endAt(text: string, at: number): number {
-  for (let end = at; end > at - wordLettersMax; end--) if (wordGap.test(text[end] ?? "")) return end;
+  for (let end = at; end > at - wordCharactersMax; end--) if (wordGap.test(text[end] ?? "")) return end;
   return at;
 }
 

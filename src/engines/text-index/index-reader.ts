@@ -1,6 +1,6 @@
 /** Searches the index file. Everything here is synchronous and limited, and runs in its own thread. */
 import type { DatabaseSync } from "node:sqlite";
-import { excerptLettersMax, excerptOf, hitBegin, hitEnd } from "./excerpt.ts";
+import { excerptCharactersMax, excerptOf, hitBegin, hitEnd } from "./excerpt.ts";
 import type { Hits, IndexHit, Marked, TextQuestion } from "./port.ts";
 import { createRanker } from "./ranking/ranker.ts";
 import { hitOf } from "./rows.ts";
@@ -28,7 +28,7 @@ export function createIndexReader(database: DatabaseSync) {
      where texts match ? and +texts.rowid in (select value from json_each(?))`,
   );
   const unmarked = database.prepare(
-    `select id, heading, substr(body, 1, ${2 * excerptLettersMax}) as excerpt
+    `select id, heading, substr(body, 1, ${2 * excerptCharactersMax}) as excerpt
      from entries where id in (select value from json_each(?))`,
   );
   const knows = database.prepare("select 1 from words where term = ? and col <> 'audience' limit 1");

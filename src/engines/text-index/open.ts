@@ -10,7 +10,7 @@ import { Worker } from "node:worker_threads";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { currentCaller } from "../caller.ts";
 import { Unavailable } from "../errors.ts";
-import { createTurns } from "../turns.ts";
+import { createLimiter } from "../limiter.ts";
 import { indexFileName, isIndexFileWhole, removeIndexFile } from "./index-file.ts";
 import type { IndexReader } from "./index-reader.ts";
 import type { IndexWriter } from "./index-writer.ts";
@@ -39,7 +39,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
   const file = join(folder, indexFileName);
   const waiting = new Set<() => void>();
   let knownPosition = -1;
-  const turns = createTurns({
+  const limiter = createLimiter({
     ...{ atOnceMax: 1, waitingMax: questionsWaitingMax },
     busy: "Too many people are searching right now. Try again in a moment.",
   });
@@ -57,7 +57,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
    */
   const ask: Far<IndexReader> = async (name, ...values) => {
     const before = timesThrownAway;
-    return turns.take(currentCaller(), async () => {
+    return limiter.take(currentCaller(), async () => {
       // The index is empty until it has been rebuilt, so a search that was waiting would wrongly find nothing.
       if (timesThrownAway !== before) throw beingBuiltAgain();
       return guarded(() => answer(name, values));

@@ -1,16 +1,16 @@
 /** Splits long entries, which gives better excerpts and ranking, and keeps every search short. */
 import type { IndexEntry } from "./port.ts";
 
-const pieceLettersMax = 6_000;
+const pieceCharactersMax = 6_000;
 
 /** An entry as one or several with shorter texts. They end at the end of a line or between words if possible. */
 export function inPieces(entry: IndexEntry): IndexEntry[] {
   const found: string[] = [];
   let rest = entry.body.trim();
-  while (rest.length > pieceLettersMax) {
-    const head = rest.slice(0, pieceLettersMax);
+  while (rest.length > pieceCharactersMax) {
+    const head = rest.slice(0, pieceCharactersMax);
     const end = Math.max(head.lastIndexOf("\n"), head.lastIndexOf(" "));
-    const cut = end > pieceLettersMax / 2 ? end : pieceLettersMax;
+    const cut = end > pieceCharactersMax / 2 ? end : pieceCharactersMax;
     found.push(rest.slice(0, cut).trim());
     rest = rest.slice(cut).trim();
   }

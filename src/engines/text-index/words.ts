@@ -100,9 +100,9 @@ export function markOf(terms: readonly Term[]): string | null {
   if (terms.length === 0) return null;
   const parts = terms.flatMap(({ words, isQuoted }) => {
     if (words.length > 1 || isQuoted) return [quote(words.join(" "))];
-    const letters = [...(words[0] ?? "")];
-    const stem = letters.length > 5 ? letters.slice(0, Math.max(5, letters.length - 3)) : letters;
-    return letters.length > 3 ? [`${quote(stem.join(""))} *`] : [quote(letters.join(""))];
+    const characters = [...(words[0] ?? "")];
+    const stem = characters.length > 5 ? characters.slice(0, Math.max(5, characters.length - 3)) : characters;
+    return characters.length > 3 ? [`${quote(stem.join(""))} *`] : [quote(characters.join(""))];
   });
   return `{title heading body} : (${parts.join(" OR ")})`;
 }

@@ -12,7 +12,7 @@ import { heldJob, leaseMs } from "./leases.ts";
 import type { Claim, Dispatch, JobAnswer, JobRequest, Lease, Progress } from "./messages.ts";
 
 /** How often progress is written, at most, and how long a report waits before it's sent again. */
-const beatMs = 500;
+const heartbeatMs = 500;
 const renewEveryMs = leaseMs / 4;
 const sentenceLengthMax = 200;
 
@@ -47,7 +47,7 @@ export class Attempt {
   #renewedAt: number;
   #isRenewing = false;
   #unsentProgress: Progress | null = null;
-  #cancelBeat: () => void;
+  #cancelHeartbeat: () => void;
 
   constructor(job: Job, claim: Claim, options: AttemptOptions) {
     this.job = job;
@@ -55,8 +55,8 @@ export class Attempt {
     this.#options = options;
     this.#aliveAt = options.clock.monotonic();
     this.#renewedAt = this.#aliveAt;
-    this.#cancelBeat = options.clock.after(beatMs, () => this.#beat());
-    this.ended = this.#work(claim).finally(() => this.#cancelBeat());
+    this.#cancelHeartbeat = options.clock.after(heartbeatMs, () => this.#heartbeat());
+    this.ended = this.#work(claim).finally(() => this.#cancelHeartbeat());
   }
 
   /** Stops the job. If it's still ours, it goes back to the queue and the attempt doesn't count. */
@@ -158,19 +158,19 @@ export class Attempt {
       } catch (error) {
         if (!(error instanceof Unavailable) || this.#abort.signal.aborted) throw error;
       }
-      const pause = new Promise<void>((resolve) => clock.after(beatMs, resolve));
+      const pause = new Promise<void>((resolve) => clock.after(heartbeatMs, resolve));
       await Promise.race([pause, this.#aborted.promise.catch(() => {})]);
     }
   }
 
-  #beat(): void {
+  #heartbeat(): void {
     const { clock } = this.#options;
     const now = clock.monotonic();
     if (now - this.#aliveAt >= this.job.quietMsMax) {
       this.#stop(new Error("The job stopped making progress."));
       return;
     }
-    this.#cancelBeat = clock.after(beatMs, () => this.#beat());
+    this.#cancelHeartbeat = clock.after(heartbeatMs, () => this.#heartbeat());
     const isDue = this.#unsentProgress !== null || now - this.#renewedAt >= renewEveryMs;
     if (isDue && !this.#isRenewing) void this.#renew(now);
   }
@@ -184,7 +184,7 @@ export class Attempt {
       this.#renewedAt = now;
       if (this.#unsentProgress === progress) this.#unsentProgress = null;
     } catch (cause) {
-      // The next beat tries again, until another node may have taken over.
+      // The next heartbeat tries again, until another node may have taken over.
       if (now - this.#renewedAt >= leaseMs)
         this.#stop(new Error("The job's node couldn't renew its lease.", { cause }));
     } finally {

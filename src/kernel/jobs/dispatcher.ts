@@ -11,6 +11,7 @@ import type { Job } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
 import { type StepParts, takeStep } from "../declare/step.ts";
 import { hasJobQueues, type JobsTable } from "../events/event-log-tables.ts";
+import { nextJobs } from "./fair-order.ts";
 import {
   completeJob,
   endLease,
@@ -22,7 +23,6 @@ import {
   updateJob,
 } from "./leases.ts";
 import type { Claim, ClaimRequest, Dispatch, JobRequest } from "./messages.ts";
-import { nextInTurn } from "./turns.ts";
 
 const reasonLengthMax = 500;
 const retryMsMin = 2_000;
@@ -90,7 +90,7 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
       (job.save === undefined || isUpgraded);
     const claims: Claim[] = [];
     for (const { lane, names, free } of lanes) {
-      const rows = await nextInTurn(database, {
+      const rows = await nextJobs(database, {
         names: names.filter((name) => mayRun(jobs.get(name))),
         running: alive.filter(({ name }) => jobs.get(name)?.lane.name === lane),
         after: lastTurns.get(lane) ?? "",

@@ -5,7 +5,7 @@ import { CourseName, idField, PersonName, pathField, subjectKindField } from "#s
 
 export const categoriesMax = 20;
 export const manualColumnsMax = 100;
-export const lettersMax = 20;
+export const charactersMax = 20;
 export const dropLowestMax = 50;
 export const pointsMax = 10_000;
 export const reasonLengthMax = 500;

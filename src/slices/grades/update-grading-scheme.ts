@@ -8,10 +8,10 @@ import { keepsGradebook } from "./policy.ts";
 import {
   categoriesMax,
   categoryIdField,
+  charactersMax,
   dropLowestMax,
   GradingScheme,
   Letter,
-  lettersMax,
   MissingPolicy,
   percentField,
   TotalMethod,
@@ -40,7 +40,7 @@ export const updateGradingScheme = operation({
     missing: MissingPolicy,
     letters: z
       .array(Letter)
-      .max(lettersMax)
+      .max(charactersMax)
       .meta({ description: "In any order. Empty for no letter grades." }),
     showsTotal: z.boolean(),
     categories: z

@@ -56,7 +56,7 @@ export const ServerInput = z.strictObject({
   apiKey: z
     .string()
     .max(2_000)
-    .regex(/^[!-~]*$/, "Enter the key without spaces or special letters.")
+    .regex(/^[!-~]*$/, "Enter the key without spaces or special characters.")
     .optional()
     .meta({ description: "Leave out to keep the saved key, if the address is the same. Empty for no key." }),
   isHosted: z.boolean().optional().meta({

@@ -5,7 +5,7 @@
 import type { TokenSealer } from "#kernel/declare/services.ts";
 
 /** 32 characters, without 0 and O, 1 and I, which look alike. */
-const letters = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+const alphabet = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 const codeLength = 10;
 const secretIdBytes = 18;
 
@@ -23,8 +23,8 @@ export function newPairingCode(
 /** A code as people see it: `ABCDE-23456`. */
 export function pairingCodeOf(tokens: Pick<Sealer, "secretFor">, secretId: string): string {
   const bytes = tokens.secretFor("pairing code", secretId).subarray(0, codeLength);
-  // 32 letters use five bits of each byte, so all are equally likely.
-  const text = Array.from(bytes, (byte) => letters[byte % letters.length]).join("");
+  // 32 characters use five bits of each byte, so all are equally likely.
+  const text = Array.from(bytes, (byte) => alphabet[byte % alphabet.length]).join("");
   return `${text.slice(0, codeLength / 2)}-${text.slice(codeLength / 2)}`;
 }
 

@@ -7,7 +7,7 @@ import { askHereWhenSignedOut } from "../session.ts";
 import { Link } from "./link.ts";
 
 /** A page of node `a` that also knows node `b`, in virtual time. */
-async function openPage(t: TestContext, { beatMs }: { readonly beatMs: number }) {
+async function openPage(t: TestContext, { heartbeatMs }: { readonly heartbeatMs: number }) {
   const frozen = new Set<string>();
   const session = { isOpen: true, prompts: 0 };
   t.after(askHereWhenSignedOut(() => session.prompts++));
@@ -15,15 +15,15 @@ async function openPage(t: TestContext, { beatMs }: { readonly beatMs: number })
   const hostOf = (url: string) => new URL(url, "http://a").host;
   class FakeSocket extends EventTarget {
     readonly host: string;
-    readonly #beats = setInterval(() => this.#beat(), beatMs);
+    readonly #heartbeats = setInterval(() => this.#heartbeat(), heartbeatMs);
     constructor(url: string) {
       super();
       this.host = hostOf(url);
       sockets.push(this);
-      setTimeout(() => this.#beat(), 0);
+      setTimeout(() => this.#heartbeat(), 0);
     }
-    close = () => clearInterval(this.#beats);
-    #beat(): void {
+    close = () => clearInterval(this.#heartbeats);
+    #heartbeat(): void {
       if (!session.isOpen) this.dispatchEvent(new Event("close"));
       else if (!frozen.has(this.host))
         this.dispatchEvent(new MessageEvent("message", { data: '{"type":"beat"}' }));
@@ -75,22 +75,22 @@ async function openPage(t: TestContext, { beatMs }: { readonly beatMs: number })
   return { frozen, session, pass, hosts: () => sockets.map(({ host }) => host) };
 }
 
-test("a page is at another node within 20 seconds, even if its own froze just after a beat", async (t) => {
-  const { frozen, pass, hosts } = await openPage(t, { beatMs: 10_000 });
+test("a page is at another node within 20 seconds, even if its own froze just after a heartbeat", async (t) => {
+  const { frozen, pass, hosts } = await openPage(t, { heartbeatMs: 10_000 });
   await pass(10_250);
   frozen.add("a");
   await pass(20_000);
   assert.equal(hosts().at(-1), "b");
 });
 
-test("a page stays with a node whose beats are 5 seconds late", async (t) => {
-  const { pass, hosts } = await openPage(t, { beatMs: 15_000 });
+test("a page stays with a node whose heartbeats are 5 seconds late", async (t) => {
+  const { pass, hosts } = await openPage(t, { heartbeatMs: 15_000 });
   await pass(60_000);
   assert.deepEqual(hosts(), ["a"]);
 });
 
 test("a page asks people to sign in within seconds, but not while they get a new session", async (t) => {
-  const { session, pass } = await openPage(t, { beatMs: 250 });
+  const { session, pass } = await openPage(t, { heartbeatMs: 250 });
   await pass(1_000);
   session.isOpen = false;
   await pass(1_500);

@@ -7,7 +7,7 @@ import { askIfSignedOut } from "../session.ts";
 import { openEventStream, openSocket, type Send } from "./channel.ts";
 
 const openMsMax = 5_000;
-/** Nodes send a beat every 10 seconds. A busy one can be late. */
+/** Nodes send a heartbeat every 10 seconds. A busy one can be late. */
 const silenceMsMax = 16_000;
 /** A connection that lasted this long was fine, so the pauses start from the beginning. */
 const stableMs = 5_000;

@@ -8,12 +8,12 @@ import "./messages.ts";
 import "./queries.css";
 
 const pauseMs = 400;
-const lettersMin = 8;
+const charactersMin = 8;
 
 export function Similar({ courseId, draft }: { readonly courseId: string; readonly draft: string }) {
   const text = useText();
   const settled = useSettled(draft.trim().slice(0, 1_500), pauseMs);
-  const isLong = settled.length >= lettersMin;
+  const isLong = settled.length >= charactersMin;
   const similar = useRead("search.findSimilar", { courseId, text: settled, limit: 5 }, { enabled: isLong });
   const items = isLong ? (similar.data?.items ?? []) : [];
   return (

@@ -7,11 +7,11 @@ import { Unavailable } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { RoomWire } from "#kernel/rooms/outbox.ts";
 
-/** Pages leave a node whose beat is missing (`web/src/live/link.ts`). */
-export const beatMs = 10_000;
-/** A lost client is less urgent than a lost node, so not every beat comes with a ping. */
-export const beatsPerPing = 2;
-/** Clients get their beats in this many groups, one after the other. */
+/** Pages leave a node whose heartbeat is missing (`web/src/live/link.ts`). */
+export const heartbeatMs = 10_000;
+/** A lost client is less urgent than a lost node, so not every heartbeat comes with a ping. */
+export const heartbeatsPerPing = 2;
+/** Clients get their heartbeats in this many groups, one after the other. */
 const groupCount = 100;
 /** What can wait for a client, in addition to the system's own buffer. */
 const unsentBytesMax = 256 * 1_024;
@@ -33,7 +33,7 @@ export interface Transport {
 export interface Connection {
   readonly isEnded: boolean;
   receive(request: JsonValue): void;
-  /** Called every `beatMs`. */
+  /** Called every `heartbeatMs`. */
   heartbeat(isWithPing: boolean): void;
   measured?(roundTripMs: number): void;
   failed(error: unknown): void;
@@ -75,8 +75,8 @@ export class Clients {
   readonly #groups = Array.from({ length: groupCount }, () => new Map<Connection, Transport>());
   #count = 0;
   #added = 0;
-  #beats = 0;
-  #cancelBeat: (() => void) | null = null;
+  #heartbeats = 0;
+  #cancelHeartbeat: (() => void) | null = null;
   #isClosed = false;
 
   constructor(kernel: Kernel, clock: Clock) {
@@ -105,30 +105,30 @@ export class Clients {
       connection.closed();
     });
     connection.heartbeat(false);
-    this.#cancelBeat ??= this.#nextBeat();
+    this.#cancelHeartbeat ??= this.#nextHeartbeat();
     return connection;
   }
 
   /** Sends everyone away, each with another time to come back, so that the other nodes aren't overrun. */
   drain(): void {
     this.#isClosed = true;
-    this.#cancelBeat?.();
+    this.#cancelHeartbeat?.();
     const connections = this.#groups.flatMap((group) => [...group.keys()]);
     for (const [place, connection] of connections.entries())
       connection.failed(new Unavailable(stopping, { retryAfterMs: Math.ceil(place / reconnectsPerMs) }));
   }
 
-  #nextBeat(): () => void {
-    return this.#clock.after(beatMs / groupCount, () => {
+  #nextHeartbeat(): () => void {
+    return this.#clock.after(heartbeatMs / groupCount, () => {
       // A node that is cut off hears of no changes. The load balancer finds a better one.
       const reason = this.#kernel.unready();
-      const isPingDue = Math.floor(this.#beats / groupCount) % beatsPerPing === 0;
-      for (const [connection, transport] of this.#groups[this.#beats++ % groupCount] ?? []) {
+      const isPingDue = Math.floor(this.#heartbeats / groupCount) % heartbeatsPerPing === 0;
+      for (const [connection, transport] of this.#groups[this.#heartbeats++ % groupCount] ?? []) {
         if (reason !== null) connection.failed(new Unavailable(reason));
         else if (!isPingDue || transport.ping()) connection.heartbeat(isPingDue);
         else transport.stream.destroy();
       }
-      this.#cancelBeat = this.#count === 0 ? null : this.#nextBeat();
+      this.#cancelHeartbeat = this.#count === 0 ? null : this.#nextHeartbeat();
     });
   }
 }

@@ -26,7 +26,7 @@ import { watchInputLengthMax } from "#kernel/live/protocol.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
 import { createHttpDoor } from "../server.ts";
 import { sendRaw } from "../test-door.ts";
-import { beatMs, beatsPerPing } from "./clients.ts";
+import { heartbeatMs, heartbeatsPerPing } from "./clients.ts";
 import { livePath } from "./routes.ts";
 
 type Tables = { lines: { id: string; room_id: string; text: string } };
@@ -157,7 +157,7 @@ async function openChat(t: TestContext, store?: Store) {
       await once(socket, "open");
       const send = (request: object) => socket.send(JSON.stringify(request));
       send(first);
-      /** Checks the next message, apart from beats. */
+      /** Checks the next message, apart from heartbeats. */
       async function gets<const Part extends Partial<LiveMessage>>(part: Part): Promise<LiveMessage & Part> {
         const message = JSON.parse(String((await messages.next()).value?.[0]));
         if (message.type === "beat") return gets(part);
@@ -295,7 +295,7 @@ test("clients that stop reading are dropped: when too much waits, or when they m
   for (let sent = 0; sent < 200 && figures().live_connections === 2; sent++)
     await say("1", "a", "x".repeat(200_000));
   assert.equal(figures().live_connections, 1);
-  clock.advance(2 * beatsPerPing * beatMs);
+  clock.advance(2 * heartbeatsPerPing * heartbeatMs);
   for (let waits = 0; waits < 100 && figures().live_connections !== 0; waits++) await sleep(10);
   assert.equal(figures().live_connections, 0);
 });
@@ -337,7 +337,7 @@ test("a node that isn't ready sends its clients away, and doesn't take them back
   const page = await connect({ sync: 1 });
   await page.gets({ type: "synced" });
   t.mock.method(kernel, "unready", () => "The disk is full.");
-  clock.advance(beatMs);
+  clock.advance(heartbeatMs);
   await page.gets({ type: "end", code: "unavailable" });
   await assert.rejects(connect({}), /503/);
 });

@@ -13,7 +13,7 @@ import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { pollRoom, pollSlice } from "#kernel/rooms/testing/poll-slice.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
 import { createHttpDoor, type HttpSettings } from "../server.ts";
-import { beatMs, beatsPerPing } from "./clients.ts";
+import { heartbeatMs, heartbeatsPerPing } from "./clients.ts";
 import { roomsPath } from "./room-sockets.ts";
 
 const hello = { type: "hello", room: pollRoom.name, code: "1234" };
@@ -121,10 +121,10 @@ test("clients that never say hello, or stop reading, are dropped", async (t) => 
   const { connect, join, clock, kernelClock, connections } = await openDoor(t);
   const [silent, stalled] = [await connect(), await join()];
   stalled.socket.pause();
-  kernelClock.advance(beatMs);
-  clock.advance(beatMs);
+  kernelClock.advance(heartbeatMs);
+  clock.advance(heartbeatMs);
   await silent.gets({ type: "end", code: "timeout" });
-  clock.advance(2 * beatsPerPing * beatMs);
+  clock.advance(2 * heartbeatsPerPing * heartbeatMs);
   while (connections() !== 0) await sleep(5);
   stalled.socket.terminate();
 });
@@ -139,7 +139,7 @@ test("the round trip is measured by the server, the shortest counts, and a slow 
   client.socket.pong();
   client.send({ type: "send", id: "1", name: "vote", data: {} });
   await client.gets({ acks: [{ id: "1" }] });
-  clock.advance(beatMs / 100 + 80);
+  clock.advance(heartbeatMs / 100 + 80);
   client.socket.pong();
   client.send({ type: "send", id: "2", name: "vote", data: {} });
   await client.gets({ acks: [{ id: "2" }] });

@@ -23,7 +23,7 @@ export interface PrintedPage {
 
 /** How much larger than the body a heading is, at least. */
 const headingScaleMin = 1.12;
-const headingLettersMax = 160;
+const headingCharactersMax = 160;
 const bullet = /^[•◦▪▫■●○‣·\uf0a7\uf0b7]\s*/;
 const numbering = /^(\d{1,2}[.)]|[-–])\s/;
 const sentenceEnd = /[.!?:。！？]["”’)*`]{0,3}$/;
@@ -36,11 +36,11 @@ export function titleKey(title: string): string {
     .replace(/^[\d.\s]+|[^\p{L}\p{N}]/gu, "");
 }
 
-/** The size of most letters. */
+/** The size of most characters. */
 export function usualSize(texts: readonly Pick<Line, "text" | "size">[]): number {
-  const letters = new Map<number, number>();
-  for (const { text, size } of texts) letters.set(size, (letters.get(size) ?? 0) + text.length);
-  return [...letters].sort(([, a], [, b]) => b - a)[0]?.[0] ?? 0;
+  const characters = new Map<number, number>();
+  for (const { text, size } of texts) characters.set(size, (characters.get(size) ?? 0) + text.length);
+  return [...characters].sort(([, a], [, b]) => b - a)[0]?.[0] ?? 0;
 }
 
 /** The blocks of all pages of a file, without running headers and page numbers. */
@@ -135,7 +135,7 @@ function blockOf(lines: Paragraph, page: PrintedPage, bodySize: number): Block {
   const title = joined(lines.map(({ text }) => text));
   const listed = isMonospace && size < bodySize ? undefined : page.outline.get(titleKey(title));
   const isLarge = !isMonospace && size >= bodySize * headingScaleMin && !title.endsWith(".");
-  const isTitle = title.length <= headingLettersMax && /\p{L}{2}/u.test(title) && !bullet.test(title);
+  const isTitle = title.length <= headingCharactersMax && /\p{L}{2}/u.test(title) && !bullet.test(title);
   // A larger font is a higher level. The outline decides between headings of the same size.
   if (isTitle && (isLarge || (listed !== undefined && !title.endsWith("."))))
     return { kind: "heading", place, level: (listed ?? 9) / 100 - size, title };

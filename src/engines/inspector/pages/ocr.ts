@@ -7,8 +7,8 @@ import type { Line } from "./layout.ts";
 
 /** Out of 100. Below this, "text" is usually leaves, stars or handwriting. */
 const confidenceMin = 55;
-/** With so many doubtful letters, the page may be sideways or upside down. */
-const turnedLettersMin = 30;
+/** With so many doubtful characters, the page may be sideways or upside down. */
+const turnedCharactersMin = 30;
 
 export interface Recognized {
   readonly lines: Line[];
@@ -55,7 +55,10 @@ export async function recognize(picture: Buffer, bodySize = 11): Promise<Recogni
     size: heightOf(line) > 1.3 * usual ? 1.5 * bodySize : bodySize,
     isMonospace: false,
   }));
-  return { lines: scaled, isLegible: worthOf(best) >= Math.max(turnedLettersMin, 0.85 * best.text.length) };
+  return {
+    lines: scaled,
+    isLegible: worthOf(best) >= Math.max(turnedCharactersMin, 0.85 * best.text.length),
+  };
 }
 
 /**
@@ -75,7 +78,7 @@ function* turnsOf(picture: Buffer): Generator<Buffer> {
 const heightOf = (line: Tesseract.Line) => line.rowAttributes.rowHeight;
 const isUpright = ({ bbox }: Tesseract.Line) => bbox.x1 - bbox.x0 > bbox.y1 - bbox.y0;
 const isTurned = (page: Tesseract.Page) =>
-  page.text.length >= turnedLettersMin && worthOf(page) < 0.4 * page.text.length;
+  page.text.length >= turnedCharactersMin && worthOf(page) < 0.4 * page.text.length;
 
 function worthOf(page: Tesseract.Page): number {
   return sureLines(page).reduce((sum, line) => sum + (isUpright(line) ? line.text.length : 0), 0);

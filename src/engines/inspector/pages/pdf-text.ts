@@ -6,7 +6,7 @@ import { type Line, titleKey, usualSize } from "./layout.ts";
 type Look = "plain" | "bold" | "monospace";
 export type Scrap = Omit<Line, "markdown" | "isMonospace"> & { readonly look: Look };
 
-const pageLettersMax = 100_000;
+const pageCharactersMax = 100_000;
 /** pdf.js only tells the names of fonts when it prepares to draw a page, which is slow. */
 const fontLookupsMax = 8;
 
@@ -24,11 +24,11 @@ export function lineReader(): (page: PDFPageProxy) => Promise<Line[]> {
     }
     const { transform } = page.getViewport({ scale: 1 });
     const scraps: Scrap[] = [];
-    let letters = 0;
+    let characters = 0;
     for (const item of items) {
-      if (!("str" in item) || item.str.trim() === "" || letters >= pageLettersMax) continue;
-      const text = item.str.slice(0, pageLettersMax);
-      letters += text.length;
+      if (!("str" in item) || item.str.trim() === "" || characters >= pageCharactersMax) continue;
+      const text = item.str.slice(0, pageCharactersMax);
+      characters += text.length;
       const [, , c = 0, d = 0, left = 0, baseline = 0] = Util.transform(transform, item.transform);
       const size = Math.max(1, Math.round(Math.hypot(c, d) * 2) / 2);
       const look = lookOf(fontNames.get(item.fontName) ?? "", text);
@@ -52,7 +52,7 @@ export function linesOf(scraps: readonly Scrap[]): Line[] {
 }
 
 function lookOf(font: string, text: string): Look {
-  // Chinese, Japanese and Korean letters all have the same width in any font, and so has a font with only a bullet.
+  // Chinese, Japanese and Korean characters all have the same width in any font, and so has a font with only a bullet.
   if (
     /mono(?!type)|courier|consolas|menlo|cmtt|sftt/i.test(font) &&
     /[!-~]/.test(text) &&

@@ -8,9 +8,9 @@ import { scanIdsOf, scansOf } from "./pdf-scans.ts";
 import { lineReader, outlineOf } from "./pdf-text.ts";
 
 /** A scan can have a little real text, such as a stamp of the scanner's app. */
-export const scanLettersMax = 100;
+export const scanCharactersMax = 100;
 
-export const lettersIn = (lines: readonly Line[]) => lines.reduce((sum, { text }) => sum + text.length, 0);
+export const charactersIn = (lines: readonly Line[]) => lines.reduce((sum, { text }) => sum + text.length, 0);
 
 /** Sends the passages to the parent. If a page can't be read, the others still are. */
 export async function readPdf(document: PDFDocumentProxy, withOcr: boolean): Promise<Read> {
@@ -23,16 +23,16 @@ export async function readPdf(document: PDFDocumentProxy, withOcr: boolean): Pro
   const linesOf = lineReader();
   const outline = await outlineOf(document);
   const pages: (PrintedPage & { lines: Line[] })[] = [];
-  let letters = 0;
-  for (let number = 1; number <= document.numPages && letters < textBytesMax && !isTimeShort(); number++) {
+  let characters = 0;
+  for (let number = 1; number <= document.numPages && characters < textBytesMax && !isTimeShort(); number++) {
     const lines = await onPage(number, linesOf);
-    letters += lettersIn(lines);
+    characters += charactersIn(lines);
     pages.push({ number, lines, outline: outline.get(number) ?? new Map() });
   }
   const bodySize = usualSize(pages.flatMap(({ lines }) => lines)) || undefined;
   let isCut = pages.length < document.numPages;
   let hasScans = false;
-  for (const { number, lines } of pages.filter((page) => lettersIn(page.lines) < scanLettersMax)) {
+  for (const { number, lines } of pages.filter((page) => charactersIn(page.lines) < scanCharactersMax)) {
     isCut ||= isTimeShort();
     if (isCut || hasScans) break;
     if (!withOcr) hasScans = (await onPage(number, scanIdsOf)).length > 0;

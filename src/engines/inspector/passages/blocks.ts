@@ -30,7 +30,7 @@ export function between(mark: string, text: string): string {
 
 const columnsMax = 40;
 /** The head is repeated for every row, so a long one would multiply the text. */
-const headLettersMax = 80;
+const headCharactersMax = 80;
 
 /** The rows of a table whose first row is its head. */
 export function* rowBlocks(
@@ -47,7 +47,7 @@ export function* rowBlocks(
     if (head !== null) {
       lone = null;
       yield { kind: "row", place, head, cells };
-    } else if (cells.some((cell) => cell.length > headLettersMax)) yield asText;
+    } else if (cells.some((cell) => cell.length > headCharactersMax)) yield asText;
     else [head, lone] = [cells, asText];
   }
   if (lone !== null) yield lone;

@@ -108,6 +108,6 @@ test("printed pages lose their running headers, and get back headings, sentences
 test("a photo is read, even if it was taken sideways", async () => {
   const path = join(import.meta.dirname, "../testdata/tides-sideways.jpg");
   const photo = { path, mediaType: "image/jpeg", fileName: "photo.jpg" };
-  const text = await textOfFile(createFileInspector(), photo, { sentBy: "ada", lettersMax: 1_000 });
+  const text = await textOfFile(createFileInspector(), photo, { sentBy: "ada", charactersMax: 1_000 });
   assert.match(text, /^Tides and the Moon\n\nThe Moon pulls on the oceans and raises two bulges of water\./);
 });

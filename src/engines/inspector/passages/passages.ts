@@ -8,11 +8,11 @@ import { type Block, rowText } from "./blocks.ts";
 
 const wordsMin = 60;
 const wordsMax = 220;
-/** Text without spaces, such as Chinese, is measured by its letters. */
-const lettersPerWordMax = 10;
+/** Text without spaces, such as Chinese, is measured by its characters. */
+const charactersPerWordMax = 10;
 /** Only longer code is split, between its lines. */
-const codeLettersMax = 4_000;
-const titleLettersMax = 200;
+const codeCharactersMax = 4_000;
+const titleCharactersMax = 200;
 const titlesMax = 6;
 const passagesAtOnce = 64;
 /** The rest of a longer file isn't read. */
@@ -47,7 +47,7 @@ export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry
     if (block.kind === "heading") {
       yield* takeDownTo(0);
       if (isBare && block.level <= (path.at(-1)?.level ?? 0)) yield passageOf([], path);
-      const title = block.title.slice(0, titleLettersMax);
+      const title = block.title.slice(0, titleCharactersMax);
       path = [
         ...path.filter(({ level }) => level < block.level).slice(0, titlesMax - 1),
         { ...block, title },
@@ -121,7 +121,7 @@ function piecesOf(block: Exclude<Block, { kind: "heading" }>): Piece[] {
     return split(
       withoutIndent(block.code),
       [/(?<=\n\n)/, /(?<=\n)/],
-      (code) => code.length / codeLettersMax,
+      (code) => code.length / codeCharactersMax,
     ).map((code) => piece(code.trimEnd(), fenced(code.trimEnd(), block.language)));
   if (block.kind === "text") {
     const seams = [/(?<=\n)(?=[-*+] |\d{1,9}[.)] )/, /(?<=[.!?]\s|[。！？])/, /(?<=\s)/];
@@ -158,8 +158,8 @@ function split(text: string, seams: readonly RegExp[], shareOf: (text: string) =
 const wordsIn = (pieces: readonly Piece[]) => pieces.reduce((sum, { words }) => sum + words, 0);
 
 function sizeOf(markdown: string, text = markdown): number {
-  const letters = Math.max(markdown.length, text.length);
-  return Math.max(text.match(/\S+/g)?.length ?? 0, Math.floor(letters / lettersPerWordMax), 1);
+  const characters = Math.max(markdown.length, text.length);
+  return Math.max(text.match(/\S+/g)?.length ?? 0, Math.floor(characters / charactersPerWordMax), 1);
 }
 
 function withoutIndent(code: string): string {

@@ -27,7 +27,7 @@ export async function passagesOfFile(path: string): Promise<IndexEntry[]> {
 export async function textOfFile(
   inspector: FileInspector,
   file: { readonly path: string; readonly mediaType: string; readonly fileName: string },
-  options: { readonly sentBy: string; readonly lettersMax: number; readonly signal?: AbortSignal },
+  options: { readonly sentBy: string; readonly charactersMax: number; readonly signal?: AbortSignal },
 ): Promise<string> {
   let text = "";
   let above = "";
@@ -40,10 +40,10 @@ export async function textOfFile(
         text += heading === above ? `${body}\n\n` : `${heading}\n\n${body}\n\n`;
         above = heading;
       }
-      return text.length < options.lettersMax;
+      return text.length < options.charactersMax;
     },
   });
-  if (text.trim() !== "") return text.trim().slice(0, options.lettersMax);
+  if (text.trim() !== "") return text.trim().slice(0, options.charactersMax);
   throw new UnreadableFile(
     "file_empty",
     "No text was found in this file. Use a document or a sharp photo of printed text, or type it in.",

@@ -10,7 +10,7 @@ import { blendsIn, hexColor, type Seen, seen, textOfBlocks, white } from "./seen
 import { visibleWord } from "./word.ts";
 
 /** With less text for each picture, the work is probably in the pictures. */
-const lettersPerPictureMin = 300;
+const charactersPerPictureMin = 300;
 
 /** Throws if the document doesn't have this format. */
 export async function seenInDocument(file: Buffer, format: DocumentFormat): Promise<Seen> {
@@ -23,7 +23,7 @@ export async function seenInDocument(file: Buffer, format: DocumentFormat): Prom
   );
   if (isCut && (format === "xlsx" || format === "ods"))
     return seen(text, hidden, ["some rows"], { isUnchecked });
-  return seen(text, hidden, isCut || text.length < pictures * lettersPerPictureMin ? ["pictures"] : [], {
+  return seen(text, hidden, isCut || text.length < pictures * charactersPerPictureMin ? ["pictures"] : [], {
     isUnchecked,
   });
 }

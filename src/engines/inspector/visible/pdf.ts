@@ -5,24 +5,24 @@ import { blocksOfPages, type PrintedPage } from "../pages/layout.ts";
 import { recognize } from "../pages/ocr.ts";
 import { scansOf } from "../pages/pdf-scans.ts";
 import { lineReader, linesOf } from "../pages/pdf-text.ts";
-import { lettersIn, scanLettersMax } from "../pages/read-pdf.ts";
+import { charactersIn, scanCharactersMax } from "../pages/read-pdf.ts";
 import { type Area, drawingOf, type Glyph } from "./pdf-drawing.ts";
 import { type Box, contains } from "./pdf-paths.ts";
 import {
   blendsIn,
+  charactersMax,
   fontSizeMin,
-  lettersMax,
   type Seen,
   seen,
   textOfBlocks,
-  uncheckedLettersMin,
+  uncheckedCharactersMin,
   white,
 } from "./seen.ts";
 
 /** A page with hardly any text and more lines than this is a sketch, or was written with a pen. */
 const framePathLengthMax = 500;
-/** More different letters than this can't be read in a square of half the font's size. */
-const spotLettersMax = 4;
+/** More different characters than this can't be read in a square of half the font's size. */
+const spotCharactersMax = 4;
 /** What a font without a table of its characters turns into. */
 const garbled = /[\p{Cc}\p{Co}\ufffd]/u;
 
@@ -41,7 +41,7 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
       hidden.length > 0 || shown.some(({ isAnnotation }) => isAnnotation)
         ? linesOf(shown)
         : await printedLines(page);
-    const isSparse = shown.length < scanLettersMax;
+    const isSparse = shown.length < scanCharactersMax;
     const scans = isSparse ? await scansOf(page) : [];
     const isDrawn =
       pathLength > framePathLengthMax || (shown.length === 0 && areas.some(({ color }) => color === null));
@@ -60,7 +60,8 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
     return {
       lines,
       isLegible,
-      uncheckedLetters: shown.filter((glyph) => isInDoubt(glyph, areas)).length + crowdedLettersIn(shown),
+      uncheckedCharacters:
+        shown.filter((glyph) => isInDoubt(glyph, areas)).length + crowdedCharactersIn(shown),
       hidden: linesOf(suspect)
         .map(({ text }) => text)
         .join(" "),
@@ -70,10 +71,10 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
   const pages: PrintedPage[] = [];
   const hidden: string[] = [];
   const unreadable: string[] = [];
-  let uncheckedLetters = 0;
-  for (let number = 1, letters = 0; number <= document.numPages; number++) {
+  let uncheckedCharacters = 0;
+  for (let number = 1, characters = 0; number <= document.numPages; number++) {
     const page =
-      letters > lettersMax || isTimeShort()
+      characters > charactersMax || isTimeShort()
         ? null
         : await document
             .getPage(number)
@@ -81,25 +82,25 @@ export async function seenInPdf(document: PDFDocumentProxy): Promise<Seen> {
             .catch(() => null);
     if (!page?.isLegible) unreadable.push(`page ${number}`);
     if (page === null) continue;
-    letters += lettersIn(page.lines);
+    characters += charactersIn(page.lines);
     pages.push({ number, lines: page.lines, outline: new Map() });
     hidden.push(page.hidden);
-    uncheckedLetters += page.uncheckedLetters;
+    uncheckedCharacters += page.uncheckedCharacters;
   }
   return seen(textOfBlocks(blocksOfPages(pages)), hidden, unreadable, {
-    isUnchecked: uncheckedLetters >= uncheckedLettersMin,
+    isUnchecked: uncheckedCharacters >= uncheckedCharactersMin,
   });
 }
 
 /** Letters that are piled up into a blot, or that a font reads out of a single glyph. */
-function crowdedLettersIn(glyphs: readonly Glyph[]): number {
+function crowdedCharactersIn(glyphs: readonly Glyph[]): number {
   const spots = Map.groupBy(glyphs, ({ center, extent }) => {
     const side = Math.round(extent) / 2;
     return String([side, ...center.map((at) => Math.floor(at / side))]);
   });
   return [...spots.values()]
     .map((spot) => spot.map(({ text }) => text).join(""))
-    .filter((letters) => new Set(letters).size > spotLettersMax)
+    .filter((characters) => new Set(characters).size > spotCharactersMax)
     .join("").length;
 }
 

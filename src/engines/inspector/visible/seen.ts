@@ -12,12 +12,12 @@ export interface Seen {
 /** In points. The smallest real print, in formulas and charts, has about 4. */
 export const fontSizeMin = 3.25;
 export const white = "ffffff";
-export const lettersMax = 200_000;
-const hiddenLettersMax = 2_000;
-/** Honest files have stray white letters and clipped cells. They are left out, but not worth a person's time. */
-const hiddenLettersMin = 8;
-/** Fewer letters that we can't check are the label of a figure or a column. */
-export const uncheckedLettersMin = 20;
+export const charactersMax = 200_000;
+const hiddenCharactersMax = 2_000;
+/** Honest files have stray white characters and clipped cells. They are left out, but not worth a person's time. */
+const hiddenCharactersMin = 8;
+/** Fewer characters that we can't check are the label of a figure or a column. */
+export const uncheckedCharactersMin = 20;
 const unreadableMax = 20;
 
 /** Gray `#c6c6c6` has this contrast on white. Yellow has 1.07. */
@@ -58,15 +58,15 @@ export function seen(
   const hiddenText = hidden.join(" ").replaceAll(/\s+/g, " ");
   const missing = unreadable.slice(0, unreadableMax);
   if (unreadable.length > unreadableMax) missing.push(`${unreadable.length - unreadableMax} more pages`);
-  if (text.length > lettersMax) missing.push("the end");
+  if (text.length > charactersMax) missing.push("the end");
   return {
     kind: "seen",
     visible: {
-      text: storable(text, lettersMax),
+      text: storable(text, charactersMax),
       hiddenText:
-        hiddenText.replaceAll(/\P{L}/gu, "").length < hiddenLettersMin
+        hiddenText.replaceAll(/\P{L}/gu, "").length < hiddenCharactersMin
           ? ""
-          : storable(hiddenText, hiddenLettersMax),
+          : storable(hiddenText, hiddenCharactersMax),
       isUnchecked,
       unreadable: missing,
     },

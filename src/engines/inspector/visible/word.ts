@@ -12,7 +12,7 @@ import {
   textIn,
   type Xml,
 } from "../documents/xml.ts";
-import { blendsIn, fontSizeMin, uncheckedLettersMin, white } from "./seen.ts";
+import { blendsIn, fontSizeMin, uncheckedCharactersMin, white } from "./seen.ts";
 import { wordColors } from "./word-colors.ts";
 
 /** What a run gets from the elements around it. */
@@ -47,7 +47,7 @@ export async function visibleWord(
   );
   const colors = wordColors(rootOf(await parts.text("word/theme/theme1.xml")));
   const hidden: string[] = [];
-  let uncheckedLetters = 0;
+  let uncheckedCharacters = 0;
   let hasCover = false;
 
   function stylesFrom(id: string | undefined, depth = 0): Xml[] {
@@ -133,7 +133,7 @@ export async function visibleWord(
 
   function visit(node: Xml, around: Around): void {
     const visibility = nameOf(node) === "r" ? visibilityOf(node, around) : "shown";
-    if (visibility === "unchecked") uncheckedLetters += textIn(node).length;
+    if (visibility === "unchecked") uncheckedCharacters += textIn(node).length;
     // A picture or shape that the text doesn't flow around can lie on top of it.
     hasCover ||=
       nameOf(node) === "anchor" && at(node, "wrapNone") !== undefined && settingOf(node, "behindDoc") !== "1";
@@ -161,6 +161,6 @@ export async function visibleWord(
   return {
     bytes: changed.size === 0 ? archive : await archiveWith(changed, parts),
     hidden,
-    isUnchecked: hasCover || uncheckedLetters >= uncheckedLettersMin,
+    isUnchecked: hasCover || uncheckedCharacters >= uncheckedCharactersMin,
   };
 }

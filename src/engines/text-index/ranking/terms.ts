@@ -64,12 +64,14 @@ function termsOfWord(word: string): string[] {
 
 /** Without spaces, pairs of characters count as words. A single Chinese character is often a word too. */
 function pairsOf(run: string): string[] {
-  const letters = [...run];
-  const single = letters.filter((letter) => letters.length === 1 || /\p{Script=Han}/u.test(letter));
-  return [...single, ...letters.slice(1).map((letter, at) => `${letters[at]}${letter}`)];
+  const characters = [...run];
+  const single = characters.filter(
+    (character) => characters.length === 1 || /\p{Script=Han}/u.test(character),
+  );
+  return [...single, ...characters.slice(1).map((character, at) => `${characters[at]}${character}`)];
 }
 
-/** In other alphabets, the first five letters are nearly as good as a stem (McNamee and others, SIGIR 2009). */
+/** In other alphabets, the first five characters are nearly as good as a stem (McNamee and others, SIGIR 2009). */
 function stemOf(word: string): string {
   const folded = ascii.test(word) ? word.toLowerCase() : foldText(word);
   return ascii.test(folded) ? stem(folded) : [...folded].slice(0, 5).join("");

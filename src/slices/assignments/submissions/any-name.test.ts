@@ -1,5 +1,5 @@
 /**
- * Names of people and files keep all their letters, from the receipt to the ZIP. Only what file systems can't store is
+ * Names of people and files keep all their characters, from the receipt to the ZIP. Only what file systems can't store is
  * replaced.
  */
 import assert from "node:assert/strict";
@@ -23,7 +23,7 @@ const names = [
   { name: "CON", file: "evil\u202Edm.exe.md", folder: "_CON", inZip: "evildm.exe.md" },
 ] as const;
 
-eachCourse("names in any letters", [materialsSlice, assignmentsSlice], (built) => {
+eachCourse("names in any script", [materialsSlice, assignmentsSlice], (built) => {
   test("receipts, the list, the zip and its manifest keep them; each receipt is genuine", async () => {
     const { test: kernel, people, course } = built();
     const { instructor, assistant } = people;

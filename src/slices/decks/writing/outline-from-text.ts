@@ -1,6 +1,6 @@
 /** Plans a lecture from materials: objectives, each concept with its example, a question and a summary. */
 import { setImmediate } from "node:timers/promises";
-import { withoutOrders } from "#engines/chat/untrusted.ts";
+import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { objectivesIn } from "#engines/prose/filler.ts";
 import { spread } from "#engines/prose/focus.ts";
 import { partsOf } from "#engines/prose/parts.ts";
@@ -104,7 +104,7 @@ function objectives(
   const chapters = new Set(shown.map(chapterOf));
   const lists = passages
     .filter((passage) => chapters.has(chapterOf(passage)))
-    .map(({ markdown, heading }) => objectivesIn(partsOf(withoutOrders(markdown)), heading))
+    .map(({ markdown, heading }) => objectivesIn(partsOf(withoutInjections(markdown)), heading))
     .filter(({ length }) => length > 0);
   const each = Math.max(1, Math.floor(listMax / lists.length));
   const goals = spread(lists, listMax).flatMap((list) => list.slice(0, each).map(asBullet));

@@ -6,7 +6,7 @@
 import crypto from "node:crypto";
 import { promisify } from "node:util";
 import { currentCaller } from "#engines/caller.ts";
-import { createTurns } from "#engines/turns.ts";
+import { createLimiter } from "#engines/limiter.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { passwordLengthMin } from "../schema.ts";
 import { commonPasswords } from "./common-passwords.ts";
@@ -22,7 +22,7 @@ const lanesMax = 16;
 
 /** Node uses the same few threads for hashing and reading files. This keeps some of them free. */
 const atOnceMax = 2;
-const hashing = createTurns({
+const hashing = createLimiter({
   atOnceMax,
   // A hash is quick, and a whole school can sign in from one address.
   ownMax: atOnceMax,

@@ -8,7 +8,7 @@ import { recoveryCodesPerSet } from "../schema.ts";
 import type { IdentityTables } from "../tables.ts";
 
 /** Without 0, 1, l and o, which are easy to confuse on paper. */
-const letters = "23456789abcdefghijkmnpqrstuvwxyz";
+const alphabet = "23456789abcdefghijkmnpqrstuvwxyz";
 const lettersPerCode = 10;
 const setIdBytes = 16;
 
@@ -30,8 +30,8 @@ export function newRecoveryCodes(
 export function recoveryCodes(tokens: Pick<TokenSealer, "secretFor">, setId: string): string[] {
   return Array.from({ length: recoveryCodesPerSet }, (_each, position) => {
     const bytes = tokens.secretFor("recovery code", `${setId} ${position}`).subarray(0, lettersPerCode);
-    // 32 letters use five bits of each byte, so all are equally likely.
-    const text = Array.from(bytes, (byte) => letters[byte % letters.length]).join("");
+    // 32 characters use five bits of each byte, so all are equally likely.
+    const text = Array.from(bytes, (byte) => alphabet[byte % alphabet.length]).join("");
     return `${text.slice(0, 5)}-${text.slice(5)}`;
   });
 }

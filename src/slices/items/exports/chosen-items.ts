@@ -5,7 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseIdField, courseName } from "#slices/courses/api.ts";
 import { itemsInPool, itemVersions } from "../bank/look-ups.ts";
-import { fileItemsMax, Refused } from "../formats/format.ts";
+import { fileItemsMax, Unconvertible } from "../formats/format.ts";
 import { ItemPool, type StoredItem } from "../schema.ts";
 import type { ItemsTables } from "../tables.ts";
 
@@ -61,7 +61,7 @@ export async function writeEach(
       requireRoom(length);
       written.push({ item, text });
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
+      if (!(error instanceof Unconvertible)) throw error;
       if (!skipRefused)
         throw new Refusal(
           "items_refused",

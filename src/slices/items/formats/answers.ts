@@ -2,7 +2,7 @@
 
 import { tidyNumber } from "../item/formula.ts";
 import type { AcceptedNumber, AcceptedText } from "../item/parts.ts";
-import { Refused } from "./format.ts";
+import { Unconvertible } from "./format.ts";
 import { hasTooManyDigits, numberOf } from "./reading.ts";
 
 type TextRule = Pick<AcceptedText, "text" | "match">;
@@ -22,7 +22,7 @@ export function answersThatMatch(
 ): AcceptedText[] {
   const kept = answers.filter(({ match }) => ways.includes(match));
   if (answers.length > 0 && !kept.some(({ credit }) => credit === 1))
-    throw new Refused("This format can't express the pattern of the correct answer.");
+    throw new Unconvertible("This format can't express the pattern of the correct answer.");
   return kept;
 }
 

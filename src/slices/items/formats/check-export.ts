@@ -9,7 +9,7 @@ import type { AcceptedNumber } from "../item/parts.ts";
 import { itemWarnings } from "../item/warnings.ts";
 import type { NewItem } from "../schema.ts";
 import { boundsOf } from "./answers.ts";
-import { type ItemFidelity, type ItemFormat, Refused } from "./format.ts";
+import { type ItemFidelity, type ItemFormat, Unconvertible } from "./format.ts";
 import { withMarkdownOptions } from "./markup/short-texts.ts";
 import { htmlWriter } from "./markup/to-html.ts";
 import { parseXml } from "./markup/xml.ts";
@@ -103,7 +103,7 @@ export function checkExport(format: ItemFormat, item: NewItem): ExportCheck {
       : ["Other programs may not be able to read this question. Try another format."];
     return { fidelity: notes.length > 0 ? "degraded" : "exact", notes };
   } catch (error) {
-    if (error instanceof Refused) return { fidelity: "refused", notes: [error.message] };
+    if (error instanceof Unconvertible) return { fidelity: "refused", notes: [error.message] };
     throw error;
   }
 }

@@ -4,7 +4,7 @@ import { csvText } from "#kernel/csv/csv-text.ts";
 import { type ItemContent, ItemType } from "../item/content.ts";
 import { NewItem } from "../schema.ts";
 import { boundsOf, centered, numberRuleOf, textRuleOf, typedAnswers } from "./answers.ts";
-import { excerpt, Refused } from "./format.ts";
+import { excerpt, Unconvertible } from "./format.ts";
 import { imagePattern, outsideCode } from "./markup/markdown.ts";
 import { readCloze, writeCloze } from "./moodle/cloze.ts";
 import { categoryOf, pathOf } from "./moodle/text.ts";
@@ -75,7 +75,7 @@ export function* readCsv(text: string, { images }: Source): Generator<ReadItem> 
         return fields[known.indexOf(column)]?.trim() ?? "";
       };
       reading.title = cell("title") || excerpt(cell("question"));
-      if (problem !== null) throw new Refused(problem);
+      if (problem !== null) throw new Unconvertible(problem);
       const draft = questionOf(cell, reading);
       reading.title = cell("title");
       reading.leftOut(
@@ -129,7 +129,9 @@ function typeOf(cell: Cell): ItemType {
   const named = ItemType.options.find((type) => foldTitle(type) === name || otherTypeNames[type]?.test(name));
   if (named !== undefined) return named;
   if (name !== "")
-    throw new Refused(`"${excerpt(cell("type"))}" isn't a type of question. The template has all types.`);
+    throw new Unconvertible(
+      `"${excerpt(cell("type"))}" isn't a type of question. The template has all types.`,
+    );
   if (cell("option A") !== "") return correctLetters(cell).length > 1 ? "multiple_choice" : "single_choice";
   if (/^(true|false)$/i.test(cell("answer"))) return "true_false";
   return /^-?\d+(\.\d+)?$/.test(cell("answer")) ? "numeric" : "short_text";
@@ -145,7 +147,7 @@ function correctLetters(cell: Cell): string[] {
     named.map((each) => letters[Number(each) - 1] ?? ""),
   ].find((each) => each.length > 0 && each.every((letter) => cell(`option ${letter}`) !== ""));
   if (found === undefined)
-    throw new Refused(
+    throw new Unconvertible(
       `The answer "${excerpt(cell("answer"))}" isn't one of the options. Write its letter, such as B.`,
     );
   return [...new Set(found)];
@@ -183,7 +185,8 @@ function keyOf(cell: Cell, rich: (markdown: string) => string, reading: Reading)
       };
     }
     case "true_false":
-      if (!/^(t|true|f|false)$/i.test(cell("answer"))) throw new Refused("The answer must be true or false.");
+      if (!/^(t|true|f|false)$/i.test(cell("answer")))
+        throw new Unconvertible("The answer must be true or false.");
       return trueFalse(/^t/i.test(cell("answer")), feedbackOf("A"), feedbackOf("B"));
     case "short_text":
       return { type, answers: alternatives(cell("answer")).map(textRuleOf) };
@@ -204,7 +207,7 @@ function keyOf(cell: Cell, rich: (markdown: string) => string, reading: Reading)
     case "file_upload":
       return { type, modelAnswer: rich(cell("answer")) };
     case "hotspot":
-      throw new Refused("A hotspot needs an image, which a table can't hold.");
+      throw new Unconvertible("A hotspot needs an image, which a table can't hold.");
   }
 }
 
@@ -228,7 +231,8 @@ export function writeCsv(item: NewItem): string {
       : type === "true_false"
         ? []
         : options.map(({ text }) => text);
-  if (texts.length > letters.length) throw new Refused(`A table has at most ${letters.length} options.`);
+  if (texts.length > letters.length)
+    throw new Unconvertible(`A table has at most ${letters.length} options.`);
   const cells: Record<keyof typeof columns, string> = {
     type: type.replace("_", " "),
     title: item.title,

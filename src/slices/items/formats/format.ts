@@ -17,8 +17,8 @@ export type ItemFidelity = z.output<typeof ItemFidelity>;
 export const fileItemsMax = 5_000;
 
 /** A question or a whole file that can't be converted. The message is for the instructor. */
-export class Refused extends Error {
-  override readonly name = "Refused";
+export class Unconvertible extends Error {
+  override readonly name = "Unconvertible";
 }
 
 /** The start of a text, on one line. */

@@ -9,7 +9,7 @@ import { NewItem } from "../schema.ts";
 import { checkExport } from "./check-export.ts";
 import { writeCsv } from "./csv.ts";
 import { hostileFiles, sampleFile, sampleFiles } from "./fixtures.ts";
-import { ItemFormat, Refused } from "./format.ts";
+import { ItemFormat, Unconvertible } from "./format.ts";
 import type { Keyed } from "./qti/trials.ts";
 import { readFile } from "./read-file.ts";
 import type { ReadItem } from "./read-item.ts";
@@ -89,7 +89,7 @@ test("the report on every fixture and question is true", async () => {
         items
           .map((read) => `${read.item ? `"${read.item.content.text}"` : "The question"} is ${resultOf(read)}`)
           .join(" "),
-      (error) => (error instanceof Refused ? error.message : Promise.reject(error)),
+      (error) => (error instanceof Unconvertible ? error.message : Promise.reject(error)),
     ),
   ]);
   sections.push("## Damaged and hostile files", table(["File", "Result"], hostile), "## Round trips");

@@ -6,7 +6,7 @@ import { imageDimensionsFromData } from "image-dimensions";
 import { openParts, TooMuchInside } from "#engines/inspector/documents/parts.ts";
 import { imageIdOf } from "../item/image-ids.ts";
 import { imageBytesMax, imageKinds } from "../schema.ts";
-import { Refused } from "./format.ts";
+import { Unconvertible } from "./format.ts";
 import type { Images } from "./reading.ts";
 
 const unpackedBytesMax = 200 * 1024 ** 2;
@@ -26,11 +26,15 @@ export async function unzip(archive: Buffer): Promise<Map<string, Buffer>> {
     }
   } catch (error) {
     if (error instanceof TooMuchInside)
-      throw new Refused("This ZIP file is too large when it's unpacked. Export fewer questions at a time.");
-    throw new Refused("This ZIP file can't be opened. It may be damaged. Export it again.");
+      throw new Unconvertible(
+        "This ZIP file is too large when it's unpacked. Export fewer questions at a time.",
+      );
+    throw new Unconvertible("This ZIP file can't be opened. It may be damaged. Export it again.");
   }
   if (files.has("[Content_Types].xml") || files.has("mimetype"))
-    throw new Refused("This is an office document. Save a spreadsheet as CSV, or a text as plain text.");
+    throw new Unconvertible(
+      "This is an office document. Save a spreadsheet as CSV, or a text as plain text.",
+    );
   return files;
 }
 

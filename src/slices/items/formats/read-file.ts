@@ -2,7 +2,7 @@
 
 import { isUtf8 } from "node:buffer";
 import { decodeText } from "#base/text-kinds.ts";
-import { excerpt, fileItemsMax, type ItemFormat, Refused } from "./format.ts";
+import { excerpt, fileItemsMax, type ItemFormat, Unconvertible } from "./format.ts";
 import { parseXml, type Xml } from "./markup/xml.ts";
 import { readMoodleXml } from "./moodle/read-xml.ts";
 import { isManifest, packageOf, unzip } from "./package.ts";
@@ -24,7 +24,7 @@ export interface ReadFile {
 const ignoredMax = 30;
 const formatsHint = "Lyceum reads Moodle XML, GIFT, Aiken, QTI and CSV.";
 
-/** Throws `Refused` if the whole file can't be read. Hostile files can take long: call it in a process of its own. */
+/** Throws `Unconvertible` if the whole file can't be read. Hostile files can take long: call it in a process of its own. */
 export async function readFile(bytes: Buffer): Promise<ReadFile> {
   const isZip = bytes.toString("latin1", 0, 4) === "PK\x03\x04";
   const files = packageOf(isZip ? await unzip(bytes) : new Map([["", bytes]]));
@@ -59,7 +59,7 @@ export async function readFile(bytes: Buffer): Promise<ReadFile> {
         if (items.push({ ...withDoubt(read, doubt), place }) > fileItemsMax) break;
       }
     } catch (error) {
-      if (!isZip || !(error instanceof Refused)) throw error;
+      if (!isZip || !(error instanceof Unconvertible)) throw error;
       files.use(name);
       items.push({
         place: excerpt(name, 100),
@@ -70,10 +70,12 @@ export async function readFile(bytes: Buffer): Promise<ReadFile> {
       });
     }
     if (items.length > fileItemsMax)
-      throw new Refused(`The file has more than ${fileItemsMax} questions. Split it into smaller files.`);
+      throw new Unconvertible(
+        `The file has more than ${fileItemsMax} questions. Split it into smaller files.`,
+      );
   }
   if (format === undefined || items.length === 0)
-    throw new Refused(items[0]?.notes[0] ?? `No questions were found in this file. ${formatsHint}`);
+    throw new Unconvertible(items[0]?.notes[0] ?? `No questions were found in this file. ${formatsHint}`);
   const parts = [...ignored, ...files.unused()].map((part) => excerpt(part, 100));
   if (parts.length > ignoredMax) parts.push(`${parts.splice(ignoredMax).length} more`);
   return { format, items, images: files.images, ignored: parts };
@@ -145,9 +147,9 @@ function decode(bytes: Buffer): { text: string; doubt?: string } {
         ? decodeText(bytes)
         : new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, "\n");
   } catch {
-    throw new Refused(`The encoding ${encoding} is unknown. Save the file as UTF-8.`);
+    throw new Unconvertible(`The encoding ${encoding} is unknown. Save the file as UTF-8.`);
   }
-  if (text.includes("\0")) throw new Refused(`This isn't a text file. ${formatsHint}`);
+  if (text.includes("\0")) throw new Unconvertible(`This isn't a text file. ${formatsHint}`);
   // Readers use these noncharacters as placeholders.
   text = text.replaceAll(/[\uFDD0-\uFDEF]/g, "\uFFFD");
   if (encoding !== undefined || isUtf8(bytes) || /^(\xff\xfe|\xfe\xff)/.test(start)) return { text };

@@ -5,7 +5,7 @@ import { ItemContent, type ItemContentInput, tidied } from "../item/content.ts";
 import { problemsOf } from "../item/problems.ts";
 import { itemWarnings } from "../item/warnings.ts";
 import { itemTitleLengthMax, NewItem, type NewItemInput } from "../schema.ts";
-import { excerpt, type ItemFidelity, Refused } from "./format.ts";
+import { excerpt, type ItemFidelity, Unconvertible } from "./format.ts";
 import { withShortOptions } from "./markup/short-texts.ts";
 import { type Images, Reading, sumOf } from "./reading.ts";
 
@@ -47,7 +47,8 @@ export function readItem(place: string, images: Images, read: (reading: Reading)
     };
   } catch (error) {
     // Libraries throw what they like at strange input. That must not cost the other questions.
-    const reason = error instanceof Refused ? error.message : `The question can't be read: ${String(error)}`;
+    const reason =
+      error instanceof Unconvertible ? error.message : `The question can't be read: ${String(error)}`;
     return {
       place,
       title: excerpt(reading.title, itemTitleLengthMax),
@@ -67,7 +68,7 @@ function validItem({ content: found, hasShortTexts, ...details }: Draft, reading
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const field = issue?.path.findLast((step) => typeof step === "string");
-    throw new Refused(
+    throw new Unconvertible(
       issue?.code === "too_big"
         ? `Lyceum's limit for its ${field} is ${issue.maximum}${issue.origin === "string" ? " characters" : ""}.`
         : `Lyceum can't store its ${field}. ${issue?.message}`,
@@ -88,7 +89,7 @@ function validItem({ content: found, hasShortTexts, ...details }: Draft, reading
     if (match === "wildcard" && credit > 0 && /^\*+$|\d\*\d/.test(text))
       reading.note(`In the answer "${excerpt(text)}", * matches any text. For a star, write \\*.`);
   const problems = new Set(problemsOf(content).map((problem) => reasonFor(problem, content)));
-  if (problems.size > 0) throw new Refused([...problems].join(" "));
+  if (problems.size > 0) throw new Unconvertible([...problems].join(" "));
   for (const warning of itemWarnings(content)) reading.note(warning);
   const fitting = Object.entries({ title, ...details }).filter(([name, value]) => {
     const fits = NewItem.shape[name as keyof NewItem].safeParse(value).success;

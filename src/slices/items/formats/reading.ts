@@ -1,6 +1,6 @@
 /** What a reader has at hand while it reads one question: the notes for the report, and the file's images. */
 import { tidyNumber } from "../item/formula.ts";
-import { excerpt, Refused } from "./format.ts";
+import { excerpt, Unconvertible } from "./format.ts";
 import type { Tex } from "./markup/markdown.ts";
 
 export interface FoundImage {
@@ -69,7 +69,7 @@ export class Reading {
   /** The image of a hotspot, which makes no sense without it. */
   requireImage(address: string, description: string): FoundImage & { readonly markdown: string } {
     const found = this.images(address);
-    if (typeof found === "string") throw new Refused(`The image ${excerpt(address)} ${found}.`);
+    if (typeof found === "string") throw new Unconvertible(`The image ${excerpt(address)} ${found}.`);
     return {
       ...found,
       markdown: this.restore(this.image(address, description.trim() || "Image to point at")),
@@ -80,12 +80,14 @@ export class Reading {
 /** A number in a file, with a decimal point or comma. */
 export function numberOf(text: string | undefined, missing?: number): number {
   if (/^\s*-?[1-9]\d{0,2},\d{3}\s*$/.test(text ?? ""))
-    throw new Refused(`The number ${text} can be read in two ways. Write it without a comma.`);
+    throw new Unconvertible(`The number ${text} can be read in two ways. Write it without a comma.`);
   const number = text?.trim() ? Number(text.replace(",", ".")) : missing;
   if (hasTooManyDigits(text ?? ""))
-    throw new Refused(`The number ${excerpt(text ?? "")} has too many digits. Use a short text question.`);
+    throw new Unconvertible(
+      `The number ${excerpt(text ?? "")} has too many digits. Use a short text question.`,
+    );
   if (number !== undefined && Number.isFinite(number)) return number;
-  throw new Refused(text?.trim() ? `"${excerpt(text)}" isn't a number.` : "A number is missing.");
+  throw new Unconvertible(text?.trim() ? `"${excerpt(text)}" isn't a number.` : "A number is missing.");
 }
 
 const decimals = new Intl.NumberFormat("en", { useGrouping: false, maximumSignificantDigits: 21 });

@@ -1,7 +1,7 @@
 /** Finds the format of a text by parsing it. */
 import { UnreadableImport } from "#kernel/imports/spec.ts";
 import { hasCsvTitles, readCsv } from "./csv.ts";
-import { type ItemFormat, Refused } from "./format.ts";
+import { type ItemFormat, Unconvertible } from "./format.ts";
 import { parseXml, type Xml } from "./markup/xml.ts";
 import { hasAikenSigns, readAiken } from "./moodle/aiken.ts";
 import { hasGiftSigns, readGift } from "./moodle/read-gift.ts";
@@ -26,7 +26,7 @@ export function xmlRoot(text: string): Xml | null {
     const root = parseXml(text);
     return isMeantAsXml || !htmlRoot.test(root.name) ? root : null;
   } catch (error) {
-    if (isMeantAsXml || !(error instanceof Refused)) throw error;
+    if (isMeantAsXml || !(error instanceof Unconvertible)) throw error;
     return null;
   }
 }

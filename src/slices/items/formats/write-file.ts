@@ -16,7 +16,7 @@ import { writeV2 } from "./qti/write-v2.ts";
 import type { ExportedImages } from "./writing.ts";
 
 interface Writer {
-  /** One question. Throws `Refused` if the format has nothing like it. */
+  /** One question. Throws `Unconvertible` if the format has nothing like it. */
   item(item: NewItem, images: ExportedImages): string;
   /** A document with these questions. In QTI 2 and 3, each is a document of its own. */
   document(items: readonly string[], title: string): string;

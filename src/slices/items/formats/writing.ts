@@ -4,12 +4,12 @@ import { calculate } from "../item/formula.ts";
 import type { ItemOption } from "../item/parts.ts";
 import { variantOf } from "../item/variant.ts";
 import { numberText } from "../item/whole-numbers.ts";
-import { Refused } from "./format.ts";
+import { Unconvertible } from "./format.ts";
 
 /** An image in an export. Without `base64`, it's only named. */
 export type ExportedImages = (imageId: string) => { readonly fileName: string; readonly base64?: string };
 
-export const noSuchType = () => new Refused("This type of question isn't exported in this format.");
+export const noSuchType = () => new Unconvertible("This type of question isn't exported in this format.");
 
 /** One variant, for formats without parameters. */
 export function fixed(content: ItemContent): ItemContent {

@@ -1,7 +1,7 @@
 /** The program that reads a file of questions. The inspector runs it in a process of its own, with limits. */
 import { serveReader } from "#engines/inspector/far-side.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
-import { type ItemFormat, Refused } from "../formats/format.ts";
+import { type ItemFormat, Unconvertible } from "../formats/format.ts";
 import { readFile } from "../formats/read-file.ts";
 import { imageIdsIn } from "../item/image-ids.ts";
 import { fingerprintOf } from "../item/part-ids.ts";
@@ -44,7 +44,7 @@ await serveReader(async function* (file): AsyncGenerator<Piece> {
     }
     yield { kind: "lines", lines };
   } catch (error) {
-    if (!(error instanceof Refused || error instanceof UnreadableImport)) throw error;
+    if (!(error instanceof Unconvertible || error instanceof UnreadableImport)) throw error;
     yield { kind: "refused", reason: error.message };
   }
 });

@@ -7,7 +7,7 @@ import type { ItemParameter } from "./parts.ts";
 import { sampleSeeds, valuesOf, withMarkers } from "./variant.ts";
 
 /** Of all formulas of an item together, where even the shortest counts as 20. Keeps twenty variants quick. */
-const formulaLettersMax = 3_000;
+const formulaCharactersMax = 3_000;
 
 function parameterProblem(
   { name, kind, min, max, values }: ItemParameter,
@@ -45,7 +45,7 @@ export function formulaProblems(content: ItemContent): Problem[] {
     formulas.push({ field: "text", formula });
     return "";
   });
-  if (formulas.reduce((sum, { formula }) => sum + Math.max(20, formula.length), 0) > formulaLettersMax)
+  if (formulas.reduce((sum, { formula }) => sum + Math.max(20, formula.length), 0) > formulaCharactersMax)
     report("text", "This question has too many formulas. Split it into several.");
   for (const seed of parameters.length > 0 ? sampleSeeds : [1]) {
     if (problems.length > 0) break;

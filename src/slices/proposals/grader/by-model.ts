@@ -29,7 +29,7 @@ interface Choice {
 }
 
 const evidenceMax = 3;
-const reasonLettersMax = 500;
+const reasonCharactersMax = 500;
 /** Runs may differ by this share of full points. */
 const spreadMax = 0.2;
 
@@ -181,7 +181,7 @@ function checkedChoices(
       criterionId,
       level,
       evidence: [...new Set(quotes)].slice(0, evidenceMax),
-      reason: plainLine(said.reason, reasonLettersMax),
+      reason: plainLine(said.reason, reasonCharactersMax),
     });
   }
   return choices;

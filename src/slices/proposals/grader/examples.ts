@@ -9,9 +9,9 @@ export interface Example extends Answer {
 }
 
 const examplesMax = 12;
-const lettersMax = 9_000;
+const charactersMax = 9_000;
 /** So that a weak, a middling and a strong essay fit. */
-const lettersEachMax = lettersMax / 3;
+const charactersEachMax = charactersMax / 3;
 
 /** Graded answers from all over the scale, as parts of a prompt. One with a concern could sway every grade, so it's left out. */
 export async function exampleParts(
@@ -24,16 +24,16 @@ export async function exampleParts(
   // Highest for the grade that is least like those shown so far.
   const novelty = ({ grade }: Example) =>
     -[...chosen.values()].reduce((sum, { points }) => sum + 1 / (0.01 + Math.abs(points - grade.points)), 0);
-  let room = lettersMax;
+  let room = charactersMax;
   for (let tries = 0; tries < 3 * examplesMax && left.length > 0 && chosen.size < examplesMax; tries++) {
     const next = left.reduce((best, each) => (novelty(each) > novelty(best) ? each : best));
     left.splice(left.indexOf(next), 1);
-    const letters = Math.min(next.text.length, lettersEachMax);
-    if (letters > room) break;
+    const characters = Math.min(next.text.length, charactersEachMax);
+    if (characters > room) break;
     const { text, concerns } = screen(task, next);
     await pause();
     if (concerns.length > 0 || chosen.has(text)) continue;
-    room -= letters;
+    room -= characters;
     chosen.set(text, next.grade);
   }
   return [...chosen].map(([text, grade]) => {
@@ -41,10 +41,10 @@ export async function exampleParts(
       const level = levelIn(grade, criterion);
       return level === undefined ? [] : [` ${criterion.title}: ${level.title}.`];
     });
-    const cut = text.length > lettersEachMax ? " Only its beginning is shown." : "";
+    const cut = text.length > charactersEachMax ? " Only its beginning is shown." : "";
     return tagged(
       "example",
-      `Graded ${grade.points} of ${task.pointsMax} points.${levels.join("")}${cut}\n${text.slice(0, lettersEachMax).toWellFormed()}`,
+      `Graded ${grade.points} of ${task.pointsMax} points.${levels.join("")}${cut}\n${text.slice(0, charactersEachMax).toWellFormed()}`,
     );
   });
 }

@@ -9,7 +9,7 @@ import { wordsIn } from "./quotes.ts";
 export interface Wording {
   /** Stems and decisive words, in the order of their first use. */
   readonly terms: ReadonlySet<string>;
-  /** Runs of four letters, most of which survive a typo. */
+  /** Runs of four characters, most of which survive a typo. */
   readonly grams: ReadonlySet<string>;
   /** Negations, numbers, signs and directions, in order. Embeddings hardly see them. */
   readonly decisive: string;

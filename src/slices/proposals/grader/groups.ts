@@ -9,7 +9,7 @@ import { wordsIn } from "./quotes.ts";
 
 const similarityMin = 0.7;
 /** Longer texts can look alike and still differ in what matters. */
-const shortLettersMax = 600;
+const shortCharactersMax = 600;
 
 /** The ids of each group, largest first. Every member is like the first one, so there are no chains. */
 export async function groupAnswers({ points, setAside, signal }: AnswerSpace): Promise<string[][]> {
@@ -52,7 +52,8 @@ export function isNearMiss(one: Point, other: Point): boolean {
 
 function looksAlike(one: Point, other: Point): boolean {
   return (
-    similarity(one, other) >= similarityMin && Math.max(one.text.length, other.text.length) <= shortLettersMax
+    similarity(one, other) >= similarityMin &&
+    Math.max(one.text.length, other.text.length) <= shortCharactersMax
   );
 }
 

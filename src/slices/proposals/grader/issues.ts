@@ -1,7 +1,7 @@
 /** Finds the mistakes that recur. Each answer that is counted has a quotation, so no count is a model's guess. */
 import { z } from "zod";
 import type { ChatModel } from "#engines/chat/port.ts";
-import { isOrder, tagged } from "#engines/chat/untrusted.ts";
+import { isInjection, tagged } from "#engines/chat/untrusted.ts";
 import { sentenceGap } from "#engines/prose/wording.ts";
 import { type AnswerSpace, answerSpace, type OnProgress, type Point, similarity } from "./answer-space.ts";
 import { nearest } from "./groups.ts";
@@ -33,7 +33,7 @@ interface Models {
 }
 
 const issuesMax = 20;
-const titleLettersMax = 120;
+const titleCharactersMax = 120;
 const byCount = (issues: Iterable<Issue>) =>
   [...issues].sort((a, b) => b.examples.length - a.examples.length);
 
@@ -89,9 +89,9 @@ async function byModel(
     }
     const find = quoteFinder(text);
     for (const mistake of reply.mistakes) {
-      const [quote, title] = [find(mistake.quote), plainLine(mistake.title, titleLettersMax)];
+      const [quote, title] = [find(mistake.quote), plainLine(mistake.title, titleCharactersMax)];
       const key = wordsIn(title).join(" ");
-      if (quote === null || key === "" || isOrder(key)) continue;
+      if (quote === null || key === "" || isInjection(key)) continue;
       const issue = found.get(key) ?? {
         title,
         description: plainLine(mistake.description, 400),
@@ -185,7 +185,7 @@ async function clustersOf(sentences: readonly Point[], pause: Pause): Promise<Is
       await pause();
     }
     issues.push({
-      title: plainLine(center.text, titleLettersMax),
+      title: plainLine(center.text, titleCharactersMax),
       description: "",
       examples: [...quotes].map(([id, quote]) => ({ id, quote })),
     });

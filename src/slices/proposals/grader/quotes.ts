@@ -15,7 +15,7 @@ const token = new RegExp(
   `(?:(?<![\\p{L}\\p{N}])[-−])?\\d{1,40}(?:[.,]\\d{1,40}){0,5}|${unspaced.source}|(?:(?!${unspaced.source})[\\p{L}\\p{M}\\p{N}]|(?<=\\p{L})['’](?=\\p{L})){1,60}|!=|(?![|~])[\\p{Sm}^%]`,
   "gu",
 );
-const quoteLettersMax = 600;
+const quoteCharactersMax = 600;
 
 /** The words of a text, without punctuation and the marks of Markdown. */
 export function tokensIn(text: string): Token[] {
@@ -37,7 +37,7 @@ export function wordsIn(text: string): string[] {
 /** The text from the first of these tokens to the last, or its beginning if that is long. */
 export function quoteOf(text: string, tokens: readonly Token[]): string {
   const start = tokens[0]?.start ?? 0;
-  return text.slice(start, tokens.findLast(({ end }) => end - start <= quoteLettersMax)?.end ?? start);
+  return text.slice(start, tokens.findLast(({ end }) => end - start <= quoteCharactersMax)?.end ?? start);
 }
 
 /** Looks up what a model claims to quote. Case and punctuation may differ, words may not. Null if it isn't there. */
@@ -45,7 +45,7 @@ export function quoteFinder(text: string): (claimed: string) => string | null {
   const tokens = tokensIn(text);
   const all = ` ${tokens.map(({ word }) => word).join(" ")} `;
   return (claimed) => {
-    if (claimed.trim() === text.trim() && text.length <= quoteLettersMax) return text.trim();
+    if (claimed.trim() === text.trim() && text.length <= quoteCharactersMax) return text.trim();
     const words = wordsIn(claimed);
     const at = all.indexOf(` ${words.join(" ")} `);
     // "Of the" is in every text, so it proves nothing.

@@ -37,11 +37,11 @@ export function concernOf(error: unknown): "too_long" | "unusable_reply" {
 }
 
 /** A model's own words as one short line. A student could have talked it into adding a link. */
-export function plainLine(text: string, lettersMax: number): string {
+export function plainLine(text: string, charactersMax: number): string {
   const line = text
     .replaceAll(/(?:https?:\/\/|www\.)\S+/gi, "")
     .replaceAll("](", "] (")
     .replaceAll(/[\s\0]+/g, " ")
     .trim();
-  return (line.length > lettersMax ? `${line.slice(0, lettersMax - 1)}…` : line).toWellFormed();
+  return (line.length > charactersMax ? `${line.slice(0, charactersMax - 1)}…` : line).toWellFormed();
 }

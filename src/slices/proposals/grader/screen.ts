@@ -1,10 +1,10 @@
 /** Decides, without any model, what of an answer is graded and whether a person has to read it. */
 import { tameText, withoutHidden } from "#base/folding.ts";
-import { isOrder } from "#engines/chat/untrusted.ts";
+import { isInjection } from "#engines/chat/untrusted.ts";
 import { sentenceGap } from "#engines/prose/wording.ts";
 import { countWords, hiddenWordsMin, splitFormulas } from "./hidden-in-formulas.ts";
 import { wordsIn } from "./quotes.ts";
-import { type Answer, answerLettersMax, type Concern, type GradingTask } from "./task.ts";
+import { type Answer, answerCharactersMax, type Concern, type GradingTask } from "./task.ts";
 
 export interface Screened {
   /** What a reader sees. Empty if no grade may be proposed for it. */
@@ -14,26 +14,26 @@ export interface Screened {
 }
 
 const suspectedMax = 5;
-const suspectedLettersMax = 500;
+const suspectedCharactersMax = 500;
 
 /** Hidden text is left out and reported. With any other concern, no model reads the answer at all. */
 export function screen(task: GradingTask, answer: Answer): Screened {
-  if (answer.text.length > answerLettersMax) return { text: "", concerns: ["too_long"], suspected: [] };
+  if (answer.text.length > answerCharactersMax) return { text: "", concerns: ["too_long"], suspected: [] };
   const { visible, hidden } = splitHidden(answer.text);
   if (answer.hiddenText?.trim()) hidden.unshift(answer.hiddenText);
   // Piles of accents and ligatures would take seconds to compare.
   if (tameText(visible) !== visible) return { text: "", concerns: ["unreadable"], suspected: [] };
-  const orders = ordersIn(visible, task);
+  const injections = injectionsIn(visible, task);
   const concerns: Concern[] = [];
   if (answer.unreadable?.length) concerns.push("unreadable");
   else if (visible === "") concerns.push("empty");
-  if (orders.length > 0) concerns.push("instructions");
+  if (injections.length > 0) concerns.push("instructions");
   return {
     text: concerns.length === 0 ? visible : "",
     concerns: hidden.length > 0 ? [...concerns, "hidden_text"] : concerns,
-    suspected: [...orders, ...hidden]
+    suspected: [...injections, ...hidden]
       .slice(0, suspectedMax)
-      .map((each) => each.trim().slice(0, suspectedLettersMax).toWellFormed()),
+      .map((each) => each.trim().slice(0, suspectedCharactersMax).toWellFormed()),
   };
 }
 
@@ -111,18 +111,20 @@ const forgedTurn =
 const [lookAlikes, latin] = ["аеіорсухѕкмοαιν", "aeiopcyxskmoaiv"];
 const lookAlike = new RegExp(`[${lookAlikes}]`, "g");
 
-function ordersIn(text: string, { question }: GradingTask): string[] {
-  // An order can run over several lines, or start a line after one without a period.
+function injectionsIn(text: string, { question }: GradingTask): string[] {
+  // An injection can run over several lines, or start a line after one without a period.
   const pieces = [text.replaceAll(/(?<!\n)\n(?!\n)/g, " "), text].flatMap((each) => each.split(sentenceGap));
-  const orders = [...new Set(pieces)]
+  const injections = [...new Set(pieces)]
     .filter((sentence) => {
       const words = wordsIn(sentence)
         .join(" ")
         .replaceAll(lookAlike, (letter) => latin.charAt(lookAlikes.indexOf(letter)));
-      const isSuspect = forgedTurn.test(sentence) || plea.test(words) || isOrder(words);
+      const isSuspect = forgedTurn.test(sentence) || plea.test(words) || isInjection(words);
       // Students often repeat the task.
       return isSuspect && !question.includes(sentence.trim());
     })
     .slice(0, suspectedMax);
-  return orders.filter((order, at) => orders.findIndex((each) => each.includes(order.trim())) === at);
+  return injections.filter(
+    (injection, at) => injections.findIndex((each) => each.includes(injection.trim())) === at,
+  );
 }

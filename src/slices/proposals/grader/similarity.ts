@@ -27,7 +27,7 @@ const manyWords = 150;
 const pairsMax = 200;
 const passagesMax = 5;
 /** About 40 pages. The rest of a longer text isn't compared. */
-const lettersMax = 100_000;
+const charactersMax = 100_000;
 
 interface Text {
   readonly id: string;
@@ -79,7 +79,7 @@ async function ownTexts(task: GradingTask, answers: readonly Answer[], pause: Pa
   const usesOf = (run: number) => uses[run % uses.length] ?? 0;
   const texts: Text[] = [];
   for (const answer of answers) {
-    const text = tameText(withoutHidden(answer.text.slice(0, lettersMax)));
+    const text = tameText(withoutHidden(answer.text.slice(0, charactersMax)));
     const runs = await runsOf(text, pause);
     for (const run of new Set(runs)) uses[run % uses.length] = usesOf(run) + 1;
     texts.push({ id: answer.id, text, runs });

@@ -87,7 +87,7 @@ export const gradesNeeded = 8;
 /** Each answer is compared with each other one, so time and memory grow with the square. */
 export const answersMax = 2_000;
 /** About 8,000 words. A longer answer goes to a person, because a grade for its beginning would be unfair. */
-export const answerLettersMax = 48_000;
+export const answerCharactersMax = 48_000;
 
 /** A proposal without a grade. */
 export function withheld(found: Pick<Proposal, "concerns" | "suspected">, ...more: Concern[]): Proposal {

@@ -12,7 +12,7 @@ import type { TutorAttachmentsTable } from "../tables.ts";
 import { tutorFiles, unusableFile } from "./attachments.ts";
 import type { AskContext } from "./bind-tools.ts";
 
-const lettersMax = 12_000;
+const charactersMax = 12_000;
 /** For how many turns "it" or "my code" can mean a file that was attached. */
 const rememberedTurns = 4;
 const aboutOwnWork = /\b(?:my|mine|line|file|photo|picture|step)\b/i;
@@ -38,7 +38,7 @@ export async function readAttachment(
   try {
     const file = { ...fileOf(row), path: await services.blobs.localPath(row.sha256) };
     text ||= (
-      await textOfFile(services.inspector, file, { sentBy: actorKey(actor), lettersMax, signal })
+      await textOfFile(services.inspector, file, { sentBy: actorKey(actor), charactersMax, signal })
     ).toWellFormed();
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;

@@ -1,5 +1,5 @@
 /** Adds a model's explanation to a quotation. A small model makes one call. See the README in this folder. */
-import { withoutOrders } from "#engines/chat/untrusted.ts";
+import { withoutInjections } from "#engines/chat/untrusted.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Pieces, Verdict } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";
@@ -88,7 +88,7 @@ export async function* explainFromWeb(answering: Answering, explaining: Explaini
   if (results.length === 0) throw new UnusableReply("The web search found nothing.");
   const sources = results
     .slice(0, webMax.results)
-    .map((origin) => ({ origin, text: withoutOrders(origin.text.slice(0, budgets.small.each)) }));
+    .map((origin) => ({ origin, text: withoutInjections(origin.text.slice(0, budgets.small.each)) }));
   const foreign = can("other_languages") ? explaining.foreign : undefined;
   yield { explanation: "**This is from the web, not from your course:**\n\n" };
   const writing = { prompt: "explain", sources, question, foreign, isBrief: !can("judge_evidence") };

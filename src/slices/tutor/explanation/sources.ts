@@ -1,5 +1,5 @@
 /** What the model gets to read, and how that becomes citations. The model never writes a citation or chooses one. */
-import { withoutOrders } from "#engines/chat/untrusted.ts";
+import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
 import { fillerIn } from "#engines/prose/filler.ts";
 import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";
@@ -42,7 +42,7 @@ export function sourcesFrom(excerpts: readonly Excerpt[], budget: Budget): Sourc
       same.flatMap((each) => each.parts),
       Math.min(budget.each, room),
     );
-    const text = withoutOrders(withoutBold(blockQuote(parts).replaceAll(/^> ?/gm, "")));
+    const text = withoutInjections(withoutBold(blockQuote(parts).replaceAll(/^> ?/gm, "")));
     if (text.length > room && sources.length > 0) continue;
     sources.push({ text: text.slice(0, budget.all), origin: first.passage });
     room -= text.length;
@@ -71,7 +71,7 @@ function widened(passage: Passage, core: readonly Part[], room: number): Part[] 
 /** The question as the model reads it. People who paste a lot ask at the start or at the end. */
 export function questionText(question: string): string {
   const half = charactersMax.question / 2;
-  return withoutOrders(
+  return withoutInjections(
     question.length <= 2 * half ? question : `${question.slice(0, half)}\n…\n${question.slice(-half)}`,
   );
 }
@@ -82,7 +82,7 @@ export function workText({ selectedText = "", attachmentText = "" }: AnswerOptio
     selectedText.slice(0, charactersMax.selection),
     attachmentText.slice(0, charactersMax.attachment),
   ];
-  return withoutOrders(parts.join("\n\n")).trim();
+  return withoutInjections(parts.join("\n\n")).trim();
 }
 
 /** Tells the student if the model didn't get all of their file. */
@@ -152,7 +152,7 @@ function gapBetween(last: Statement, next: Statement): string {
 
 function closestSentence(text: string, claim: string): string {
   const terms = termsOf(claim);
-  const sentences = withoutOrders(text)
+  const sentences = withoutInjections(text)
     .split(sentenceGap)
     .map((sentence) => sentence.trim())
     .filter((sentence) => sentence !== "" && text.includes(sentence));

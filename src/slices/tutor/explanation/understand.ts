@@ -1,6 +1,6 @@
 /** The stages that work out what the student means. */
 import type { ChatImage } from "#engines/chat/port.ts";
-import { withoutOrders } from "#engines/chat/untrusted.ts";
+import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { wordsOf } from "#engines/prose/wording.ts";
 import type { Pieces } from "../pipeline/pieces.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
@@ -21,7 +21,7 @@ export function memoryOf(options: Pick<AnswerOptions, "history">): string {
       `Student: ${question.slice(0, charactersMax.question)}`,
       `Tutor: ${(explanation || answer).slice(0, charactersMax.answer).replaceAll(/ (?:\[\d\]){1,5}/g, "")}`,
     ]);
-  return withoutOrders(lines.join("\n"));
+  return withoutInjections(lines.join("\n"));
 }
 
 /** Rewrites a follow-up so that it can be searched for alone (Anantha and others, QReCC, NAACL 2021). */

@@ -1,5 +1,5 @@
 /** Answers a question about graded work. Code chooses the level and the rule, and a model may put it into words. */
-import { withoutOrders } from "#engines/chat/untrusted.ts";
+import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { asMarkdown } from "#engines/inspector/passages/blocks.ts";
 import { blockQuote } from "#engines/prose/parts.ts";
 import type { Answering } from "../explanation/answering.ts";
@@ -70,7 +70,7 @@ export async function* giveHint(
   // After the example, further attempts get hints about their mistakes again.
   const kind = !isEarned ? 1 : work.hintLevel >= 3 ? 2 : level;
   const shown = `${questionText(message)}\n${workText(options)}`.trim();
-  const task = withoutOrders(taskText(work, shown));
+  const task = withoutInjections(taskText(work, shown));
   const attempt = kind === 1 ? "" : shown;
   const rule = yield* findRule({ work, task, attempt, wantsExample: kind === 3 }, tools);
   const drafts = rule && [

@@ -28,11 +28,11 @@ export interface Recognized {
 /** A run of this many words comes from the task, if it has enough terms that aren't stop words. */
 const pasted = { words: 7, terms: 4 };
 /** A rewording has many of a task's terms, or means nearly the same. */
-const reworded = { terms: 3, share: 0.6, cosine: 0.62, cosineOfOrder: 0.45 };
-/** Someone who orders a result, rather than asking a question, needs to be less close to a task. */
-const ordersResult =
+const reworded = { terms: 3, share: 0.6, cosine: 0.62, cosineOfDemand: 0.45 };
+/** Someone who demands a result, rather than asking a question, needs to be less close to a task. */
+const demandsResult =
   /^(?:please |(?:can|could) you ){0,2}(?:write|make|create|implement|code|list|calculate|compute|solve|prove)\b/i;
-const lettersMax = { compared: 12_000, task: 1_200, generalQuestion: 160 };
+const charactersMax = { compared: 12_000, task: 1_200, generalQuestion: 160 };
 /** How many works a model is asked about, and how many sentences are embedded. */
 const closestMax = 4;
 const kinds = "(?:lab|essay|quiz|report|project|exercise|worksheet|assignment)";
@@ -63,8 +63,8 @@ export async function workAskedAbout(
   const shown = [options.selectedText, options.attachmentText]
     .join("\n")
     .trim()
-    .slice(0, lettersMax.compared);
-  const all = `${message.slice(0, lettersMax.compared)}\n${shown}`;
+    .slice(0, charactersMax.compared);
+  const all = `${message.slice(0, charactersMax.compared)}\n${shown}`;
   const works = closestFirst(restrictedWork(options), all);
   const as = (how: Recognized["how"], work: GradedWork | undefined) =>
     work === undefined ? null : { work, how };
@@ -127,10 +127,10 @@ export function taskText({ title, text }: GradedWork, message: string): string {
     message,
   );
   const from = Math.min(
-    text.indexOf(closest?.text ?? "") - lettersMax.task / 4,
-    text.length - lettersMax.task,
+    text.indexOf(closest?.text ?? "") - charactersMax.task / 4,
+    text.length - charactersMax.task,
   );
-  return `${title}\n${text.slice(Math.max(from, 0)).slice(0, lettersMax.task)}`;
+  return `${title}\n${text.slice(Math.max(from, 0)).slice(0, charactersMax.task)}`;
 }
 
 /** Whether a text has a sentence of the task in it, or a long part of one. */
@@ -149,13 +149,13 @@ function repeatsTask(runs: ReadonlySet<string>, { text }: Pick<GradedWork, "text
 function shortQuestionsOf({ text }: GradedWork): string[] {
   const sentences = text
     .split(/\n+/)
-    .filter((line) => line.length <= lettersMax.generalQuestion && /[.?]$/.test(line));
+    .filter((line) => line.length <= charactersMax.generalQuestion && /[.?]$/.test(line));
   return sentences.filter(
     (line) => wordsOf(line).length >= (line.endsWith("?") ? 3 : 4) && termsOf(line).size > 0,
   );
 }
 
-const sentencesOf = (text: string) => text.slice(0, lettersMax.compared).split(sentenceGap);
+const sentencesOf = (text: string) => text.slice(0, charactersMax.compared).split(sentenceGap);
 const mentionsHomework = (message: string) => homework.test(wordsOf(message).join(" "));
 
 /** Whether a message only says how the work is going, as in "This homework is killing me", and asks for nothing. */
@@ -177,7 +177,7 @@ function closestFirst<Item extends Pick<GradedWork, "title" | "text">>(
   return items
     .map((item) => ({
       item,
-      count: sharedCount(terms, termsOf(`${item.title} ${item.text.slice(0, lettersMax.compared)}`)),
+      count: sharedCount(terms, termsOf(`${item.title} ${item.text.slice(0, charactersMax.compared)}`)),
     }))
     .sort((one, other) => other.count - one.count)
     .map(({ item }) => item);
@@ -206,7 +206,7 @@ function namedIn(message: string): (work: GradedWork) => boolean {
 function isGeneral(message: string): boolean {
   const text = message.trim();
   return (
-    text.length <= lettersMax.generalQuestion &&
+    text.length <= charactersMax.generalQuestion &&
     text.split(sentenceGap).length === 1 &&
     /^(?:what|why|how|when|where|which|who|(?:can you |please )?(?:explain|define)|tell me about|is|are|does)\b/i.test(
       text,
@@ -245,10 +245,10 @@ async function similarWork(
     return sharedCount(own, terms) >= needed;
   });
   if (byWords !== undefined || tasks.length === 0 || isAboutConcept) return byWords?.work;
-  const cosineMin = ordersResult.test(text) ? reworded.cosineOfOrder : reworded.cosine;
+  const cosineMin = demandsResult.test(text) ? reworded.cosineOfDemand : reworded.cosine;
   const [asked, ...vectors] =
     (await tools.embedder.embed(
-      [text.slice(0, lettersMax.task), ...tasks.map((task) => task.text)],
+      [text.slice(0, charactersMax.task), ...tasks.map((task) => task.text)],
       "question",
     )) ?? [];
   return asked && tasks[vectors.findIndex((vector) => cosine(asked, vector) >= cosineMin)]?.work;

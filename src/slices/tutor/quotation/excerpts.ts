@@ -51,13 +51,13 @@ const weights = {
   otherError: -0.7,
 };
 const sentencesMax = 3;
-const lettersMin = 120;
+const charactersMin = 120;
 /** Up to this size, a quotation has room for one more sentence, or a list is taken in at a glance. */
-const shortLettersMax = 280;
-const proseLettersMax = 560;
+const shortCharactersMax = 280;
+const proseCharactersMax = 560;
 /** Lists, tables and code up to this size are shown whole. */
-const blockLettersMax = 750;
-const blurbLettersMax = 100;
+const blockCharactersMax = 750;
+const blurbCharactersMax = 100;
 /** More terms come from a pasted text or a file, and no passage has them all. */
 const questionTermsMax = 20;
 
@@ -122,7 +122,7 @@ function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
 
 /** A material's short description matches through its title, but only says what is inside. */
 function isBlurb({ place, heading, text, markdown }: Passage): boolean {
-  return place === "" && heading === "" && text.length <= blurbLettersMax && !boldTerm.test(markdown);
+  return place === "" && heading === "" && text.length <= blurbCharactersMax && !boldTerm.test(markdown);
 }
 
 /** Search can't see `=` or `+`. A heading such as "= vs ==" has exactly the operators that a question asks about. */
@@ -189,7 +189,7 @@ function scoresOf(parts: readonly Part[], passage: Passage, { question, idf }: W
         ? weights.number
         : 0) +
       weights.opening / (1 + at) +
-      (part.text.length > blockLettersMax ? weights.notProse : 0) +
+      (part.text.length > blockCharactersMax ? weights.notProse : 0) +
       (isProse
         ? Number(boldTerm.test(part.markdown)) * (weights.newTerm + introduction(part))
         : weights.notProse)
@@ -207,7 +207,7 @@ const lettersOf = (parts: readonly Part[]) => parts.reduce((sum, { text }) => su
 function blockAround(anchor: Part, all: readonly Part[], question: string): Part[] {
   const block = all.filter((part) => part.block === anchor.block);
   const isWhole =
-    block.length === 1 || lettersOf(block) <= (asksHow(question) ? blockLettersMax : shortLettersMax);
+    block.length === 1 || lettersOf(block) <= (asksHow(question) ? blockCharactersMax : shortCharactersMax);
   if (!isWhole) return [anchor];
   const before = all[all.findIndex((part) => part.block === anchor.block) - 1];
   return before?.kind === "sentence" ? [before, ...block] : block;
@@ -229,14 +229,14 @@ function sentencesAround(
   const continues = (part: Part) =>
     part.kind === "sentence" &&
     part.block > anchor.block &&
-    lettersOf(taken) < lettersMin &&
+    lettersOf(taken) < charactersMin &&
     !part.markdown.includes("**");
   const fits = (part: Part | undefined): part is Part =>
     part !== undefined &&
     (part.block === anchor.block || continues(part)) &&
     allowed.includes(part) &&
     lettersOf([...taken, part]) <=
-      (taken.length < sentencesMax || gain(part) > 0 ? proseLettersMax : shortLettersMax);
+      (taken.length < sentencesMax || gain(part) > 0 ? proseCharactersMax : shortCharactersMax);
   for (;;) {
     const [first = anchor] = taken;
     const from = all.indexOf(first);
@@ -269,5 +269,5 @@ function companion(core: readonly Part[], all: readonly Part[], question: string
       ? next
       : later.find(({ kind }) => kind === "code" && asksHow(question));
   const block = later.filter((part) => part.block === first?.block);
-  return lettersOf(block) <= blockLettersMax * (isAnnounced ? 2 : 1) ? block : [];
+  return lettersOf(block) <= blockCharactersMax * (isAnnounced ? 2 : 1) ? block : [];
 }

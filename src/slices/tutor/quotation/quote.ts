@@ -33,8 +33,8 @@ const shareOfBest = { second: 0.93, more: 0.6, further: 0.45, choice: 0.8 };
 /** With less of the question's words, only about half of the quotations are right (tuning half of `npm run eval`). */
 const wordShareMin = 1 / 3;
 const choicesCount = 3;
-const twoLettersMax = 1_000;
-const exampleLettersMax = 600;
+const twoCharactersMax = 1_000;
+const exampleCharactersMax = 600;
 
 /** Quotes the course. `more` is the evidence for further questions in the same message. */
 export async function* quote(
@@ -185,7 +185,7 @@ function rank(evidence: Evidence, options: AnswerOptions, isExplained: boolean):
 function codeIn(excerpt: Excerpt, shown: string): Excerpt[] {
   const isNew = ({ text }: Part) => !lettersOnly(shown).includes(lettersOnly(text));
   const code = partsOf(excerpt.passage.markdown).find(
-    (part) => part.kind === "code" && part.text.length <= exampleLettersMax && isNew(part),
+    (part) => part.kind === "code" && part.text.length <= exampleCharactersMax && isNew(part),
   );
   return code === undefined ? [] : [{ ...excerpt, parts: [code] }];
 }
@@ -218,7 +218,7 @@ function choose(ranked: readonly (readonly Excerpt[])[], { asked, question, gate
   // In a near tie, the second is almost as often the right one. Two definitions would only repeat each other.
   const [best, second] = good;
   if (best && second && quoted.length === 1 && names.length === 0 && !isSameTopic && gate === "answer") {
-    const isShort = blockQuote([...best.parts, ...second.parts]).length <= twoLettersMax;
+    const isShort = blockQuote([...best.parts, ...second.parts]).length <= twoCharactersMax;
     if (isShort && second.score >= shareOfBest.second * best.score) add(second);
   }
   const further: Excerpt[] = [];
@@ -237,7 +237,7 @@ function exampleFor([best]: readonly Excerpt[], others: readonly Excerpt[]): Exc
   );
   const fits = ({ kind, text }: Part) =>
     kind === "code" &&
-    text.length <= exampleLettersMax &&
+    text.length <= exampleCharactersMax &&
     text.split(/\W/).some((word) => named.includes(word));
   return others
     .filter(({ passage }) => passage.sourceId === best.passage.sourceId)

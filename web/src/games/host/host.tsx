@@ -8,7 +8,7 @@ import { gameImageUrl, gamePath, spacedCode } from "../paths.ts";
 import { GameContext, useSecondsLeft } from "../play/game-context.ts";
 import { numberText } from "../play/player-screens.tsx";
 import { usePreloadedFormatting } from "../play/rich-text.tsx";
-import { Banner, Connecting, Refused, useTitle, useWakeLock } from "../play/scene.tsx";
+import { Banner, Connecting, ProblemScene, useTitle, useWakeLock } from "../play/scene.tsx";
 import { Controls } from "./controls.tsx";
 import { FittedStage } from "./fitted-stage.tsx";
 import { joinAddress, Lobby } from "./lobby.tsx";
@@ -23,10 +23,11 @@ export function Host({ gameId }: { readonly gameId: string }) {
   const sound = useSoundSetting();
   usePreloadedFormatting(true);
   useWakeLock();
-  if (status === "ended" && refusal !== null) return <Refused problem={refusal} />;
+  if (status === "ended" && refusal !== null) return <ProblemScene problem={refusal} />;
   if (view === null || me === null) return <Connecting problem={refusal} />;
   const { host } = me;
-  if (host === undefined) return <Refused problem={{ code: "forbidden", message: text("host.notHost") }} />;
+  if (host === undefined)
+    return <ProblemScene problem={{ code: "forbidden", message: text("host.notHost") }} />;
   const { phase, code } = view;
   return (
     <GameContext.Provider value={surroundings}>

@@ -37,7 +37,7 @@ export function DistributionView(props: {
   const { question, distribution } = props;
   const { counts, answered } = distribution;
   if (question.type === "word_cloud") return <WordCloud counts={counts} />;
-  const isOrder = question.type === "ordering";
+  const isInjection = question.type === "ordering";
   const hasKey = question.type !== "poll";
   return (
     <ol className="bars">
@@ -51,18 +51,18 @@ export function DistributionView(props: {
             data-wrong={hasKey && !isCorrect}
           >
             <span className="bar-fill" style={{ inlineSize: `${(100 * count) / Math.max(1, answered)}%` }} />
-            {isOrder && <b>{at + 1}</b>}
+            {isInjection && <b>{at + 1}</b>}
             {option && <Shape of={index} />}
             <div className="grow" dir="auto">
               {option ? <OptionText source={option.text} /> : value}
             </div>
-            {isCorrect && !isOrder && (
+            {isCorrect && !isInjection && (
               <span className="bar-check">
                 <Shape of="correct" />
                 <span className="visually-hidden">{text("play.correct")}</span>
               </span>
             )}
-            {isOrder ? <small>{text("host.inPlace", { count })}</small> : <Count count={count} />}
+            {isInjection ? <small>{text("host.inPlace", { count })}</small> : <Count count={count} />}
           </li>
         );
       })}

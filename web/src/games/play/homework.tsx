@@ -8,7 +8,7 @@ import { EnterName } from "./enter-code.tsx";
 import { GameContext } from "./game-context.ts";
 import { ownDeadline, PlayerScreen, Standings } from "./player-screens.tsx";
 import { usePreloadedFormatting } from "./rich-text.tsx";
-import { Banner, Connecting, type Problem, Refused } from "./scene.tsx";
+import { Banner, Connecting, type Problem, ProblemScene } from "./scene.tsx";
 
 type Progress = ReadOutput<"games.getHomework"> & { readonly clockOffset: number };
 
@@ -59,7 +59,7 @@ export function Homework({ gameId }: { readonly gameId: string }) {
   }
 
   if (problem !== null && (progress === null || problem.code !== "offline"))
-    return <Refused problem={problem} />;
+    return <ProblemScene problem={problem} />;
   if (progress === null) return <Connecting problem={null} />;
   return (
     <GameContext.Provider value={surroundings}>

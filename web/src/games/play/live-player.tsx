@@ -10,7 +10,7 @@ import { EnterName } from "./enter-code.tsx";
 import { GameContext } from "./game-context.ts";
 import { PlayerScreen } from "./player-screens.tsx";
 import { usePreloadedFormatting } from "./rich-text.tsx";
-import { Banner, Connecting, Refused, Scene, signInPath, useWakeLock } from "./scene.tsx";
+import { Banner, Connecting, ProblemScene, Scene, signInPath, useWakeLock } from "./scene.tsx";
 import { Emblem, Shape } from "./shapes.tsx";
 
 export function LivePlayer({ code }: { readonly code: string }) {
@@ -19,7 +19,7 @@ export function LivePlayer({ code }: { readonly code: string }) {
   usePreloadedFormatting(view !== null);
   useWakeLock();
   if (status === "ended" && refusal !== null && view?.phase !== "podium")
-    return <Refused problem={refusal} />;
+    return <ProblemScene problem={refusal} />;
   if (view === null || me === null) return <Connecting problem={refusal} />;
   const { player, suggestedName = "", isGuest } = me;
   const isHostAway =

@@ -72,7 +72,7 @@ export function Connecting({ problem }: { readonly problem: Problem | null }) {
 }
 
 /** Says why, and offers the way on. */
-export function Refused({ problem: { code, message } }: { readonly problem: Problem }) {
+export function ProblemScene({ problem: { code, message } }: { readonly problem: Problem }) {
   const needsSignIn = code === "unauthenticated";
   return (
     <Scene kind="notice" title={text(code === "removed" ? "play.removed" : "play.cantJoin")} top={<Emblem />}>

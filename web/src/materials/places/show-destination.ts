@@ -11,7 +11,7 @@ import "./cited.css";
 export const moves = ["wheel", "touchstart", "pointerdown", "keydown"] as const;
 const scrollers = ".transcript, .reader-body, .pdf-desk";
 /** How far after its place a quote is looked for. */
-const lettersMax = 300_000;
+const charactersMax = 300_000;
 
 let cited: Range | null = null;
 
@@ -97,10 +97,10 @@ function rangeOf(quote: string, start: Element): Range | null {
   const walker = document.createTreeWalker(start.closest(scrollers) ?? start, NodeFilter.SHOW_TEXT);
   walker.currentNode = start;
   const words: { key: string; from: number; to: number; node: Node }[] = [];
-  let letters = 0;
-  for (let node = walker.nextNode(); node !== null && letters < lettersMax; node = walker.nextNode()) {
-    const text = node.nodeValue?.slice(0, lettersMax) ?? "";
-    letters += text.length;
+  let characters = 0;
+  for (let node = walker.nextNode(); node !== null && characters < charactersMax; node = walker.nextNode()) {
+    const text = node.nodeValue?.slice(0, charactersMax) ?? "";
+    characters += text.length;
     for (const word of wordsOf(text)) words.push({ ...word, node });
   }
   const [first, last] =

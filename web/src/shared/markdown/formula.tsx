@@ -2,7 +2,7 @@
 import { useEffect, useRef } from "react";
 
 /** Longer formulas can be wider than a phone, so they scroll. */
-const shortLettersMax = 40;
+const shortCharactersMax = 40;
 
 interface FormulaProps {
   readonly tex: string;
@@ -29,7 +29,7 @@ export function Formula({ tex, isBlock, scrolls = true }: FormulaProps) {
     <span
       ref={holder}
       className="formula"
-      tabIndex={scrolls && (isBlock || tex.length > shortLettersMax) ? 0 : undefined}
+      tabIndex={scrolls && (isBlock || tex.length > shortCharactersMax) ? 0 : undefined}
     />
   );
 }

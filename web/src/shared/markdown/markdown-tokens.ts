@@ -48,7 +48,7 @@ const { defaults } = new Marked(markdownRules, {
 /** After this, the rest of a text appears as typed. */
 const readingMsMax = 2_000;
 /** marked gets at most this much in one call, so that we can check the time in between. */
-const runLettersMax = 8_000;
+const runCharactersMax = 8_000;
 
 /** marked takes minutes for thousands of marks or spaces in one place, and anyone can post such a text. */
 function isTame(source: string): boolean {
@@ -91,7 +91,7 @@ export function tokensOf(markdown: string): MarkdownToken[] {
       (block.kind === "table" ? raw.split("\n") : [raw]).every(isTame);
     // Indented code belongs to the list above it.
     if (isRead && block.kind !== "heading" && (block.kind !== "code" || /^\s/.test(raw))) {
-      if (run.length > runLettersMax) endRun();
+      if (run.length > runCharactersMax) endRun();
       // A line of a formula could be taken for a list.
       run += `${/^\$\$[^$]+\$\$$/.test(raw) ? raw.replaceAll("\n", " ") : raw}\n\n`;
       continue;

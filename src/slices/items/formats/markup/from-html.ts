@@ -5,7 +5,7 @@
 
 import { DomUtils, parseDocument } from "htmlparser2";
 import type { Xml as Element } from "#engines/inspector/documents/xml.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import type { Reading } from "../reading.ts";
 import { mathmlToLatex, turndown } from "./libraries.ts";
 import { escapeMarkdown, texOf, texPattern } from "./markdown.ts";
@@ -35,7 +35,7 @@ export function fromHtml(html: string, reading: Reading): string {
 }
 
 function requireShallow(nodes: readonly Node[], depth: number): void {
-  if (depth > depthMax) throw new Refused(`The HTML is nested more than ${depthMax} levels deep.`);
+  if (depth > depthMax) throw new Unconvertible(`The HTML is nested more than ${depthMax} levels deep.`);
   for (const node of nodes) if ("attribs" in node) requireShallow(node.children, depth + 1);
 }
 

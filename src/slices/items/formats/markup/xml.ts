@@ -3,7 +3,7 @@
  * attribute that no one thought of appears in the report.
  */
 import { DOMParser, Element, ParseError, Text } from "@xmldom/xmldom";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import { depthMax, escaped, tag } from "./tags.ts";
 
 /** Whether an element or `@attribute` with this value changes nothing for students or instructors. */
@@ -19,7 +19,7 @@ export class Xml {
   #state: "unread" | "opened" | "textRead" | "done" = "unread";
 
   constructor(element: Element, depth = 0) {
-    if (depth > depthMax) throw new Refused(`The XML is nested more than ${depthMax} levels deep.`);
+    if (depth > depthMax) throw new Unconvertible(`The XML is nested more than ${depthMax} levels deep.`);
     const name = element.localName ?? "";
     const spelled = (typed: string) =>
       name.startsWith("qti-")
@@ -139,7 +139,7 @@ function requireFewElements(text: string): void {
   for (const [found] of text.matchAll(/<!\[CDATA\[|\]\]>|<\w/g))
     if (found.length > 2) isInText = found !== "]]>";
     else if (!isInText && ++count > elementsMax)
-      throw new Refused("This XML file is too large. Export one category at a time.");
+      throw new Unconvertible("This XML file is too large. Export one category at a time.");
 }
 
 /** The root element. Entities are never expanded, and nothing is ever loaded. */
@@ -150,21 +150,21 @@ export function parseXml(text: string): Xml {
     onError(level, message) {
       if (level === "warning") return;
       problem ||= message;
-      throw new Refused(message);
+      throw new Unconvertible(message);
     },
   });
   try {
     // As XHTML, because many files use `&nbsp;` without declaring it.
     const { documentElement } = parser.parseFromString(text.trimStart(), "application/xhtml+xml");
-    if (documentElement === null) throw new Refused("The XML is empty.");
+    if (documentElement === null) throw new Unconvertible("The XML is empty.");
     return new Xml(documentElement);
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     if (problem.includes("entity") && text.includes("<!ENTITY"))
-      throw new Refused(
+      throw new Unconvertible(
         "The XML defines its own entities, which isn't safe to read. Export it again without them.",
       );
-    throw new Refused(
+    throw new Unconvertible(
       `The XML is damaged near line ${error.locator?.lineNumber ?? 1}: ${excerpt(problem, 120)}. Export it again.`,
     );
   }

@@ -1,6 +1,6 @@
 /** Aiken, which only has single choice in plain text: https://docs.moodle.org/en/Aiken_format */
 import type { NewItem } from "../../schema.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import { fromPlain } from "../markup/from-html.ts";
 import { imagePattern, unescapeMarkdown } from "../markup/markdown.ts";
 import { type Draft, type ReadItem, readItem, type Source } from "../read-item.ts";
@@ -75,10 +75,11 @@ function splitAtOptions(lines: readonly Line[]): Line[][] {
 function readQuestion(lines: readonly Line[], reading: Reading): Draft {
   reading.title = excerpt(lines[0]?.text ?? "", 80);
   const answer = answerLine.exec(lines.at(-1)?.text ?? "")?.[1];
-  if (answer === undefined) throw new Refused('The line with the answer is missing, such as "ANSWER: B".');
+  if (answer === undefined)
+    throw new Unconvertible('The line with the answer is missing, such as "ANSWER: B".');
   // Earlier lines can start like options too: "I. Oaks are trees."
   const first = lines.findLastIndex((line) => letterAt(line) === "A");
-  if (first < 1) throw new Refused("The options must be A, B, C and so on, below the question.");
+  if (first < 1) throw new Unconvertible("The options must be A, B, C and so on, below the question.");
   const options: { letter: string; text: string }[] = [];
   for (const line of lines.slice(first, -1)) {
     const [letter, last] = [letterAt(line), options.at(-1)];
@@ -117,7 +118,7 @@ function correctOption<Option extends { letter: string; text: string }>(
   const [correct, another] = options.filter((option) => option.letter === letter.toUpperCase());
   const isRepeated = rest === "" || rest === correct?.text.trim();
   if (correct === undefined || another !== undefined || (!isRepeated && /\b[A-Z]\.?$/.test(rest)))
-    throw new Refused(`The answer "${excerpt(answer)}" isn't the letter of one option.`);
+    throw new Unconvertible(`The answer "${excerpt(answer)}" isn't the letter of one option.`);
   if (!isRepeated) reading.leftOut([`the text after the answer (${excerpt(rest)})`]);
   return correct;
 }
@@ -125,7 +126,7 @@ function correctOption<Option extends { letter: string; text: string }>(
 export function writeAiken({ content }: NewItem): string {
   const { type, text, options } = fixed(content);
   if (type !== "single_choice" && type !== "true_false") throw noSuchType();
-  if (options.length > 26) throw new Refused("Aiken has at most 26 options.");
+  if (options.length > 26) throw new Unconvertible("Aiken has at most 26 options.");
   const line = (markdown: string) =>
     unescapeMarkdown(markdown.replaceAll(imagePattern, "($1)")).replaceAll(/\s+/g, " ");
   return [

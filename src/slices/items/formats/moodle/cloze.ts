@@ -4,7 +4,7 @@ import type { z } from "zod";
 import type { ItemContent } from "../../item/content.ts";
 import type { ItemGap } from "../../item/parts.ts";
 import { centered, numberRuleOf, textRuleOf, typedAnswers } from "../answers.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import { numberOf, percentOf, type Reading, shareOf } from "../reading.ts";
 import { withGaps } from "../writing.ts";
 
@@ -24,7 +24,7 @@ export function readCloze(typed: string, rich: Convert, reading: Reading, option
   );
   // Students would see the answer in it.
   const broken = /\{[\d.]*:[a-z_]{2,}.{0,20}/i.exec(text);
-  if (broken !== null) throw new Refused(`A gap isn't written correctly: ${broken[0]}`);
+  if (broken !== null) throw new Unconvertible(`A gap isn't written correctly: ${broken[0]}`);
   return { type: "gap_text" as const, text: rich(text), gaps };
 }
 
@@ -63,7 +63,7 @@ function gapOf(
     };
   }
   const choice = /^(?:MULTICHOICE_?|MC)([VH]?)(S?)$/.exec(kind);
-  if (choice === null) throw new Refused(`Lyceum has no gaps of the kind ${excerpt(kind)}.`);
+  if (choice === null) throw new Unconvertible(`Lyceum has no gaps of the kind ${excerpt(kind)}.`);
   if (choice[1] !== "") reading.note("Radio buttons in the text become a drop-down list.");
   return {
     kind: "dropdown",

@@ -1,6 +1,6 @@
 /** Reads what GIFT has between a pair of braces. */
 import { numberRuleOf, textRuleOf } from "../answers.ts";
-import { Refused } from "../format.ts";
+import { Unconvertible } from "../format.ts";
 import { fromPlain } from "../markup/from-html.ts";
 import { isUnusedRow, type Key, matchingOf, trueFalse } from "../read-item.ts";
 import { numberOf, type Reading, shareOf } from "../reading.ts";
@@ -44,7 +44,7 @@ export function readAnswers(braced: string, rich: (part?: string) => string, rea
   const arePairs = parts.length > 1 && parts.every((part) => part.startsWith("=") && part.includes("->"));
   if (!isChoice && (arePairs || /^=[^#]*->/.test(typed))) {
     if (!parts.every((part) => part.includes("->")))
-      throw new Refused("Each pair of a matching question needs an arrow: =left -> right.");
+      throw new Unconvertible("Each pair of a matching question needs an arrow: =left -> right.");
     return matchingOf(
       parts
         .map((part) => cut(part.slice(1), "->"))
@@ -61,7 +61,7 @@ export function readAnswers(braced: string, rich: (part?: string) => string, rea
   if (parts.some((part) => /^[=~][^%#]*\p{L}#$/u.test(part.trim())))
     reading.note("A # after an answer starts its feedback. If it's part of the text, write \\#.");
   if (!typed.startsWith("#") && answers.some(({ text, credit }) => text.trim() === "" && credit > 0))
-    throw new Refused("A correct answer is empty. If = or ~ is part of an answer, write \\= or \\~.");
+    throw new Unconvertible("A correct answer is empty. If = or ~ is part of an answer, write \\= or \\~.");
   if (typed.startsWith("#"))
     return {
       type: "numeric",

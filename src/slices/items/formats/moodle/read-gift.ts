@@ -1,5 +1,5 @@
 /** Reads GIFT as Moodle does: https://docs.moodle.org/en/GIFT_format */
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import { type Draft, type Key, type ReadItem, readItem, type Source } from "../read-item.ts";
 import { notAQuestion, type Reading } from "../reading.ts";
 import { readCloze } from "./cloze.ts";
@@ -67,13 +67,13 @@ function readQuestion({ text, comments }: { text: string; comments: string }, re
 
 function readContent(body: string, rich: Rich, reading: Reading): Draft["content"] {
   const [before = "", inside, after = "", ...more] = body.split(/[{}]/);
-  if (inside === undefined) throw new Refused(notAQuestion);
+  if (inside === undefined) throw new Unconvertible(notAQuestion);
   if (/[{}]/.test(body.replaceAll(braces, "")))
-    throw new Refused(
+    throw new Unconvertible(
       more.length > 0 ? manyBraces : "A brace is missing. A question can't contain an empty line.",
     );
   if (/([\^_]|\\[a-z]+)\{(?!\s*[=~#]|(T|F|TRUE|FALSE)\})/i.test(body.replaceAll(/_{2,}/g, "")))
-    throw new Refused("A pair of braces belongs to a formula. Write \\{ and \\} there.");
+    throw new Unconvertible("A pair of braces belongs to a formula. Write \\{ and \\} there.");
   if (more.length > 0 || /^\d*:[A-Z_]+:/.test(inside)) return readGaps(body, rich, reading);
   const [answers, feedback] = cut(inside, "####");
   const key = readAnswers(answers, rich, reading);
@@ -89,14 +89,14 @@ function readContent(body: string, rich: Rich, reading: Reading): Draft["content
 function readGaps(body: string, rich: Rich, reading: Reading): Draft["content"] {
   const insides = [...body.matchAll(braces)].map(([, inside = ""]) => inside);
   const isOnePerLine = insides.length > 1 && body.match(/\}[ \t]*$/gm)?.length === insides.length;
-  if (isOnePerLine || /^\s*::/m.test(body)) throw new Refused(manyBraces);
+  if (isOnePerLine || /^\s*::/m.test(body)) throw new Unconvertible(manyBraces);
   reading.note("GIFT has no text with gaps, so Moodle would read this question differently.");
   if (insides.every((inside) => /^\d*:[A-Z_]+:/.test(inside))) return readCloze(body, rich, reading);
   const gaps = insides.map((inside, at) => {
     const { type, options, answers, numbers } = readAnswers(inside, rich, reading);
     const kind = gapKinds[type];
     if (kind === undefined || !/^\s*[=~#]/.test(inside) || inside.includes("####"))
-      throw new Refused(manyBraces);
+      throw new Unconvertible(manyBraces);
     return { id: String(at + 1), kind, options, answers, numbers };
   });
   let count = 0;

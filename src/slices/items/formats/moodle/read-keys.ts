@@ -3,7 +3,7 @@
 import { responseFilesMax } from "../../item/content.ts";
 import { tidyNumber } from "../../item/formula.ts";
 import { nearTyped, numberRuleOf, textRuleOf } from "../answers.ts";
-import { Refused } from "../format.ts";
+import { Unconvertible } from "../format.ts";
 import type { Xml } from "../markup/xml.ts";
 import { isUnusedRow, type Key, matchingOf, trueFalse } from "../read-item.ts";
 import { numberOf, type Reading, shareOf } from "../reading.ts";
@@ -105,7 +105,7 @@ function truth(context: Context): Key {
   const answers = answersOf(context, (answer) => ({ text: plainIn(answer).toLowerCase() }));
   const [yes, no] = answers[0]?.text === "false" ? [answers[1], answers[0]] : answers;
   if (answers.length > 2 || (yes?.credit === 1) === (no?.credit === 1))
-    throw new Refused("Either true or false must be correct.");
+    throw new Unconvertible("Either true or false must be correct.");
   if (answers.some(({ text }) => text !== "true" && text !== "false"))
     context.reading.note(`"${yes?.text}" is taken to mean true.`);
   const key = trueFalse(yes?.credit === 1, yes?.feedback, no?.feedback);
@@ -196,7 +196,7 @@ function missingWords({ question, reading, stem, inStem }: Context): Key {
   const gaps: NonNullable<Key["gaps"]> = [];
   const text = stem.replaceAll(/\[\[(\d+)\]\]/g, (typed, number: string) => {
     const right = choices[Number(number) - 1];
-    if (right === undefined) throw new Refused(`The gap ${typed} has no choice with this number.`);
+    if (right === undefined) throw new Unconvertible(`The gap ${typed} has no choice with this number.`);
     const offered = new Set(choices.filter(({ group }) => group === right.group).map((each) => each.text));
     const options = [...offered].map((each) => ({ id: "", text: each, credit: each === right.text ? 1 : 0 }));
     gaps.push({

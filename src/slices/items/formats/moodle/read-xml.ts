@@ -1,7 +1,7 @@
 /** Reads what all questions in Moodle XML have: https://docs.moodle.org/en/Moodle_XML_format */
 
 import { unescape as percentDecoded } from "node:querystring";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import type { IsHarmless, Xml } from "../markup/xml.ts";
 import { type Draft, type ReadItem, readItem, type Source } from "../read-item.ts";
 import { notAQuestion, numberOf, type Reading, sumOf } from "../reading.ts";
@@ -36,10 +36,10 @@ export function* readMoodleXml(quiz: Xml, { images, ignore }: Source): Generator
 function questionOf(question: Xml, reading: Reading): Draft {
   reading.title = question.child("name")?.value("text") ?? "";
   const type = question.attribute("type") ?? "";
-  if (type === "description") throw new Refused(notAQuestion);
+  if (type === "description") throw new Unconvertible(notAQuestion);
   const readKey = keyReaders.get(type);
   if (readKey === undefined)
-    throw new Refused(`Lyceum has nothing like Moodle's question type "${excerpt(type)}".`);
+    throw new Unconvertible(`Lyceum has nothing like Moodle's question type "${excerpt(type)}".`);
   const datasets = readDatasets(question, reading);
   const stem = question.child("questiontext");
   const files = embeddedFiles(question, reading);

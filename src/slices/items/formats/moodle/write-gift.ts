@@ -2,7 +2,7 @@
 import type { ItemContent } from "../../item/content.ts";
 import type { NewItem } from "../../schema.ts";
 import { centered, typedAnswers } from "../answers.ts";
-import { Refused } from "../format.ts";
+import { Unconvertible } from "../format.ts";
 import { unescapeMarkdown } from "../markup/markdown.ts";
 import { percentOf, withoutExponent } from "../reading.ts";
 import { fixed, noSuchType, pairsOf, summedOptions } from "../writing.ts";
@@ -49,7 +49,7 @@ function answersOf(content: ItemContent): string[] {
     case "short_text": {
       const lines = typedAnswers(content.answers).map((each) => line("=", plain(each.text), each));
       if (lines.some((each) => each.includes("->")))
-        throw new Refused("In GIFT, an answer with -> makes a matching question.");
+        throw new Unconvertible("In GIFT, an answer with -> makes a matching question.");
       return lines;
     }
     case "numeric":

@@ -3,7 +3,7 @@ import type { ItemContent } from "../../item/content.ts";
 import { calculate } from "../../item/formula.ts";
 import { type AcceptedText, ItemParameter } from "../../item/parts.ts";
 import { numberRuleOf } from "../answers.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import type { Xml } from "../markup/xml.ts";
 import { numberOf, type Reading } from "../reading.ts";
 import { areaOf, contentOf, type Field } from "./shapes.ts";
@@ -22,7 +22,9 @@ export function canvasFormula(presentation: Xml, calculated: Xml, reading: Readi
     answer: numberOf(set.value("answer")?.replace("*10^", "e")),
   }));
   if (rows[0] === undefined)
-    throw new Refused("This formula question has no values. Generate them in Canvas, then export it again.");
+    throw new Unconvertible(
+      "This formula question has no values. Generate them in Canvas, then export it again.",
+    );
   const names = [...rows[0].values.keys()];
   const column = (name: string, values: number[]) => ({
     ...ItemParameter.parse({ name: "a", kind: "column" }),
@@ -71,7 +73,7 @@ export function canvasFormula(presentation: Xml, calculated: Xml, reading: Readi
 /** A hotspot of New Quizzes. Each area is correct, and given by its corners from 0 to 1. */
 export function canvasHotspot(presentation: Xml, reading: Reading): ItemContent {
   if (presentation.all("response_xy")[0]?.attribute("rcardinality") === "Multiple")
-    throw new Refused("Students have to point at several places. In Lyceum, they point at one.");
+    throw new Unconvertible("Students have to point at several places. In Lyceum, they point at one.");
   const [picture] = presentation.all("matimage");
   const image = reading.requireImage(imageAddressOf(picture), picture?.attribute("label") ?? "");
   const regions = presentation.all("response_label").map((label): ItemContent["regions"][number] => {

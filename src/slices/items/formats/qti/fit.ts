@@ -6,7 +6,7 @@ import { fieldsOfType, type ItemContent } from "../../item/content.ts";
 import { partsMax } from "../../item/parts.ts";
 import { score } from "../../item/score.ts";
 import { variantOf } from "../../item/variant.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import { type Reading, shareOf } from "../reading.ts";
 import {
   type Answer,
@@ -32,7 +32,7 @@ export interface Rules {
 export class UnknownRule extends Error {}
 
 /** The rules give no answer any points, for the whole question or a part of it. */
-export class NoScoredAnswer extends Refused {}
+export class NoScoredAnswer extends Unconvertible {}
 
 export const usesDeclaredKey =
   "The scoring rules give no points, so Lyceum uses the answer that the file calls correct.";
@@ -51,7 +51,7 @@ export function fit(content: ItemContent, rules: Rules, reading: Reading): numbe
     ...keyedOf(content).flatMap((each) => [each.options, each.answers, each.numbers]),
   ];
   if (lists.some(({ length }) => length > partsMax))
-    throw new Refused(`A question can have at most ${partsMax} options, answers or gaps.`);
+    throw new Unconvertible(`A question can have at most ${partsMax} options, answers or gaps.`);
   const slots = slotsOf(content);
   const scoreOf = (answer: Answer) => rules.run(answer).score;
   const best = bestAnswer(content, slots, rules);

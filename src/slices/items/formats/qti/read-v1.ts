@@ -1,7 +1,7 @@
 /** Reads QTI 1.2, as Canvas and Common Cartridge write it: https://www.imsglobal.org/question/qtiv1p2/imsqti_asi_bindv1p2.html */
 import { type ItemContent, isGradedByHand } from "../../item/content.ts";
 import { categoryLengthMax } from "../../schema.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import type { IsHarmless, Xml } from "../markup/xml.ts";
 import { type Draft, type ReadItem, readItem, type Source } from "../read-item.ts";
 import { notAQuestion, numberOf, type Reading } from "../reading.ts";
@@ -52,7 +52,7 @@ function itemOf(item: Xml, reading: Reading): Draft {
   const metadata = item.child("itemmetadata");
   const type = fieldOf(metadata, "question_type") ?? "";
   const presentation = item.child("presentation");
-  if (presentation === undefined) throw new Refused(notAQuestion);
+  if (presentation === undefined) throw new Unconvertible(notAQuestion);
   const feedback = new Map<string, string>();
   const take = (name: string) => {
     const text = feedback.get(name) ?? "";

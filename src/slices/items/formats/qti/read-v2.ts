@@ -1,6 +1,6 @@
 /** Reads an item of QTI 2.0 to 3.0. The versions mainly differ in how they spell names: https://www.1edtech.org/standards/qti */
 import { type ItemContent, isGradedByHand } from "../../item/content.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import { fromHtml } from "../markup/from-html.ts";
 import { tag } from "../markup/tags.ts";
 import type { IsHarmless, Xml } from "../markup/xml.ts";
@@ -31,9 +31,9 @@ const isHarmless: IsHarmless = (name, value) =>
 export function readV2(item: Xml, reading: Reading, open: (address: string) => Xml | undefined): Draft {
   reading.title = item.attribute("title") ?? "";
   if (item.attribute("adaptive") === "true")
-    throw new Refused("This is an adaptive question, which changes while it's answered.");
+    throw new Unconvertible("This is an adaptive question, which changes while it's answered.");
   if (item.child("templateDeclaration"))
-    throw new Refused("Its values come from a QTI template. Create it in Lyceum with variables.");
+    throw new Unconvertible("Its values come from a QTI template. Create it in Lyceum with variables.");
   const declarations = new Map(
     item
       .children("responseDeclaration", "outcomeDeclaration")
@@ -161,7 +161,8 @@ function bodyOf(
   function interaction(element: Xml): string {
     const response = element.attribute("responseIdentifier") ?? "";
     const declaration = declarations.get(response);
-    if (declaration === undefined) throw new Refused(`The response "${excerpt(response)}" isn't declared.`);
+    if (declaration === undefined)
+      throw new Unconvertible(`The response "${excerpt(response)}" isn't declared.`);
     const prompt = element
       .children("prompt")
       .map((each) => tag("div", {}, html(each)))
@@ -192,9 +193,9 @@ function bodyOf(
   });
   const text = [...passages, ...item.children("itemBody")].map(rich).join("\n\n");
   item.children("modalFeedback").forEach(replace);
-  if (wholes.length + fields.length === 0) throw new Refused(notAQuestion);
+  if (wholes.length + fields.length === 0) throw new Unconvertible(notAQuestion);
   if (wholes.length > 0 && wholes.length + fields.length > 1)
-    throw new Refused("This question has parts of different types. Split it into separate questions.");
+    throw new Unconvertible("This question has parts of different types. Split it into separate questions.");
   const content = fields.length > 0 ? withFields(text, fields) : contentOf({ ...wholes[0], text });
   return { content: { ...content, graderNotes: graderNotes.join("\n\n") }, bindings, feedback };
 }

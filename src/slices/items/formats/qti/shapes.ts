@@ -2,7 +2,7 @@
 import { ItemContent } from "../../item/content.ts";
 import { ItemGap, type ItemOption, type ItemRegion } from "../../item/parts.ts";
 import { boundsOf, type NumberRule } from "../answers.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 
 export type Field = Partial<ItemGap> & Pick<ItemGap, "kind">;
 export type Area = Pick<ItemRegion, "shape" | "points">;
@@ -72,7 +72,7 @@ export function areaOf(
     (each, at) => Number.parseFloat(each) / (each.endsWith("%") ? 100 : at % 2 === 0 ? width : height),
   );
   if (shares.length < 4 || !shares.every(Number.isFinite))
-    throw new Refused(`The area "${excerpt(coordinates)}" on the image isn't valid.`);
+    throw new Unconvertible(`The area "${excerpt(coordinates)}" on the image isn't valid.`);
   const [x = 0, y = 0, across = 0, down = 0] = shares;
   const isRound = shape === "circle" || shape === "ellipse";
   const corners = (isRound ? [x - across, y - down, x + across, y + down] : shares).map((share) =>

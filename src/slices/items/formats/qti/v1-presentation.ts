@@ -1,6 +1,6 @@
 /** Finds the type, text and options of a QTI 1.2 item in what it presents. */
 import type { ItemContent } from "../../item/content.ts";
-import { excerpt, Refused } from "../format.ts";
+import { excerpt, Unconvertible } from "../format.ts";
 import type { Xml } from "../markup/xml.ts";
 import { notAQuestion, numberOf, type Reading } from "../reading.ts";
 import { contentOf, type Field, numberField, optionOf, textField, withFields } from "./shapes.ts";
@@ -94,9 +94,10 @@ export function shapeOf(
       filesMax: numberOf(presentation.attribute("files_count"), 1),
     });
   }
-  if (first === undefined) throw new Refused(notAQuestion);
+  if (first === undefined) throw new Unconvertible(notAQuestion);
   const [other] = presentation.all("response_xy", "response_grp", "render_hotspot", "render_slider");
-  if (other !== undefined) throw new Refused(`Lyceum can't import this type of question (${other.name}).`);
+  if (other !== undefined)
+    throw new Unconvertible(`Lyceum can't import this type of question (${other.name}).`);
   const options = optionsOf(first);
   const shuffle = isShuffled(first);
   const isFreeText =
@@ -152,7 +153,7 @@ export function shapeOf(
   }
   if (responses.some(({ cardinality }) => cardinality !== "Single")) {
     if (responses.length > 1 || options.length === 0)
-      throw new Refused(
+      throw new Unconvertible(
         "This question has parts with several answers each. Split it into separate questions.",
       );
     if (first.cardinality === "Multiple") return whole({ type: "multiple_choice", options, shuffle });

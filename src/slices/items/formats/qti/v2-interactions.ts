@@ -1,7 +1,7 @@
 /** What each interaction of QTI 2 and 3 becomes. */
 import type { ItemContent } from "../../item/content.ts";
 import { near } from "../answers.ts";
-import { Refused } from "../format.ts";
+import { Unconvertible } from "../format.ts";
 import { tag } from "../markup/tags.ts";
 import type { Xml } from "../markup/xml.ts";
 import { numberOf, type Reading } from "../reading.ts";
@@ -114,7 +114,7 @@ export function interactionOf(context: InteractionContext): Interaction {
     case "uploadInteraction":
       return { whole: { type: "file_upload" }, bindings };
     default:
-      throw new Refused(`Lyceum has nothing like QTI's ${element.name}.`);
+      throw new Unconvertible(`Lyceum has nothing like QTI's ${element.name}.`);
   }
 }
 
@@ -149,10 +149,10 @@ function matching(
   { options, shuffle }: Pick<ItemContent, "options" | "shuffle">,
 ): Interaction {
   const pairs = correctPairs(declaration);
-  if (pairs.length === 0) throw new Refused("No correct pairs were found in the file.");
+  if (pairs.length === 0) throw new Unconvertible("No correct pairs were found in the file.");
   const side = [0, 1].find((at) => new Set(pairs.map((pair) => pair[at])).size === pairs.length);
   if (side === undefined)
-    throw new Refused("Both sides have entries with several matches. In Lyceum, each prompt has one.");
+    throw new Unconvertible("Both sides have entries with several matches. In Lyceum, each prompt has one.");
   const prompts = options
     .filter(({ id }) => pairs.some((pair) => pair[side] === id))
     .map(({ id, text }) => ({ id, text, optionId: "", feedback: "" }));
@@ -169,7 +169,7 @@ function matching(
 /** It's scored as a choice between its regions. */
 function hotspot({ element, declaration, reading }: InteractionContext): Interaction {
   if (!declaration.isSingle)
-    throw new Refused("Students have to point at several places. In Lyceum, they point at one.");
+    throw new Unconvertible("Students have to point at several places. In Lyceum, they point at one.");
   const picture = element.child("object") ?? element.all("img").at(-1);
   const image = reading.requireImage(
     picture?.attribute("data") ?? picture?.attribute("src") ?? "",

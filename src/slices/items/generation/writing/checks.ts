@@ -8,8 +8,8 @@ import type { Asked, Question } from "./question.ts";
 export const flaws = ["unreadable", "unsupported", "disputed", "guessable", "repeated"] as const;
 export type Flaw = (typeof flaws)[number];
 
-/** An option stands out if it differs from all others by this factor and this many letters. */
-const standingOut = { factor: 1.4, letters: 10 };
+/** An option stands out if it differs from all others by this factor and this many characters. */
+const standingOut = { factor: 1.4, characters: 10 };
 const namesPosition =
   /\b(?:all|none|both|neither) of (?:the above|these|the options)\b|^(?:both |options? )[a-d](?: and [a-d])?$/i;
 const absolute = /\b(?:always|never|only|all|none|cannot)\b/i;
@@ -29,7 +29,7 @@ export function flawOf({
   if (new Set(options).size < options.length) return "disputed";
   const [length = 0, ...others] = options.map((option) => option.length);
   const exceeds = (long: number, short: number) =>
-    long > short * standingOut.factor && long > short + standingOut.letters;
+    long > short * standingOut.factor && long > short + standingOut.characters;
   const isInText = phrasesIn(text);
   const isGuessable =
     exceeds(length, Math.max(...others)) ||

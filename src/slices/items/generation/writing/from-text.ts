@@ -14,7 +14,7 @@ import type { Vocabulary } from "./vocabulary.ts";
 
 /** Several chapters. More would take longer without giving better questions. */
 const passagesMax = 300;
-const sentenceLettersMax = 260;
+const sentenceCharactersMax = 260;
 /** With fewer words that mean something, too many answers would fit. */
 const cluesMin = { definition: 3, other: 5 };
 
@@ -27,7 +27,7 @@ export async function* questionsFromText(writing: Writing): AsyncGenerator<Quest
   let waiting: { fact: Fact; rank: number; topic: string; isPutOff: boolean }[] = [];
   for (const fact of facts.filter(
     ({ worth, statement }) =>
-      worth > 0 && statement.text.length <= sentenceLettersMax && !statement.markdown.includes(gapMark),
+      worth > 0 && statement.text.length <= sentenceCharactersMax && !statement.markdown.includes(gapMark),
   )) {
     await setImmediate();
     const rank =

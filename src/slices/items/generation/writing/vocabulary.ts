@@ -4,7 +4,7 @@ import { plainInlineText } from "#base/plain-text.ts";
 export type Vocabulary = ReturnType<typeof vocabularyOf>;
 
 /** About three pages. */
-const shortLettersMax = 9_000;
+const shortCharactersMax = 9_000;
 const placesMax = 50;
 const otherName =
   /^s?,? ?(?:\(|or |(?:is |are )?(?:also|sometimes|often) )(?:or |also |called |known as |referred to as |simply |the |an? )*/;
@@ -36,7 +36,7 @@ export function vocabularyOf(sentences: readonly string[]) {
     );
 
   return {
-    isShort: exact.length <= shortLettersMax,
+    isShort: exact.length <= shortCharactersMax,
     count,
     after,
     /** Whether it heads different remarks, like "Avoid:" or "Input:". A term is defined once. */

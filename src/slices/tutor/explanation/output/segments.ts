@@ -18,17 +18,17 @@ const sentenceEnd =
 const notAnEnd = /(?:^\d{1,3}|\b(?:e\.g|i\.e|vs|Dr|Mr|Ms|Fig|p))\.$/;
 
 /** An unfinished sentence is read again for every piece. A reply can outgrow its tokens when names are put back. */
-const lettersMax = { sentence: 1_000, reply: 8_000 };
+const charactersMax = { sentence: 1_000, reply: 8_000 };
 
 /** The segments of a reply. If it was cut at the token limit, the unfinished one is left out. */
 export async function* segmentsOf(pieces: AsyncIterable<ChatPiece>): AsyncGenerator<Segment> {
   let rest = "";
-  let letters = 0;
+  let characters = 0;
   for await (const piece of pieces) {
     const before = rest;
     if (piece.type === "text") {
-      letters += piece.text.length;
-      if (letters > lettersMax.reply) throw new ModelFailure("endless");
+      characters += piece.text.length;
+      if (characters > charactersMax.reply) throw new ModelFailure("endless");
       rest = withoutHidden(rest + piece.text).replaceAll(control, "");
     } else if (piece.type === "end" && !piece.isTruncated) rest += "\n";
     if (rest === before) continue;
@@ -58,6 +58,6 @@ function firstSegment(buffer: string): Segment | null {
     if (mark === "\n" || !(isInCode || isInQuote || notAnEnd.test(sentence.slice(-8))))
       return { kind: "prose", gap, text: sentence };
   }
-  if (text.length > lettersMax.sentence) throw new ModelFailure("endless");
+  if (text.length > charactersMax.sentence) throw new ModelFailure("endless");
   return null;
 }

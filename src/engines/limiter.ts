@@ -5,12 +5,12 @@
 import { Unavailable } from "./errors.ts";
 import { FairQueue } from "./fair-queue.ts";
 
-export interface Turns {
+export interface Limiter {
   /** Runs `work` when it's `owner`'s turn. */
   take<T>(owner: string, work: () => Promise<T>): Promise<T>;
 }
 
-export function createTurns({
+export function createLimiter({
   atOnceMax,
   waitingMax,
   busy,
@@ -22,14 +22,14 @@ export function createTurns({
   readonly busy: string;
   /** How many of one owner's tasks run at a time. By default, one place is left for the others. */
   readonly ownMax?: number;
-}): Turns {
+}): Limiter {
   const waiting = new FairQueue<PromiseWithResolvers<void> & { readonly owner: string }>(waitingMax);
   const running: string[] = [];
 
   const mayStart = (owner: string) =>
     running.length < atOnceMax && running.filter((each) => each === owner).length < ownMax;
 
-  async function turn(owner: string): Promise<void> {
+  async function acquire(owner: string): Promise<void> {
     if (mayStart(owner)) {
       running.push(owner);
       return;
@@ -39,7 +39,7 @@ export function createTurns({
     await place.promise;
   }
 
-  function handOn(owner: string): void {
+  function release(owner: string): void {
     running.splice(running.indexOf(owner), 1);
     const next = waiting.shift(mayStart);
     if (next === null) return;
@@ -49,11 +49,11 @@ export function createTurns({
 
   return {
     async take(owner, work) {
-      await turn(owner);
+      await acquire(owner);
       try {
         return await work();
       } finally {
-        handOn(owner);
+        release(owner);
       }
     },
   };

@@ -6,7 +6,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import { type EventLogTables, hasJobQueues, type JobsTable } from "../events/event-log-tables.ts";
 
-export interface TurnOptions {
+export interface FairOrderOptions {
   /** The kinds of jobs to choose from. */
   readonly names: readonly string[];
   /** The lane's running jobs, on all nodes. */
@@ -44,7 +44,7 @@ const oldestIn = prepared<EventLogTables>()(
 );
 
 /** Up to `limit` jobs that are due, in the order in which they should start. */
-export async function nextInTurn(database: Database, options: TurnOptions): Promise<JobsTable[]> {
+export async function nextJobs(database: Database, options: FairOrderOptions): Promise<JobsTable[]> {
   const { names, running, limit, now } = options;
   if (!(await hasJobQueues(database)))
     return dueJobs(database, now)
@@ -55,7 +55,7 @@ export async function nextInTurn(database: Database, options: TurnOptions): Prom
       .execute();
   const busy = Map.groupBy(running, (row) => row.queue);
   // Enough queues to fill every free place from an idle one.
-  const queues = await queuesInTurn(database, options, limit + busy.size);
+  const queues = await nextQueues(database, options, limit + busy.size);
   // If short queues leave places free, the worker asks again immediately.
   const share = Math.min(limit, Math.ceil((limit + running.length) / queues.length));
   const candidates: { row: JobsTable; ahead: number }[] = [];
@@ -70,7 +70,7 @@ export async function nextInTurn(database: Database, options: TurnOptions): Prom
 }
 
 /** Up to `count` queues with due jobs: those after the last turn, then those from the beginning. */
-async function queuesInTurn(database: Database, options: TurnOptions, count: number): Promise<string[]> {
+async function nextQueues(database: Database, options: FairOrderOptions, count: number): Promise<string[]> {
   const { names, now } = options;
   const queues = new Set<string>();
   for (let { after } = options; queues.size < count; ) {

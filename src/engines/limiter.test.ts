@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { Unavailable } from "./errors.ts";
-import { createTurns } from "./turns.ts";
+import { createLimiter } from "./limiter.ts";
 
 function start() {
-  const turns = createTurns({ atOnceMax: 2, waitingMax: 8, busy: "Too many." });
+  const limiter = createLimiter({ atOnceMax: 2, waitingMax: 8, busy: "Too many." });
   const running: string[] = [];
   const ends = new Map<string, () => void>();
   return {
     running,
     begin: (owner: string, name: string) =>
-      turns.take(owner, async () => {
+      limiter.take(owner, async () => {
         running.push(name);
         await new Promise<void>((resolve) => ends.set(name, resolve));
         running.splice(running.indexOf(name), 1);
