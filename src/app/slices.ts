@@ -22,6 +22,7 @@ import { proposalsSlice } from "#slices/proposals/slice.ts";
 import { queriesSlice } from "#slices/queries/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
+import { skillsSlice } from "#slices/skills/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
 import { tutorSlice } from "#slices/tutor/slice.ts";
 
@@ -48,6 +49,7 @@ const owners = [
   decksSlice,
   gamesSlice,
   predictionsSlice,
+  skillsSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

@@ -44,6 +44,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   quizzes: ["identity", "courses", "materials", "assignments", "items"],
   games: ["identity", "courses", "items", "quizzes"],
   predictions: ["identity", "courses"],
+  skills: ["identity", "courses", "materials", "search", "items", "predictions"],
   access: ["identity", "courses"],
 };
 

@@ -65,6 +65,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "material_captions.file_name": "course content",
   "course_assignments.place": "its place in the contents",
   "assignments.title": "course content",
+  "skills.title": "course content",
   "games.title": "course content",
   "quizzes.title": "course content",
   "quizzes.instructions": "course content",

@@ -45,6 +45,14 @@ export {
 } from "./contributions/contents.ts";
 export { copyChoice, groupSetUses } from "./contributions/course-setup.ts";
 export {
+  type Evidence,
+  type EvidenceChange,
+  type EvidenceQuestion,
+  type EvidenceSource,
+  type GradedCriterion,
+  learningEvidence,
+} from "./contributions/evidence.ts";
+export {
   type Deciding,
   type GivenGrade,
   type GradableAnswer,
@@ -112,7 +120,7 @@ export {
   type StudentWork,
   WorkState,
 } from "./contributions/work.ts";
-export { courseCopied, courseDeleted, modulesShown } from "./events.ts";
+export { courseCopied, courseDeleted, modulesShown, outlineChanged } from "./events.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {
   type GroupFacts,

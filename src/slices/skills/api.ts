@@ -1,0 +1,29 @@
+/** What other slices may use from skills. Everything else in this folder is private. */
+
+export { masteryUpdated, skillsDerived } from "./events.ts";
+export { questionsBySkill, skillByQuestion } from "./map/matches.ts";
+export {
+  courseSkills,
+  type Skill,
+  type SkillSource,
+  skillOfPassage,
+  skillsByMaterial,
+  skillsOfStudent,
+} from "./map/skills.ts";
+export { type SkillEvidence, type SourcedEvidence, shownEvidence } from "./mastery/evidence.ts";
+export {
+  answersToTell,
+  type MasteryLevel,
+  masteryLevels,
+  notStarted,
+  type SkillMastery,
+  weakBelow,
+} from "./mastery/fold.ts";
+export {
+  type ClassMastery,
+  classActivity,
+  classMastery,
+  type DayOfActivity,
+} from "./mastery/stored-mastery.ts";
+export { masteryOfStudent, masteryOfStudents, type StudentMastery } from "./mastery/student-mastery.ts";
+export { isPersonalized, optedOutPeople } from "./personalization/opt-outs.ts";

@@ -1,0 +1,32 @@
+/** Which skill each question and criterion tests. A task tests at most one. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { SkillMatchesTable, SkillsTables } from "../tables.ts";
+import { hasSkillTables } from "./skills.ts";
+
+/** The id of the skill by the id of the task. Tasks that fit no skill are left out. */
+export async function skillByTask(
+  database: Database,
+  courseId: string,
+  kind?: SkillMatchesTable["kind"],
+): Promise<Map<string, string>> {
+  if (!(await hasSkillTables(database))) return new Map();
+  const rows = await tablesOf<SkillsTables>(database)
+    .selectFrom("skill_matches")
+    .select(["task_id", "skill_id"])
+    .where("course_id", "=", courseId)
+    .$if(kind !== undefined, (query) => query.where("kind", "=", kind ?? "question"))
+    .orderBy("task_id")
+    .execute();
+  return new Map(rows.flatMap(({ task_id, skill_id }) => (skill_id === null ? [] : [[task_id, skill_id]])));
+}
+
+/** The skill of each question in the bank, by the item's id. Archived questions and those of exams are included. */
+export function skillByQuestion(database: Database, courseId: string): Promise<Map<string, string>> {
+  return skillByTask(database, courseId, "question");
+}
+
+/** The reverse: the ids of each skill's questions, oldest first. */
+export async function questionsBySkill(database: Database, courseId: string): Promise<Map<string, string[]>> {
+  const matches = Map.groupBy(await skillByQuestion(database, courseId), ([, skillId]) => skillId);
+  return new Map([...matches].map(([skillId, pairs]) => [skillId, pairs.map(([itemId]) => itemId)]));
+}

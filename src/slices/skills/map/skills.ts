@@ -1,0 +1,129 @@
+/** Reads the skills of a course, and decides which of them a student may see. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { outlineOf } from "#slices/courses/api.ts";
+import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
+import { skills as migration } from "../migrations/0001-skills.ts";
+import type { SkillsTable, SkillsTables } from "../tables.ts";
+
+/** Where a skill is taught. */
+export interface SkillSource {
+  readonly materialId: string;
+  /** Such as `page=3`. Empty for the whole material. */
+  readonly place: string;
+  /** The headings of its section, joined by " › ". Passages with this `heading`, or one below it, teach the skill. */
+  readonly heading: string;
+  /** The revision that a skill's title was read from, if students couldn't open it then. */
+  readonly draftRevision?: number;
+}
+
+export interface Skill {
+  readonly skillId: string;
+  readonly title: string;
+  /** Empty for the general contents, and so is its title. */
+  readonly moduleId: string;
+  readonly moduleTitle: string;
+  /** Only skills of the same list. They never form a cycle. */
+  readonly prerequisiteIds: readonly string[];
+  readonly sources: readonly SkillSource[];
+}
+
+export const sourcesOf = (row: Pick<SkillsTable, "sources">) => JSON.parse(row.sources) as SkillSource[];
+export const prerequisitesOf = (row: Pick<SkillsTable, "prerequisites">) =>
+  JSON.parse(row.prerequisites) as string[];
+
+/** False during an upgrade, until the tables exist. Older slices call this one's API, and must keep working. */
+export const hasSkillTables = (database: Database): Promise<boolean> =>
+  hasMigration(database, migration.name);
+
+/** All rows of a course, including removed skills. */
+export async function skillRows(database: Database, courseId: string): Promise<SkillsTable[]> {
+  if (!(await hasSkillTables(database))) return [];
+  return tablesOf<SkillsTables>(database)
+    .selectFrom("skills")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .orderBy("position")
+    .orderBy("id")
+    .execute();
+}
+
+/** The titles of a course's modules by id, in order. The general contents come first. */
+export async function moduleTitles(
+  database: Database,
+  courseId: string,
+  options: { readonly drafts: boolean },
+): Promise<Map<string, string>> {
+  const { modules, sections } = await outlineOf(database, courseId, options);
+  const all = [...modules, ...sections.flatMap((section) => section.modules)];
+  return new Map([["", ""], ...all.map(({ moduleId, title }): [string, string] => [moduleId, title])]);
+}
+
+/** All skills in the order of the outline, with those of drafts. Only for people who teach the course. */
+export async function courseSkills(database: Database, courseId: string): Promise<Skill[]> {
+  const modules = await moduleTitles(database, courseId, { drafts: true });
+  return inOutlineOrder(await skillRows(database, courseId), modules);
+}
+
+/**
+ * The skills that this student may see, in the order of the outline: those of shown modules, with at least one material
+ * that the student can open, or with no materials at all. Everything that shows a skill to a student starts here.
+ */
+export async function skillsOfStudent(
+  database: Database,
+  question: { readonly courseId: string; readonly studentId: string; readonly now: number },
+): Promise<Skill[]> {
+  const rows = await skillRows(database, question.courseId);
+  if (rows.length === 0) return [];
+  const reading = await readingOfStudent(database, { ...question, isForGraders: false });
+  const open = new Set(reading.filter(({ locks }) => locks.length === 0).map(({ id }) => id));
+  const hasDrafts = rows.some((row) => sourcesOf(row).some((source) => source.draftRevision !== undefined));
+  const materials = hasDrafts ? await listMaterialOutline(database, question.courseId) : [];
+  const revisions = new Map(materials.map(({ materialId, revision }) => [materialId, revision]));
+  // Skills are derived a moment later, and a heading that was deleted just before publishing must not show.
+  const isOpen = ({ materialId, draftRevision }: SkillSource) =>
+    open.has(materialId) && (draftRevision === undefined || draftRevision === revisions.get(materialId));
+  const seen = rows.filter((row) => sourcesOf(row).length === 0 || sourcesOf(row).some(isOpen));
+  const modules = await moduleTitles(database, question.courseId, { drafts: false });
+  return inOutlineOrder(seen, modules).map((skill) => ({ ...skill, sources: skill.sources.filter(isOpen) }));
+}
+
+function inOutlineOrder(rows: readonly SkillsTable[], modules: ReadonlyMap<string, string>): Skill[] {
+  const kept = rows.filter((row) => row.removed_at === null && modules.has(row.module_id));
+  const ids = new Set(kept.map(({ id }) => id));
+  const byModule = Map.groupBy(kept, (row) => row.module_id);
+  return [...modules].flatMap(([moduleId, moduleTitle]) =>
+    (byModule.get(moduleId) ?? []).map((row) => ({
+      skillId: row.id,
+      title: row.title,
+      moduleId,
+      moduleTitle,
+      prerequisiteIds: prerequisitesOf(row).filter((id) => ids.has(id)),
+      sources: sourcesOf(row),
+    })),
+  );
+}
+
+/** The skill that a passage teaches: the one of its section, or else the one of its whole material. */
+export function skillOfPassage(
+  skills: readonly Skill[],
+  passage: { readonly materialId: string; readonly heading: string },
+): Skill | undefined {
+  const withSource = (fits: (heading: string) => boolean) =>
+    skills.find(({ sources }) =>
+      sources.some(({ materialId, heading }) => materialId === passage.materialId && fits(heading)),
+    );
+  return (
+    withSource((heading) => `${passage.heading} › `.startsWith(`${heading} › `)) ??
+    withSource((heading) => heading === "")
+  );
+}
+
+/** The skills that each material teaches, by the material's id. */
+export function skillsByMaterial(skills: readonly Skill[]): Map<string, string[]> {
+  const byMaterial = new Map<string, string[]>();
+  for (const { skillId, sources } of skills)
+    for (const materialId of new Set(sources.map((source) => source.materialId)))
+      byMaterial.set(materialId, [...(byMaterial.get(materialId) ?? []), skillId]);
+  return byMaterial;
+}

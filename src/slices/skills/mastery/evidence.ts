@@ -1,0 +1,72 @@
+/** Gathers evidence from all slices. Every path to mastery starts here, so this alone decides what may count. */
+import type { Database } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { type Evidence, learningEvidence } from "#slices/courses/api.ts";
+import { skillByTask } from "../map/matches.ts";
+import { courseSkills, skillsByMaterial } from "../map/skills.ts";
+
+/** Evidence with the `kind` of its source. */
+export type SourcedEvidence = Evidence & { readonly kind: string };
+/** The same for one skill. A material that teaches several gives a piece for each. */
+export type SkillEvidence = SourcedEvidence & { readonly skillId: string };
+
+export interface StudentsQuestion {
+  readonly slices: Contributors;
+  readonly courseId: string;
+  /** At most 100. A student can have thousands of answers, so jobs ask for a few at a time. */
+  readonly studentIds: readonly string[];
+  /** Can be in the past. Then only what was done and shown by that time counts. */
+  readonly now: number;
+}
+
+export interface ShownEvidence {
+  /** Oldest first. */
+  readonly evidence: SourcedEvidence[];
+  /** When more will be shown without anyone doing anything, or Infinity. */
+  nextAt: number;
+}
+
+/**
+ * The evidence whose result each student may know at `now`. What isn't released counts nowhere, not for instructors
+ * either, so no figure that is derived from mastery can give it away.
+ */
+export async function shownEvidence(
+  database: Database,
+  { slices, courseId, studentIds, now }: StudentsQuestion,
+): Promise<Map<string, ShownEvidence>> {
+  const students = new Map(
+    studentIds.map((id): [string, ShownEvidence] => [id, { evidence: [], nextAt: Infinity }]),
+  );
+  if (students.size === 0) return students;
+  for (const source of await learningEvidence.ready(database, slices)) {
+    const seen = new Set<string>();
+    for (const piece of await source.ofStudents(database, { courseId, studentIds })) {
+      const student = students.get(piece.studentId);
+      const key = piece.studentId + piece.id;
+      if (student === undefined || seen.has(key)) continue;
+      seen.add(key);
+      const countsFrom = Math.max(piece.at, piece.shownFrom);
+      if (countsFrom <= now) student.evidence.push({ ...piece, kind: source.kind });
+      else student.nextAt = Math.min(student.nextAt, countsFrom);
+    }
+  }
+  for (const { evidence } of students.values())
+    evidence.sort((one, other) => one.at - other.at || (one.id < other.id ? -1 : 1));
+  return students;
+}
+
+/** Returns a function that assigns evidence to the course's skills, and drops what belongs to none. */
+export async function loadSkillAssigner(
+  database: Database,
+  courseId: string,
+): Promise<(evidence: readonly SourcedEvidence[]) => SkillEvidence[]> {
+  const skills = await courseSkills(database, courseId);
+  const ids = new Set(skills.map(({ skillId }) => skillId));
+  const byTask = skillsByMaterial(skills);
+  for (const [taskId, skillId] of await skillByTask(database, courseId))
+    if (ids.has(skillId)) byTask.set(taskId, [skillId]);
+  const skillIdsOf = ({ taskId, skillId }: Evidence) =>
+    byTask.get(taskId) ?? (skillId !== undefined && ids.has(skillId) ? [skillId] : []);
+  return (evidence) =>
+    evidence.flatMap((piece) => skillIdsOf(piece).map((skillId) => ({ ...piece, skillId })));
+}

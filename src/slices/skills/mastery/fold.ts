@@ -1,0 +1,108 @@
+/** Mastery is a pure fold over a student's evidence. What its numbers and levels mean is decided here. */
+import type { Difficulties } from "../model/difficulty.ts";
+import { isRight, Learner } from "../model/learner.ts";
+import { chanceOf, type Weights } from "../model/weights.ts";
+
+export const masteryLevels = ["not_started", "learning", "needs_practice", "mastered"] as const;
+export type MasteryLevel = (typeof masteryLevels)[number];
+
+/** With fewer answers, a skill is never called weak, and pages show no percentage. */
+export const answersToTell = 3;
+/** Below this chance of a right answer, a skill is weak. */
+export const weakBelow = 0.6;
+export const rightInARowToMaster = 2;
+
+/** A student in one skill. */
+export interface SkillMastery {
+  readonly level: MasteryLevel;
+  /** The chance of a right answer, from 0 to 1, as of the last answer in this skill. Null without answers. */
+  readonly chance: number | null;
+  readonly answers: number;
+  readonly right: number;
+  readonly rightInARow: number;
+  /** The last evidence, including reading, in milliseconds UTC. Null if there is none. */
+  readonly lastAt: number | null;
+  /** Since when it has been mastered without a wrong answer. Null if it isn't. */
+  readonly masteredAt: number | null;
+}
+
+export const notStarted: SkillMastery = {
+  level: "not_started",
+  chance: null,
+  answers: 0,
+  right: 0,
+  rightInARow: 0,
+  lastAt: null,
+  masteredAt: null,
+};
+
+export interface MasteryModel {
+  readonly weights: Weights;
+  readonly difficulties: Difficulties;
+}
+
+interface Observation {
+  readonly skillId: string;
+  readonly at: number;
+  readonly credit: number | null;
+}
+
+export interface FoldedMastery {
+  /** Only the skills with evidence. */
+  readonly skills: ReadonlyMap<string, SkillMastery>;
+  /** The chance that the student's very next answer in this skill is right. Also for skills without answers. */
+  forecast(skillId: string): number;
+}
+
+/** Folds evidence, oldest first. `onStep` gets the skill's mastery after each piece, to explain the result. */
+export function foldMastery<Piece extends Observation>(
+  { weights, difficulties }: MasteryModel,
+  evidence: Iterable<Piece>,
+  onStep?: (piece: Piece, after: SkillMastery) => void,
+): FoldedMastery {
+  const learner = new Learner(difficulties);
+  const skills = new Map<string, SkillMastery>();
+  for (const piece of evidence) {
+    const { skillId, at, credit } = piece;
+    const before = skills.get(skillId) ?? notStarted;
+    if (credit !== null) learner.answer(skillId, credit);
+    const after =
+      credit === null
+        ? afterReading(before, at)
+        : afterAnswer(before, { at, credit, estimate: chanceOf(weights, learner.features(skillId, true)) });
+    skills.set(skillId, after);
+    onStep?.(piece, after);
+  }
+  return { skills, forecast: (skillId) => chanceOf(weights, learner.features(skillId)) };
+}
+
+/** Reading starts a skill, but proves nothing. */
+function afterReading(before: SkillMastery, at: number): SkillMastery {
+  return { ...before, level: before.level === "not_started" ? "learning" : before.level, lastAt: at };
+}
+
+function afterAnswer(
+  before: SkillMastery,
+  { at, credit, estimate }: { readonly at: number; readonly credit: number; readonly estimate: number },
+): SkillMastery {
+  const wasRight = isRight(credit);
+  // Other skills may have moved the estimate since. Still, a right answer must never lower it, nor a wrong one raise it.
+  const chance = (wasRight ? Math.max : Math.min)(estimate, before.chance ?? estimate);
+  const answers = before.answers + 1;
+  const rightInARow = wasRight ? before.rightInARow + 1 : 0;
+  const level = levelOf({ chance, answers, rightInARow });
+  return {
+    level,
+    chance,
+    answers,
+    right: before.right + (wasRight ? 1 : 0),
+    rightInARow,
+    lastAt: at,
+    masteredAt: level === "mastered" ? (before.masteredAt ?? at) : null,
+  };
+}
+
+function levelOf({ chance, answers, rightInARow }: { chance: number; answers: number; rightInARow: number }) {
+  if (chance < weakBelow) return answers >= answersToTell ? "needs_practice" : "learning";
+  return rightInARow >= rightInARowToMaster ? "mastered" : "learning";
+}

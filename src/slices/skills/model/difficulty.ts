@@ -1,0 +1,64 @@
+/** How hard each skill is, counted from a class's answers. */
+
+/** The answers of many students in one skill. `right` is the sum of their credit. */
+export interface AnswerCounts {
+  answers: number;
+  right: number;
+  /** How many students answered, and the credit of their first answers. */
+  students: number;
+  firstRight: number;
+}
+
+/** The log-odds of a right answer in a skill: for a student's first answer, or for any. */
+export type Difficulties = (skillId: string, isFirst: boolean) => number;
+
+/** The share of right answers in the data of the shipped weights. It stands in for a class without answers. */
+const usualRate = 0.7;
+/** A skill's own rate counts as much as the class's after this many answers. */
+const priorAnswers = 10;
+
+export const logit = (chance: number): number => Math.log(chance / (1 - chance));
+export const sigmoid = (logOdds: number): number => 1 / (1 + Math.exp(-logOdds));
+
+/** Adds the answers of one student, oldest first, to `counts`. */
+export function countAnswers(
+  counts: Map<string, AnswerCounts>,
+  answers: Iterable<{ readonly skillId: string; readonly credit: number }>,
+): Map<string, AnswerCounts> {
+  const seen = new Set<string>();
+  for (const { skillId, credit } of answers) {
+    const count = counts.get(skillId) ?? { answers: 0, right: 0, students: 0, firstRight: 0 };
+    counts.set(skillId, count);
+    count.answers++;
+    count.right += credit;
+    if (seen.has(skillId)) continue;
+    seen.add(skillId);
+    count.students++;
+    count.firstRight += credit;
+  }
+  return counts;
+}
+
+/** Each rate is shrunk toward the next wider one. Training leaves out a student's `own` answers, which it predicts. */
+export function difficultiesOf(
+  counts: ReadonlyMap<string, AnswerCounts>,
+  own?: ReadonlyMap<string, AnswerCounts>,
+): Difficulties {
+  let answers = 0;
+  let right = 0;
+  for (const count of counts.values()) {
+    answers += count.answers;
+    right += count.right;
+  }
+  const classRate = shrunk(right, answers, usualRate);
+  return (skillId, isFirst) => {
+    const others = (field: keyof AnswerCounts) =>
+      (counts.get(skillId)?.[field] ?? 0) - (own?.get(skillId)?.[field] ?? 0);
+    const rate = shrunk(others("right"), others("answers"), classRate);
+    return logit(isFirst ? shrunk(others("firstRight"), others("students"), rate) : rate);
+  };
+}
+
+function shrunk(right: number, answers: number, prior: number): number {
+  return (right + priorAnswers * prior) / (answers + priorAnswers);
+}
