@@ -50,6 +50,9 @@ export const defaultInspectorLimits: InspectorLimits = {
 const pdf = "application/pdf";
 /** A text up to this size is read faster than a process starts, whatever is in it. */
 const shortTextBytesMax = 32 * 1024;
+/** An upload waits for its title, and can do without one. */
+const titleMsMax = 10_000;
+const taskByPurpose = { text: "read", title: "skim", scans: "scan", attachment: "scan" } as const;
 
 /** Creates an inspector that runs real processes. */
 export function createFileInspector(
@@ -69,6 +72,7 @@ export function createFileInspector(
     text: lane(1, limits.readMsMax),
     scans: lane(1, limits.scanMsMax),
     attachment: lane(processesMax, limits.documentMsMax),
+    title: lane(processesMax, Math.min(limits.documentMsMax, titleMsMax)),
     submissions: lane(1, limits.readMsMax),
   };
   async function run(localPath: string, task: Task): Promise<Outcome> {
@@ -101,16 +105,16 @@ export function createFileInspector(
           "This document has a password or an old format. Save it as DOCX, PPTX, XLSX or PDF without a password, and upload it again.",
         );
       const kind = readableKindOf(type);
-      if (kind === null || (kind === "image" && purpose === "text"))
+      if (kind === null || (kind === "image" && taskByPurpose[purpose] !== "scan"))
         return { hasScans: kind !== null, isCut: false };
       if (kind === "text" && (await stat(localPath)).size <= shortTextBytesMax) {
         const blocks = await blocksOfText(await readFile(localPath), type);
         return { hasScans: false, isCut: !(await deliverPassages(blocks, onPassages)) };
       }
       const { limiter, pdfMsMax } = lanes[purpose];
-      const durationMsMax = type === pdf ? pdfMsMax : limits.documentMsMax;
+      const durationMsMax = type === pdf || purpose === "title" ? pdfMsMax : limits.documentMsMax;
       const task: Task = {
-        does: purpose === "text" ? "read" : "scan",
+        does: taskByPurpose[purpose],
         type,
         durationMsMax,
         onPassages,

@@ -21,6 +21,8 @@ const does = process.argv[3];
 const headBytes = 64 * 1024;
 /** Opens this many pages, spread over the file, to check if they exist. */
 const pagesOpenedMax = 50;
+/** Enough pages to tell a title from the usual size of the text. */
+const pagesSkimmedMax = 3;
 /** Larger pictures are skipped. A page scanned at 600 dpi has 35 million pixels. */
 const picturePixelsMax = 40_000_000;
 
@@ -53,7 +55,7 @@ async function inspect(): Promise<Finding> {
     if (does === "see") return await (await import("./visible/pdf.ts")).seenInPdf(document);
     if (does !== "look") {
       const { readPdf } = await import("./pages/read-pdf.ts");
-      return await readPdf(document, does === "scan");
+      return await readPdf(document, does === "scan", does === "skim" ? pagesSkimmedMax : Infinity);
     }
     await openPages(document);
     return { kind: "pages", pages: document.numPages };

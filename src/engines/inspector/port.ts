@@ -61,9 +61,10 @@ export interface ReadDocument {
 export interface ReadOptions {
   /**
    * Each has its own queue and time limit. `text` is quick and skips scans. `scans` also reads those, by OCR.
-   * `attachment` does the same for a person who is waiting.
+   * `attachment` does the same for a person who is waiting. `title` is like `text`, but gives up soon and only reads the
+   * first pages of a PDF.
    */
-  readonly purpose: "text" | "scans" | "attachment";
+  readonly purpose: "text" | "scans" | "attachment" | "title";
   /** People take turns. */
   readonly sentBy?: string;
   /** Gets the passages in order, a few at a time or none. Return false to stop reading. */

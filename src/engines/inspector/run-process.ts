@@ -45,7 +45,7 @@ export interface Task extends Partial<Pick<ReadOptions, "onPassages" | "signal">
    * `look` counts the pages of a PDF, `show` makes HTML of a document, `read` sends passages, `scan` adds OCR.
    * `see` tells visible from hidden text.
    */
-  readonly does: "look" | "show" | "read" | "scan" | "see";
+  readonly does: "look" | "show" | "read" | "skim" | "scan" | "see";
   readonly type: string;
   readonly durationMsMax: number;
   /** Runs instead of the program for this type. */

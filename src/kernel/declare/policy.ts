@@ -69,7 +69,7 @@ export function denyNotFound(what: string): Denial {
   return {
     allowed: false,
     kind: "not_found",
-    message: `There is no ${what} with this id, or you can't see it.`,
+    message: `This ${what} doesn't exist, or you can't see it.`,
   };
 }
 

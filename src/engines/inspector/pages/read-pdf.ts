@@ -13,7 +13,7 @@ export const scanCharactersMax = 100;
 export const charactersIn = (lines: readonly Line[]) => lines.reduce((sum, { text }) => sum + text.length, 0);
 
 /** Sends the passages to the parent. If a page can't be read, the others still are. */
-export async function readPdf(document: PDFDocumentProxy, withOcr: boolean): Promise<Read> {
+export async function readPdf(document: PDFDocumentProxy, withOcr: boolean, pagesMax: number): Promise<Read> {
   async function onPage<T>(number: number, read: (page: PDFPageProxy) => Promise<T[]>): Promise<T[]> {
     const page = await document.getPage(number).catch(() => null);
     const found = page === null ? [] : await read(page).catch(() => []);
@@ -24,7 +24,8 @@ export async function readPdf(document: PDFDocumentProxy, withOcr: boolean): Pro
   const outline = await outlineOf(document);
   const pages: (PrintedPage & { lines: Line[] })[] = [];
   let characters = 0;
-  for (let number = 1; number <= document.numPages && characters < textBytesMax && !isTimeShort(); number++) {
+  const last = Math.min(document.numPages, pagesMax);
+  for (let number = 1; number <= last && characters < textBytesMax && !isTimeShort(); number++) {
     const lines = await onPage(number, linesOf);
     characters += charactersIn(lines);
     pages.push({ number, lines, outline: outline.get(number) ?? new Map() });

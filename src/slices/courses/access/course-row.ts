@@ -31,7 +31,7 @@ export interface FoundChild<Row, Parent> extends FoundRow<Row> {
 
 interface RowOptions<Table, IdField> {
   readonly table: Table;
-  /** Its name in "There is no section with this id". */
+  /** Its name in "This section doesn't exist". */
   readonly noun: string;
   /** The field of the input that has its id. */
   readonly idField: IdField;

@@ -23,7 +23,6 @@ export const courseContents = contributionPoint<{
     database: Database,
     courseId: string,
   ): Promise<readonly { readonly id: string; readonly isDraft: boolean }[]>;
-  /** An activity can be placed after its first `drafted` or `published`. */
   readonly changes: readonly EventRule<ActivityChange>[];
 }>();
 

@@ -2,6 +2,7 @@
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { type ActivityChange, courseContents } from "#slices/courses/api.ts";
 import { hideWhatRequired } from "../revisions/shown-revisions.ts";
@@ -21,6 +22,28 @@ export const onAssignments: ClusterSubscriber = {
         await queryFor(tablesOf<MaterialsTables>(database), change).execute();
   },
 };
+
+/** Refuses an activity that the course doesn't have. A new one gets its row here, if the subscriber is still behind. */
+export async function requireActivity(
+  tx: Kysely<MaterialsTables>,
+  slices: Contributors,
+  { courseId, id }: Pick<ActivityChange, "courseId" | "id">,
+): Promise<void> {
+  const row = await tx
+    .selectFrom("course_assignments")
+    .select("assignment_id")
+    .where("assignment_id", "=", id)
+    .where("course_id", "=", courseId)
+    .executeTakeFirst();
+  if (row !== undefined) return;
+  for (const { inCourse } of await courseContents.ready(tx, slices)) {
+    const found = (await inCourse(tx, courseId)).find((activity) => activity.id === id);
+    if (found === undefined) continue;
+    await queryFor(tx, { courseId, id, change: found.isDraft ? "drafted" : "published" }).execute();
+    return;
+  }
+  throw invalidField("assignmentId", "This course doesn't have this assignment or quiz.");
+}
 
 function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { execute(): Promise<unknown> } {
   const { id: assignment_id, courseId: course_id } = activity;

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { invalidField } from "#kernel/declare/errors.ts";
 import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
 import { moduleIdField, PlacedAssignment } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { makeRoom, requireModule } from "./contents.ts";
+import { requireActivity } from "./on-assignments.ts";
 
 /** Adds an assignment to a module, moves it there, or removes it from the contents. The assignment itself stays. */
 export const placeAssignment = operation({
@@ -25,16 +25,9 @@ export const placeAssignment = operation({
   output: PlacedAssignment,
   policy: teachesCourse,
   refusals: { module_full: "failed_precondition" },
-  async handle({ input, tx }) {
+  async handle({ input, tx, slices }) {
     const { courseId, assignmentId, placed, beforeId } = input;
-    const row = await tx
-      .selectFrom("course_assignments")
-      .selectAll()
-      .where("assignment_id", "=", assignmentId)
-      .where("course_id", "=", courseId)
-      .executeTakeFirst();
-    if (row === undefined)
-      throw invalidField("assignmentId", "This course doesn't have this assignment or quiz.");
+    await requireActivity(tx, slices, { courseId, id: assignmentId });
     const moduleId = await requireModule(tx, courseId, placed ? input.moduleId : null);
     const place = placed ? await makeRoom(tx, { id: assignmentId }, { courseId, moduleId, beforeId }) : 0;
     const changes = { placed: placed ? 1 : 0, module_id: moduleId, place } as const;

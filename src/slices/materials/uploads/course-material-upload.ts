@@ -1,4 +1,7 @@
+import type { Kysely } from "kysely";
 import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { titleOfDocument } from "#engines/inspector/passages/title.ts";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";
@@ -17,7 +20,7 @@ import {
   publishedField,
   titleField,
 } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type MaterialsTables, operation } from "../tables.ts";
 
 /** Adds a file to the end of a course's contents. It is a draft unless you publish it. */
 export const courseMaterialUpload = operation({
@@ -32,23 +35,50 @@ export const courseMaterialUpload = operation({
     description: descriptionField.default(""),
     published: publishedField.default(false),
     uploadId: uploadIdField,
+    titleFromDocument: z.boolean().default(false).meta({
+      description:
+        "Use the heading that the document starts with instead of `title`, unless another material has that title.",
+    }),
   }),
   output: Material,
   policy: teachesCourse,
   refusals: { ...fileRefusals, ...addingRefusals, ...storageRefusals },
-  async prepare({ blob, services }) {
-    return checkedFile(uploadOf({ blob }), services);
+  async prepare({ input, blob, services }) {
+    const file = uploadOf({ blob });
+    const { pages } = await checkedFile(file, services);
+    if (!input.titleFromDocument) return { pages, heading: null };
+    const path = await services.blobs.localPath(file.sha256);
+    return { pages, heading: await titleOfDocument(services.inspector, { ...file, path }, file.sentBy) };
   },
   async handle(context) {
     const { input, tx, now, facts, blob } = context;
     const file = uploadOf({ blob });
     const content = { ...emptyRevision, ...columnsOfFile(file), pages: facts.pages };
     await requireStorage(context, input.courseId, file.bytes);
-    const row = await addMaterial(context, { ...input, kind: "file", content });
+    const title = (await unusedTitle(tx, input.courseId, facts.heading)) ?? input.title;
+    const row = await addMaterial(context, { ...input, title, kind: "file", content });
     await wantDocument(context, row, { courseId: row.course_id });
     return shownToStaff(tx, row, now);
   },
 });
+
+/** Null if the title is taken. Handouts that all start with the name of the course are told apart by their file names. */
+async function unusedTitle(
+  db: Kysely<MaterialsTables>,
+  courseId: string,
+  heading: string | null,
+): Promise<string | null> {
+  const title = cleanLine(heading ?? "").toWellFormed();
+  if (!titleField.safeParse(title).success) return null;
+  const other = await db
+    .selectFrom("materials")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where("title", "=", title)
+    .where("removed_at", "is", null)
+    .executeTakeFirst();
+  return other === undefined ? title : null;
+}
 
 /** Inspects an uploaded file. Refuses what no course accepts. */
 export async function checkedFile(

@@ -15,7 +15,10 @@ export interface Observation {
   readonly seen?: ItemContent | undefined;
 }
 
-type Analysis = Pick<ItemStatistics, "answers" | "facility" | "discrimination" | "choices" | "findings">;
+type Analysis = Pick<
+  ItemStatistics,
+  "answers" | "blank" | "facility" | "discrimination" | "choices" | "findings"
+>;
 type Choice = Analysis["choices"][number];
 type Finding = Analysis["findings"][number];
 
@@ -30,10 +33,11 @@ export function analyzeItem(content: ItemContent, given: readonly Observation[])
   const facility = answers === 0 ? null : mean(observed.map(({ share }) => share));
   const discrimination = discriminationOf(observed);
   const choices = choicesOf(item, observed);
-  const numbers = { answers, facility, discrimination: discrimination?.value ?? null, choices };
+  const blank = observed.filter(({ response }) => response === null).length;
+  const numbers = { answers, blank, facility, discrimination: discrimination?.value ?? null, choices };
   if (facility === null || answers < studentsMin) return { ...numbers, findings: [] };
   const facts = { answers, facility, choices, atMost: discrimination?.atMost ?? 1 };
-  const isSkipped = observed.filter(({ response }) => response === null).length > answers / 2;
+  const isSkipped = blank > answers / 2;
   const suspicion: Remark | null = isSkipped ? { kind: "skipped", choice: "" } : suspicionOf(item, facts);
   const findings =
     suspicion === null

@@ -46,6 +46,7 @@ const ItemStatistics = z
     discrimination: z.number().nullable().meta({ description: "Its correlation with the other questions." }),
     choices: z.array(Choice).meta({ description: "All options, or the most frequent typed answers." }),
     findings: z.array(Finding),
+    blank: z.int().meta({ description: "How many of `answers` were left blank." }),
   })
   .meta({ id: "ItemStatistics" });
 export type ItemStatistics = z.output<typeof ItemStatistics>;
