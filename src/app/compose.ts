@@ -39,7 +39,7 @@ import { keepCertificateFresh } from "./cluster/renewal.ts";
 import { openControlSocket } from "./control-socket.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
-import { openBus } from "./open-bus.ts";
+import { openOwnBus, openSharedBus } from "./open-bus.ts";
 import { openDoors } from "./open-doors.ts";
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
@@ -123,6 +123,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       cluster: () => seen.cluster,
     });
     if (membership !== null) opened.push(() => membership.transport.close());
+    const sharedBus = await openSharedBus({ config, masterKey, clock, random, log });
+    if (sharedBus !== null) opened.push(() => sharedBus.close());
     const store = await openStore({ config, folder: paths.store, membership, clock, random, log });
     opened.push(() => store.close());
     const { cluster } = store;
@@ -179,8 +181,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     });
     opened.push(() => embedder.close());
     const peers = group?.peers ?? null;
-    const bus = await openBus({ databaseUrl: config.databaseUrl, cluster, peers, clock, random, log });
-    opened.push(() => bus.close());
+    const bus = sharedBus ?? openOwnBus(cluster, peers);
+    if (sharedBus === null) opened.push(() => bus.close());
     const kernel = await openKernel({
       store,
       bus,

@@ -229,6 +229,8 @@ test("only engines name a driver, and only doors and app a protocol's library", 
   const homes: Readonly<Record<string, readonly string[]>> = {
     "node:sqlite": ["src/engines/"],
     pg: ["src/engines/"],
+    ioredis: ["src/engines/bus/"],
+    "@nats-io/transport-node": ["src/engines/bus/"],
     fastify: ["src/api/http/"],
     "@connectrpc/connect": ["src/api/grpc/", "src/engines/peer/", "src/engines/chat/remote/"],
     "@connectrpc/connect-node": ["src/api/grpc/", "src/engines/peer/", "src/engines/chat/remote/"],

@@ -105,6 +105,17 @@ export const settings = {
     parse: (text) => (/^postgres(ql)?:\/\/./.test(text) ? text : null),
     secret: true,
   }),
+  busUrl: setting<string | null>({
+    name: "bus-url",
+    summary:
+      "A NATS, Valkey or Redis server that carries messages between nodes on PostgreSQL. Default: the database carries them, which doesn't work through a pooler. Must be the same on every node.",
+    takes:
+      "an address that starts with nats://, redis:// or postgres://, or with tls:// (NATS) or rediss:// for TLS",
+    fallback: null,
+    parse: (text) =>
+      /^(nats|tls|rediss?|postgres(ql)?):\/\/./.test(text) && URL.canParse(text) ? text : null,
+    secret: true,
+  }),
   smtpUrl: setting<string | null>({
     name: "smtp-url",
     summary:
@@ -400,6 +411,8 @@ export function readConfig(sources: ConfigSources): { config: Config; provenance
     faults.push("Set both LYCEUM_TLS_CERT and LYCEUM_TLS_KEY, or neither.");
   if (faults.length === 0 && config.smtpUrl !== null && config.mailFrom === null)
     faults.push("LYCEUM_SMTP_URL also needs LYCEUM_MAIL_FROM, the sender of the school's emails.");
+  if (faults.length === 0 && config.busUrl !== null && config.databaseUrl === null)
+    faults.push("LYCEUM_BUS_URL also needs LYCEUM_DATABASE_URL. Other nodes talk to each other directly.");
   if (faults.length === 0 && Number(config.electionMs) < 5 * Number(config.heartbeatMs))
     faults.push(
       `LYCEUM_ELECTION_MS (${config.electionMs}) must be at least five times LYCEUM_HEARTBEAT_MS (${config.heartbeatMs}). Otherwise, a single late heartbeat could replace a working leader.`,

@@ -6,34 +6,35 @@ import { ManualClock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { createTestDatabase } from "../store/testing/postgres-cluster.ts";
 import { openPostgresBus } from "./postgres.ts";
+import { checkBusContract } from "./testing/contract.ts";
 
-test("messages of any size and script arrive in order, also after the connection was lost", async (t) => {
+test("the bus on PostgreSQL keeps the contract, and reconnects by itself", async (t) => {
   const database = await createTestDatabase();
   const events = new EventEmitter();
   const clock = new ManualClock();
   const open = () =>
     openPostgresBus({ url: database.url, clock, random, onError: () => events.emit("broken") });
-  const [a, b] = [await open(), await open()];
+  const [a, b, c] = [await open(), await open(), await open()];
   const admin = new pg.Client(database.url);
   t.after(async () => {
-    await Promise.all([a.close(), b.close(), admin.end()]);
+    await Promise.all([a.close(), b.close(), c.close(), admin.end()]);
     await database.drop();
   });
   const [from, to] = [`${a.node}/x`, `${b.node}/y`];
   b.listen(to, (message, sender) => events.emit("message", message, sender));
   const received = on(events, "message");
-  const messages = ["same", "same", "x".repeat(100_000), "é😀\0\\".repeat(9_000), { list: [1, null] }];
-  for (const message of messages) a.send(from, to, message);
-  for (const message of messages) assert.deepEqual((await received.next()).value, [message, from]);
 
   await admin.connect();
   const broken = once(events, "broken");
-  await admin.query("select pg_terminate_backend(pid) from pg_stat_activity where query = $1", [
-    `listen ${b.node}`,
+  await admin.query("select pg_terminate_backend(pid) from pg_stat_activity where query like $1", [
+    `listen ${b.node}%`,
   ]);
   await broken;
+  assert.notEqual(b.status().problem, null);
   clock.advance(1_000);
   const repeating = setInterval(() => a.send(from, to, "again"), 10);
   t.after(() => clearInterval(repeating));
   assert.deepEqual((await received.next()).value, ["again", from]);
+  clearInterval(repeating);
+  await checkBusContract([a, b, c]);
 });

@@ -1,18 +1,24 @@
 /**
- * The bus of nodes that share a PostgreSQL database. Each node listens on its own channel. A notification holds less
- * than 8,000 bytes, so messages travel in chunks. Those of one transaction arrive together and in order.
+ * The bus of nodes that share a PostgreSQL database. Each node listens on its own channel, and on one for
+ * broadcasts. A notification holds less than 8,000 bytes, so messages travel in chunks. Those of one transaction arrive
+ * together and in order.
  */
 import pg from "pg";
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
 import { createMemoryBus, type Envelope } from "./memory.ts";
-import { type Bus, nodeOf } from "./port.ts";
+import { allNodes, type BusStatus, type SharedBus } from "./port.ts";
 
+const broadcastChannel = "lyceum_bus_all";
 const chunkBytesMax = 7_900;
 /** If the database is this far behind, messages are dropped. */
 const waitingMax = 10_000;
 const retryMs = 250;
 const queryMsMax = 10_000;
+const probePayload = "probe";
+const probeMsMax = 3_000;
+const behindPooler =
+  "notifications don't arrive, as behind a pooler in transaction mode. Set LYCEUM_BUS_URL to NATS, Valkey or a direct postgres:// address";
 
 export interface PostgresBusOptions {
   readonly url: string;
@@ -22,7 +28,12 @@ export interface PostgresBusOptions {
 }
 
 /** Resolves after the first attempt to connect. Reconnects whenever the connection breaks. */
-export async function openPostgresBus({ url, clock, random, onError }: PostgresBusOptions): Promise<Bus> {
+export async function openPostgresBus({
+  url,
+  clock,
+  random,
+  onError,
+}: PostgresBusOptions): Promise<SharedBus> {
   const node = `lyceum_bus_${Buffer.from(random.bytes(8)).toString("hex")}`;
   let client: pg.Client | null = null;
   let waiting: { readonly other: string; readonly envelope: Envelope }[] = [];
@@ -30,10 +41,14 @@ export async function openPostgresBus({ url, clock, random, onError }: PostgresB
   let chunks: string[] = [];
   let failures = 0;
   let cancel = () => {};
+  let status: BusStatus = { kind: "postgres", problem: "not connected yet", roundTripMs: null };
+  /** Whether the current connection gets the notifications of others. Null until that is known. */
+  let isHearing: boolean | null = null;
+  const reconnectListeners = new Set<() => void>();
 
   const bus = createMemoryBus(node, (other, envelope) => {
     if (client === null || waiting.length >= waitingMax) return;
-    waiting.push({ other, envelope });
+    waiting.push({ other: other === allNodes ? broadcastChannel : other, envelope });
     sending ??= sendWaiting(client);
   });
 
@@ -54,14 +69,17 @@ export async function openPostgresBus({ url, clock, random, onError }: PostgresB
   }
 
   function receive({ payload = "" }: pg.Notification): void {
+    if (payload === probePayload) {
+      isHearing = true;
+      return;
+    }
     const space = payload.indexOf(" ");
     chunks.push(payload.slice(space + 1));
     if (payload.slice(0, space) !== "0") return;
     const json = chunks.join("");
     chunks = [];
     try {
-      for (const [from, to, message] of JSON.parse(json) as Envelope[])
-        if (nodeOf(to) === node) bus.send(from, to, message);
+      for (const envelope of JSON.parse(json) as Envelope[]) bus.receive(envelope);
     } catch (error) {
       // Every user of the database can send notifications.
       onError(error);
@@ -71,6 +89,11 @@ export async function openPostgresBus({ url, clock, random, onError }: PostgresB
   function failed(broken: pg.Client, error: unknown): void {
     if (client !== broken) return;
     client = null;
+    status = {
+      ...status,
+      problem: error instanceof Error ? error.message : String(error),
+      roundTripMs: null,
+    };
     void broken.end();
     cancel();
     cancel = clock.after(Math.min(queryMsMax, retryMs * 2 ** failures++), () => void connect());
@@ -80,19 +103,44 @@ export async function openPostgresBus({ url, clock, random, onError }: PostgresB
   /** Repeats, because a connection that only listens would never find out that its server is gone. */
   async function listen(on: pg.Client): Promise<void> {
     await sending;
-    await on.query(`listen ${node}`);
+    const askedAt = clock.monotonic();
+    await on.query(`listen ${node}; listen ${broadcastChannel}`);
     if (client !== on) return;
+    if (isHearing !== true) void probe(on);
+    status = { ...status, problem: null, roundTripMs: clock.monotonic() - askedAt };
+    if (failures > 0) for (const listener of reconnectListeners) listener();
     failures = 0;
     cancel = clock.after(queryMsMax, () => void listen(on).catch((error: unknown) => failed(on, error)));
   }
 
-  async function connect(): Promise<void> {
-    const opened = new pg.Client({
+  /** From a second connection, because a pooler can hand a client its own notification and no others. */
+  async function probe(listener: pg.Client): Promise<void> {
+    const sender = newClient().on("error", () => {});
+    try {
+      await sender.connect();
+      await sender.query("select pg_notify($1, $2)", [node, probePayload]);
+      clock.after(probeMsMax, () => {
+        if (client === listener) isHearing ??= false;
+      });
+    } catch {
+      // The next heartbeat tries again.
+    } finally {
+      await sender.end();
+    }
+  }
+
+  function newClient(): pg.Client {
+    return new pg.Client({
       connectionString: url,
       application_name: "lyceum",
       connectionTimeoutMillis: queryMsMax,
       query_timeout: queryMsMax,
     });
+  }
+
+  async function connect(): Promise<void> {
+    const opened = newClient();
+    isHearing = null;
     client = opened;
     chunks = [];
     opened.on("error", (error) => failed(opened, error));
@@ -106,6 +154,14 @@ export async function openPostgresBus({ url, clock, random, onError }: PostgresB
   await connect();
   return {
     ...bus,
+    status: () =>
+      isHearing === false && client !== null
+        ? { ...status, problem: behindPooler, roundTripMs: null }
+        : status,
+    onReconnect(listener) {
+      reconnectListeners.add(listener);
+      return () => void reconnectListeners.delete(listener);
+    },
     async close() {
       await sending;
       const last = client;

@@ -45,7 +45,7 @@ async function savedVotes(store: Store): Promise<number> {
 async function openPair(t: TestContext, store: Store) {
   const network = { delivers: () => true };
   const buses = ["a", "b"].map((node, index) =>
-    createMemoryBus(node, (_other, envelope) => network.delivers() && buses[1 - index]?.send(...envelope)),
+    createMemoryBus(node, (_other, envelope) => network.delivers() && buses[1 - index]?.receive(envelope)),
   ) as ReturnType<typeof createMemoryBus>[];
   const [a, b] = await Promise.all(
     buses.map(async (bus, index) => {

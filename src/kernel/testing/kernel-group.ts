@@ -92,7 +92,7 @@ export async function openKernelGroup(
       publicUrl: () => "http://school.test",
       log: (_level, message) => void logged.push(`${id}: ${message}`),
       heavyReader: null,
-      bus: createPeerBus(id, port, () => true),
+      bus: createPeerBus(id, port, () => ids),
       group: { peers: port, blobs, admission },
     });
     nodes.set(id, kernel);

@@ -2,10 +2,8 @@
  * Runs a whole cluster with the demo school on this machine. It's created the first time and started again after that.
  * Each node has its own process and data folder, as if it were another machine.
  */
-import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
-import { connect } from "node:net";
 import { join } from "node:path";
 import { openNode } from "../../compose.ts";
 import { beginDemo, makeDemo } from "../../demo/first-start.ts";
@@ -17,6 +15,7 @@ import { initCluster } from "../init.ts";
 import { joinCluster } from "../join.ts";
 import { type SchoolClient, schoolClient } from "../school-client.ts";
 import { type ChildNode, startChildNode } from "./child-node.ts";
+import { isListening } from "./child-server.ts";
 import { type NodeFolder, nodeFolder, type SharedSettings } from "./node-folder.ts";
 
 export const nodesMax = 7;
@@ -96,14 +95,7 @@ export async function startLocalCluster(options: LocalClusterOptions): Promise<L
 /** A node that is still running would answer instead of the new one. */
 async function refuseRunning({ name, config }: NodeFolder): Promise<void> {
   const { host, httpPort } = config;
-  const socket = connect(httpPort, host);
-  try {
-    await once(socket, "connect");
-  } catch {
-    return;
-  } finally {
-    socket.destroy();
-  }
+  if (!(await isListening(httpPort, host))) return;
   throw new ConfigError(
     `${name} can't use ${host}:${httpPort}, because another program does. Stop that one first. This cluster may already be running.`,
   );

@@ -1,0 +1,49 @@
+/** Finds the programs that a fleet on this machine needs, and says how to get those that are missing. */
+import { accessSync, constants, globSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { ConfigError } from "../../settings/config.ts";
+
+const sources = {
+  postgres: "apt install postgresql, or brew install postgresql",
+  weed: "conda install -c conda-forge seaweedfs, or brew install seaweedfs",
+  "nats-server": "apt install nats-server, or brew install nats-server",
+  "valkey-server": "conda install -c conda-forge valkey-server, or brew install valkey",
+  haproxy: "apt install haproxy, or brew install haproxy",
+} as const;
+
+export type ProgramName = keyof typeof sources;
+
+/** The path of each program. Throws a `ConfigError` that lists all missing ones. */
+export function findPrograms<Name extends ProgramName>(
+  names: readonly Name[],
+  folders: readonly string[] = programFolders(),
+): Record<Name, string> {
+  const found = names.map((name) => ({
+    name,
+    path: folders.map((folder) => join(folder, name)).find(isProgram),
+  }));
+  const missing = found.filter(({ path }) => path === undefined);
+  if (missing.length > 0)
+    throw new ConfigError(
+      [
+        "Install these programs, or add their folders to PATH:",
+        ...missing.map(({ name }) => `  ${name.padEnd(14)} ${sources[name]}`),
+      ].join("\n"),
+    );
+  return Object.fromEntries(found.map(({ name, path }) => [name, path])) as Record<Name, string>;
+}
+
+/** Debian keeps servers in folders that aren't on a normal user's PATH. */
+function programFolders(): string[] {
+  const onPath = (process.env.PATH ?? "").split(delimiter).filter((folder) => folder !== "");
+  return [...onPath, "/usr/sbin", ...globSync("/usr/lib/postgresql/*/bin").sort().reverse()];
+}
+
+function isProgram(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
