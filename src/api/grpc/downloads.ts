@@ -1,7 +1,7 @@
 /** Sends files as a stream: first the facts that the policy allows, then the contents, as fast as the client reads. */
 import type { Readable } from "node:stream";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Blobs } from "#engines/blobs/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { DownloadKind } from "#kernel/files/open-downloads.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -32,7 +32,7 @@ export async function countDownload(
 
 /** The contents of a blob from `offset` on, in chunks. */
 export async function* chunksOfBlob(
-  blobs: BlobStore,
+  blobs: Blobs,
   file: { readonly sha256: string; readonly bytes: number },
   offset: number,
 ): AsyncGenerator<Uint8Array> {

@@ -4,7 +4,7 @@
  */
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import type { BlobStore, Upload } from "#engines/blobs/port.ts";
+import type { Uploads, Upload } from "#engines/blobs/port.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { asRefusal, invalidField } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -70,7 +70,7 @@ export async function callWithUpload(
 }
 
 async function fill(
-  blobs: BlobStore,
+  blobs: Uploads,
   upload: Upload,
   chunks: AsyncIterable<Uint8Array>,
   start: Start,

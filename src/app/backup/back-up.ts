@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Blobs } from "#engines/blobs/port.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { countRows } from "#engines/store/sqlite/snapshots/snapshot-counts.ts";
 import type { BlobTables } from "#kernel/files/blob-holds.ts";
@@ -15,7 +15,7 @@ import { backupFormat, blobName, databaseName, type Manifest, manifestName } fro
 
 export interface BackupSource {
   readonly store: Store;
-  readonly blobs: BlobStore;
+  readonly blobs: Blobs;
   /** A folder with enough space for a copy of the database. */
   readonly scratchFolder: string;
   readonly version: string;

@@ -4,18 +4,18 @@
  * policy of the operation that refers to a blob decides that.
  */
 import type { Readable } from "node:stream";
+import { Unavailable } from "#engines/errors.ts";
 
 /** The SHA-256 of a blob's bytes in lower-case hexadecimal, 64 characters. */
 export type Sha256 = string;
+export const sha256Pattern = /^[0-9a-f]{64}$/;
 
 export interface BlobStat {
   readonly sha256: Sha256;
   readonly bytes: number;
 }
 
-/**
- * An unfinished or finished upload. It is stored on one node, takes bytes in order, and can be used from every node.
- */
+/** An unfinished or finished upload. It takes bytes in order, and can be used from every node. */
 export interface Upload {
   readonly id: string;
   /** Who started it. Only this person can add to it, finish it or refer to it. */
@@ -36,7 +36,8 @@ export interface FinishedUpload extends BlobStat {
   readonly mediaType: string;
 }
 
-export interface BlobStore {
+/** Files on their way in. */
+export interface Uploads {
   /**
    * Starts an upload. If its owner has too many unfinished ones, the longest inactive one is deleted. Throws
    * `BlobError` `too_large` if `bytesExpected` is over the limit for a file or the owner's share of the disk, `too_many`
@@ -67,19 +68,52 @@ export interface BlobStore {
   finishUpload(id: string): Promise<Upload>;
   /** Deletes an upload, finished or not. Its blob is deleted later, unless a command refers to it. */
   abandonUpload(id: string): Promise<void>;
+  /** Deletes expired uploads and returns their number. */
+  expireUploads(): Promise<number>;
+}
+
+/** The first and the last byte, as in HTTP ranges. */
+export interface BlobRange {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** How a browser is told to treat a file: the values of two HTTP headers. */
+export interface ServedAs {
+  readonly contentType: string;
+  readonly contentDisposition: string;
+}
+
+/** Storage that all nodes use together. */
+export interface SharedStorage {
+  /** A bucket or a folder, for messages. */
+  readonly location: string;
+  /** Where the addresses from `link` lead. Null if all downloads go through the nodes. */
+  readonly linkOrigin: string | null;
+}
+
+/** Stored files. With shared storage, every method can throw `StorageUnavailable`. */
+export interface Blobs {
+  /** Missing if each node has its own copies. */
+  readonly shared?: SharedStorage | undefined;
   /** The blob's size, or null if it is missing. */
   stat(sha256: Sha256): Promise<BlobStat | null>;
   /**
-   * The bytes from `start` to `end` (inclusive, as in HTTP ranges), or all of them. A complete read is checked against
-   * the name and ends in `BlobError` `damaged` if it does not match.
+   * The bytes in `range`, or all of them. A complete read is checked against the name and ends in `BlobError` `damaged`
+   * if it does not match. Checks and backups pass `skipsCache`, to read what is really stored.
    */
-  open(sha256: Sha256, range?: { readonly start: number; readonly end: number }): Promise<Readable>;
+  open(sha256: Sha256, range?: BlobRange, options?: { readonly skipsCache: boolean }): Promise<Readable>;
+  /** An address that gives anyone the file for a few minutes. Only call it if there is a `shared.linkOrigin`. */
+  link?(sha256: Sha256, servedAs: ServedAs): Promise<string>;
   /**
    * Replaces a blob that is damaged or missing here with another node's copy. False if no node has a good one. Throws
    * `Unavailable` if a node that may have one can't be reached or does not send all of it.
    */
   mend(blob: BlobStat): Promise<boolean>;
-  /** The path of a local file with the blob, for programs that need one, such as a PDF parser in its own process. */
+  /**
+   * The path of a local file with the blob, for programs that need one, such as a PDF parser in its own process. Use it
+   * right away: it may be in a cache.
+   */
   localPath(sha256: Sha256): Promise<string>;
   /** Every blob on this node, in no particular order. For collection, scrubbing and backup. */
   list(): AsyncIterable<BlobStat & { readonly storedAt: number }>;
@@ -88,9 +122,22 @@ export interface BlobStore {
    * decision based on an old list does not delete a file that was just sent again.
    */
   remove(sha256: Sha256, only?: { readonly storedBefore: number }): Promise<boolean>;
-  /** Deletes expired uploads and returns their number. */
-  expireUploads(): Promise<number>;
+}
+
+export interface BlobStore extends Uploads, Blobs {
   close(): Promise<void>;
+}
+
+/** Shared storage can't be used right now. This says nothing about any one file. */
+export class StorageUnavailable extends Unavailable {
+  /** What is wrong and what to do, for operators. The message is for everyone else. */
+  readonly problem: string;
+
+  constructor(problem: string, options: { readonly message?: string; readonly cause?: unknown } = {}) {
+    const { message = "Files aren't available right now. Try again in a moment.", cause } = options;
+    super(message, { retryAfterMs: 5_000, cause });
+    this.problem = problem;
+  }
 }
 
 export const blobErrorCodes = [

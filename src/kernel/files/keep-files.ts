@@ -3,7 +3,7 @@
  * that people don't notice.
  */
 import type { Clock } from "#base/clock.ts";
-import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Blobs } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import type { Schedule } from "../jobs/schedules.ts";
@@ -24,7 +24,7 @@ export function keepFilesSchedule({
   clock,
 }: {
   readonly store: Store;
-  readonly blobs: BlobStore;
+  readonly blobs: Blobs;
   readonly clock: Clock;
 }): Schedule {
   let after = "";
@@ -62,7 +62,7 @@ export function keepFilesSchedule({
 }
 
 /** Returns whether the file is here or nowhere. If no node can send it now, a later run tries again. */
-async function look(blobs: BlobStore, sha256: string): Promise<boolean> {
+async function look(blobs: Blobs, sha256: string): Promise<boolean> {
   try {
     await blobs.stat(sha256);
     return true;

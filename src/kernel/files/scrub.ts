@@ -2,7 +2,7 @@
  * Checks the blobs in use: each run reads a few of this node's files again. Damaged or missing files are fetched from
  * another node. If no node has them, the log tells the admins while a backup still does, before a student notices.
  */
-import { BlobError, type BlobStat, type BlobStore } from "#engines/blobs/port.ts";
+import { BlobError, type BlobStat, type Blobs } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { Log } from "../declare/log.ts";
@@ -17,7 +17,7 @@ export const scrubBlobsMax = 100;
 /** The schedule that reads blobs again, in the order of their names, over and over. */
 export function scrubSchedule(parts: {
   readonly store: Store;
-  readonly blobs: BlobStore;
+  readonly blobs: Blobs;
   readonly log: Log;
 }): Schedule {
   const { store, blobs, log } = parts;
@@ -42,7 +42,7 @@ export function scrubSchedule(parts: {
 
 /** Reads a blob and repairs it if needed. If that isn't possible, the next round tries again. */
 async function look(
-  { blobs, log }: { readonly blobs: BlobStore; readonly log: Log },
+  { blobs, log }: { readonly blobs: Blobs; readonly log: Log },
   blob: BlobStat,
 ): Promise<void> {
   const found = await checkBlob(blobs, blob);
@@ -67,7 +67,7 @@ interface BlobProblem {
 
 /** Reads a blob, and replaces a bad one with another node's copy. */
 export async function checkBlob(
-  blobs: BlobStore,
+  blobs: Blobs,
   blob: BlobStat,
 ): Promise<"intact" | "repaired" | BlobProblem> {
   const fault = await faultOf(blobs, blob);
@@ -80,7 +80,7 @@ export async function checkBlob(
   }
 }
 
-async function faultOf(blobs: BlobStore, { sha256, bytes }: BlobStat): Promise<"missing" | "damaged" | null> {
+async function faultOf(blobs: Blobs, { sha256, bytes }: BlobStat): Promise<"missing" | "damaged" | null> {
   try {
     let count = 0;
     for await (const piece of await blobs.open(sha256)) count += (piece as Uint8Array).byteLength;

@@ -6,7 +6,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { LRUCache } from "lru-cache";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
-import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Blobs } from "#engines/blobs/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import { kindOf } from "#kernel/files/file-kinds.ts";
@@ -61,7 +61,7 @@ export async function fileUrl(
 export function addFiles(
   app: FastifyInstance,
   parts: {
-    readonly blobs: BlobStore;
+    readonly blobs: Blobs;
     readonly tokens: TokenSealer;
     readonly store: TicketParts["store"];
     readonly clock: Clock;
@@ -125,7 +125,7 @@ async function demandGiven(
 async function send(
   request: FastifyRequest,
   reply: FastifyReply,
-  blobs: BlobStore,
+  blobs: Blobs,
   file: { readonly sha256: string; readonly bytes: number; readonly etag: string },
 ): Promise<FastifyReply> {
   const range = wantedRange(request, file);

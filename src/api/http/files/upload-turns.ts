@@ -5,7 +5,7 @@
  */
 import type { IncomingMessage } from "node:http";
 import type { Lock, Locker } from "@tus/server";
-import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Uploads } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 
 interface Turn {
@@ -16,10 +16,10 @@ interface Turn {
 export class UploadTurns implements Locker {
   readonly #turns = new Map<string, Turn>();
   readonly #current: () => IncomingMessage;
-  readonly #blobs: Pick<BlobStore, "interruptUpload">;
+  readonly #blobs: Pick<Uploads, "interruptUpload">;
 
   /** `current` returns the request that wants to use the upload. */
-  constructor(current: () => IncomingMessage, blobs: Pick<BlobStore, "interruptUpload">) {
+  constructor(current: () => IncomingMessage, blobs: Pick<Uploads, "interruptUpload">) {
     this.#current = current;
     this.#blobs = blobs;
   }

@@ -10,7 +10,8 @@ import { DataStore, Server, Upload as TusUpload } from "@tus/server";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
-import { BlobError, type BlobStore, type Upload } from "#engines/blobs/port.ts";
+import { BlobError, type Uploads, type Upload } from "#engines/blobs/port.ts";
+import { noSuchUpload } from "#engines/blobs/refusals.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Actor, actorKey } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -24,7 +25,7 @@ const awayMsMax = 10_000;
 const askAgainMs = 250;
 
 export interface UploadParts {
-  readonly blobs: BlobStore;
+  readonly blobs: Uploads;
   readonly clock: Clock;
   /** Identifies the sender. Refuses requests that another site may have caused. */
   readonly identify: (request: FastifyRequest) => Promise<Actor>;
@@ -133,7 +134,7 @@ async function failureOf(error: unknown, status: number, response: Response | un
 /** Connects the library to the blob store, for the sender of the current request. */
 class BlobDataStore extends DataStore {
   override readonly extensions = ["creation", "creation-with-upload", "expiration", "termination"];
-  readonly #blobs: BlobStore;
+  readonly #blobs: Uploads;
   readonly #clock: Clock;
   readonly #current: () => Exchange;
 
@@ -221,8 +222,4 @@ class BlobDataStore extends DataStore {
       }
     }
   }
-}
-
-function noSuchUpload(): BlobError {
-  return new BlobError("not_found", "This upload was canceled or has expired. Start a new one.");
 }

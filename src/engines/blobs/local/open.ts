@@ -16,16 +16,17 @@ import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { uuidPattern, uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
-import { NoDiskSpace, Unavailable } from "#engines/errors.ts";
+import { NoDiskSpace } from "#engines/errors.ts";
 import { cleanFileName } from "../file-name.ts";
 import {
-  BlobError,
   type BlobStat,
   type BlobStore,
   type FinishedUpload,
   type Sha256,
+  sha256Pattern,
   type Upload,
 } from "../port.ts";
+import { alreadyFinished, blobNotFound, closing, continuedElsewhere, demandSize, incomplete, noSuchUpload, tooManyUploads, uploadBusy, wrongOffset } from "../refusals.ts";
 import { type FilePort, isCode, nodeFiles, type PortFile, sayWhenFull } from "./file-port.ts";
 import { mediaTypeOf } from "./media-type.ts";
 import {
@@ -40,7 +41,7 @@ import { type BlobPaths, blobPathsIn, placeBlob } from "./paths.ts";
 import { readBlob } from "./read-blob.ts";
 import { recoverUploads } from "./recover.ts";
 import { takeBlob } from "./take-blob.ts";
-import { Interruption, takeBytes } from "./take-bytes.ts";
+import { hashOf, Interruption, takeBytes, watchSilence } from "./take-bytes.ts";
 import { saveRecord, type UploadRecord } from "./upload-record.ts";
 
 /** The local blobs, plus what the replicated store needs. */
@@ -74,8 +75,6 @@ interface UploadState {
   /** Set while a call works on the upload. */
   work: { readonly interruption: Interruption; readonly over: Promise<void> } | null;
 }
-
-const sha256Pattern = /^[0-9a-f]{64}$/;
 
 class LocalBlobStore implements LocalBlobs {
   readonly #clock: Clock;
@@ -117,7 +116,7 @@ class LocalBlobStore implements LocalBlobs {
   }): Promise<Upload> {
     const { owner, bytesExpected } = request;
     this.#demandOpen();
-    this.#demandFits(bytesExpected ?? 0, null);
+    demandSize(this.#limits, bytesExpected ?? 0, null);
     await this.#makeRoomFor(owner);
     const now = this.#clock.now();
     const state: UploadState = {
@@ -161,13 +160,13 @@ class LocalBlobStore implements LocalBlobs {
 
   async appendToUpload(id: string, offset: number, source: AsyncIterable<Uint8Array>): Promise<Upload> {
     const state = this.#demandLiving(id);
-    if (state.record.finished !== null) throw new BlobError("finished", "This upload is already finished.");
+    if (state.record.finished !== null) throw alreadyFinished();
     return this.#working(state, (work) => this.#append(state, offset, source, work));
   }
 
   async interruptUpload(id: string): Promise<void> {
     const work = this.#living(id)?.work;
-    work?.interruption.interrupt(new Unavailable("Another connection is continuing this upload."));
+    work?.interruption.interrupt(continuedElsewhere());
     await work?.over;
   }
 
@@ -177,10 +176,7 @@ class LocalBlobStore implements LocalBlobs {
       const { finished, bytesExpected, bytesDurable } = state.record;
       if (finished !== null) return viewOf(state);
       if (bytesExpected !== null && bytesExpected !== bytesDurable)
-        throw new BlobError(
-          "offset_mismatch",
-          `Only ${bytesDurable} of ${bytesExpected} bytes have arrived.`,
-        );
+        throw incomplete(bytesDurable, bytesExpected);
       await this.#withPart(state, (part) => this.#finish(state, part));
       return viewOf(state);
     });
@@ -220,7 +216,7 @@ class LocalBlobStore implements LocalBlobs {
   async take(blob: BlobStat, source: AsyncIterable<Uint8Array>): Promise<void> {
     this.#demandOpen();
     assert(sha256Pattern.test(blob.sha256), "a blob is named by its hash");
-    this.#demandFits(blob.bytes, null);
+    demandSize(this.#limits, blob.bytes, null);
     await this.#demandRoom(blob.bytes);
     const id = uuidv7(this.#clock.now(), this.#random);
     const interruption = new Interruption();
@@ -304,7 +300,7 @@ class LocalBlobStore implements LocalBlobs {
     interruption: Interruption,
   ): Promise<void> {
     const { sha256 } = blob;
-    const silence = this.#watchSilence(interruption);
+    const silence = watchSilence(this.#clock, this.#limits, interruption);
     try {
       await takeBlob({
         files: this.#files,
@@ -334,7 +330,7 @@ class LocalBlobStore implements LocalBlobs {
   ): Promise<Upload> {
     const from = state.record.bytesDurable;
     if (offset !== from)
-      throw new BlobError("offset_mismatch", `${from} bytes have arrived, so continue from there.`);
+      throw wrongOffset(from);
     return this.#withPart(state, async (part) => {
       // A failed write may have left bytes after the durable ones.
       await part.truncate(from);
@@ -348,14 +344,14 @@ class LocalBlobStore implements LocalBlobs {
       };
       const demandFits = async (bytes: number) => {
         const { owner, bytesExpected } = state.record;
-        this.#demandFits(bytes, bytesExpected);
+        demandSize(this.#limits, bytes, bytesExpected);
         if (bytesExpected !== null || bytes < state.bytesCounted + countEveryBytes) return;
         state.bytesCounted = bytes;
         await this.#demandShare(owner);
       };
       // Count again from the start, or each new attempt would get past the limit by a little more.
       state.bytesCounted = 0;
-      const silence = this.#watchSilence(work);
+      const silence = watchSilence(this.#clock, this.#limits, work);
       const taken = await takeBytes(
         source,
         { file: part, from, hash, demandFits, checkpoint },
@@ -413,7 +409,7 @@ class LocalBlobStore implements LocalBlobs {
   async #working<T>(state: UploadState, work: (interruption: Interruption) => Promise<T>): Promise<T> {
     this.#demandOpen();
     if (state.work !== null)
-      throw new BlobError("busy", "Another connection is using this upload. Try again when it has ended.");
+      throw uploadBusy();
     const interruption = new Interruption();
     const { promise: over, resolve: end } = Promise.withResolvers<void>();
     state.work = { interruption, over };
@@ -441,25 +437,6 @@ class LocalBlobStore implements LocalBlobs {
     }
   }
 
-  /** Interrupts `work` if the sender is silent for too long, so that a dead connection does not block the upload. */
-  #watchSilence(work: Interruption): { heard: () => void; stop: () => void } {
-    const { silenceMsMax } = this.#limits;
-    let heardAt = this.#clock.monotonic();
-    let stop = () => {};
-    const watch = () => {
-      const left = heardAt + silenceMsMax - this.#clock.monotonic();
-      if (left > 0) stop = this.#clock.after(left, watch);
-      else work.interrupt(new Unavailable("No data has arrived for a while. Continue the upload."));
-    };
-    watch();
-    return {
-      heard: () => {
-        heardAt = this.#clock.monotonic();
-      },
-      stop: () => stop(),
-    };
-  }
-
   async #openBlob(sha256: string): Promise<PortFile> {
     if (!sha256Pattern.test(sha256)) throw blobNotFound();
     try {
@@ -477,17 +454,8 @@ class LocalBlobStore implements LocalBlobs {
 
   #demandLiving(id: string): UploadState {
     const state = this.#living(id);
-    if (state === null)
-      throw new BlobError("not_found", "This upload was canceled or has expired. Start a new one.");
+    if (state === null) throw noSuchUpload();
     return state;
-  }
-
-  #demandFits(bytes: number, bytesExpected: number | null): void {
-    const { fileBytesMax } = this.#limits;
-    if (bytes > fileBytesMax)
-      throw new BlobError("too_large", `This file is too large. The limit is ${fileBytesMax} bytes.`);
-    if (bytesExpected !== null && bytes > bytesExpected)
-      throw new BlobError("too_large", `More than the announced ${bytesExpected} bytes were sent.`);
   }
 
   /** The owner's unfinished uploads, the longest inactive first. */
@@ -505,11 +473,7 @@ class LocalBlobStore implements LocalBlobs {
     const unfinished = this.#unfinishedOf(owner);
     if (unfinished.length < this.#limits.unfinishedPerOwnerMax) return;
     const oldest = unfinished.find(({ work }) => work === null);
-    if (oldest === undefined)
-      throw new BlobError(
-        "too_many",
-        `You're uploading ${unfinished.length} files at the same time, which is the maximum. Wait until one is done.`,
-      );
+    if (oldest === undefined) throw tooManyUploads(unfinished.length);
     await this.abandonUpload(oldest.record.id);
   }
 
@@ -539,30 +503,8 @@ class LocalBlobStore implements LocalBlobs {
   }
 }
 
-async function hashOf(file: PortFile, bytes: number): Promise<Hash> {
-  const hash = createHash("sha256");
-  const buffer = new Uint8Array(Math.min(bytes, 1024 * 1024));
-  for (let position = 0; position < bytes; ) {
-    const count = await file.read(
-      buffer.subarray(0, Math.min(buffer.byteLength, bytes - position)),
-      position,
-    );
-    assert(count > 0, "an upload's file holds fewer bytes than its record says");
-    hash.update(buffer.subarray(0, count));
-    position += count;
-  }
-  return hash;
-}
-
 function viewOf(state: UploadState): Upload {
   const { bytesDurable, ...record } = state.record;
   return { ...record, bytesReceived: bytesDurable };
 }
 
-function closing(): Unavailable {
-  return new Unavailable("The server is shutting down. Continue the upload when it's back.");
-}
-
-function blobNotFound(): BlobError {
-  return new BlobError("not_found", "This file doesn't exist.");
-}

@@ -6,13 +6,14 @@
 import { createHash, type Hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { assert } from "#base/assert.ts";
-import { BlobError } from "../port.ts";
+import type { BlobError } from "../port.ts";
+import { blobDamaged } from "../refusals.ts";
 import type { PortFile } from "./file-port.ts";
 
 const pieceBytes = 256 * 1024;
 
 export interface ReadBlobOptions {
-  readonly file: PortFile;
+  readonly file: Pick<PortFile, "stat" | "read" | "close">;
   readonly sha256: string;
   /** The first and the last byte. Default: all. */
   readonly range: { readonly start: number; readonly end: number } | undefined;
@@ -45,7 +46,7 @@ export async function readBlob({ file, sha256, range, onDamage }: ReadBlobOption
 }
 
 interface BlobReading {
-  readonly file: PortFile;
+  readonly file: ReadBlobOptions["file"];
   readonly sha256: string;
   /** The first byte, and the one after the last. */
   readonly from: number;
@@ -106,9 +107,6 @@ class BlobReader extends Readable {
 
   #damaged(): BlobError {
     this.#reading.onDamage();
-    return new BlobError(
-      "damaged",
-      "This file is damaged on the server's disk. Ask an admin to restore it from a backup.",
-    );
+    return blobDamaged();
   }
 }

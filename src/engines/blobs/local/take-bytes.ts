@@ -2,8 +2,10 @@
  * Writes the bytes of an upload to disk. It hashes them on the way, writes large pieces, keeps at most two in memory,
  * and syncs now and then while more arrive.
  */
-import type { Hash } from "node:crypto";
-import type { Unavailable } from "#engines/errors.ts";
+import { createHash, type Hash } from "node:crypto";
+import { assert } from "#base/assert.ts";
+import type { Clock } from "#base/clock.ts";
+import { Unavailable } from "#engines/errors.ts";
 import type { PortFile } from "./file-port.ts";
 
 const pieceBytes = 1024 * 1024;
@@ -39,6 +41,44 @@ export class Interruption {
       promise.then(resolve, reject);
     });
   }
+}
+
+/** Interrupts `work` if the sender is silent for too long, so that a dead connection does not block the upload. */
+export function watchSilence(
+  clock: Clock,
+  { silenceMsMax }: { readonly silenceMsMax: number },
+  work: Interruption,
+): { heard: () => void; stop: () => void } {
+  let heardAt = clock.monotonic();
+  let stop = () => {};
+  const watch = () => {
+    const left = heardAt + silenceMsMax - clock.monotonic();
+    if (left > 0) stop = clock.after(left, watch);
+    else work.interrupt(new Unavailable("No data has arrived for a while. Continue the upload."));
+  };
+  watch();
+  return {
+    heard: () => {
+      heardAt = clock.monotonic();
+    },
+    stop: () => stop(),
+  };
+}
+
+/** Hashes the bytes of `file` from `from` up to, but not including, `bytes`. */
+export async function hashOf(file: PortFile, bytes: number, from = 0): Promise<Hash> {
+  const hash = createHash("sha256");
+  const buffer = new Uint8Array(Math.min(bytes, 1024 * 1024));
+  for (let position = from; position < bytes; ) {
+    const count = await file.read(
+      buffer.subarray(0, Math.min(buffer.byteLength, bytes - position)),
+      position,
+    );
+    assert(count > 0, "an upload's file holds fewer bytes than its record says");
+    hash.update(buffer.subarray(0, count));
+    position += count;
+  }
+  return hash;
 }
 
 export interface Taken {

@@ -1,0 +1,134 @@
+/**
+ * A node's copies of recently used files, and space for those that are arriving. Nothing in it is needed: it's emptied
+ * at each start.
+ */
+import { randomUUID } from "node:crypto";
+import { createWriteStream } from "node:fs";
+import { mkdir, rename, rm, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { pipeline } from "node:stream/promises";
+import type { Clock } from "#base/clock.ts";
+import { NoDiskSpace } from "#engines/errors.ts";
+import { isCode } from "../local/file-port.ts";
+import type { BlobStat, Sha256 } from "../port.ts";
+
+/** A file that was just handed out stays this long even if the cache is too large, so that its user can open it. */
+export const inUseMs = 60_000;
+/** Unused copies are deleted after this time, so none outlives a file that was erased. */
+export const idleMsMax = 3_600_000;
+/** Even an empty file takes this much space. */
+const blockBytes = 4_096;
+
+export interface CachedFile {
+  readonly path: string;
+  readonly bytes: number;
+}
+
+export interface FileCache {
+  readonly folder: string;
+  /** The copy, or null. Counts as a use. */
+  find(sha256: Sha256): CachedFile | null;
+  /** The copy. If there is none, `load` is called once, however many callers wait for it. */
+  fetch(sha256: Sha256, load: () => Promise<AsyncIterable<Uint8Array>>): Promise<CachedFile>;
+  /** Lends a path for a temporary file, which is deleted afterwards unless `keep` got it. */
+  withScratch<T>(use: (path: string) => Promise<T>): Promise<T>;
+  /** Moves a temporary file into the cache. */
+  keep(blob: BlobStat, scratch: string): Promise<CachedFile>;
+  drop(sha256: Sha256): Promise<void>;
+  close(): Promise<void>;
+}
+
+export async function openFileCache(options: {
+  readonly folder: string;
+  readonly bytesMax: number;
+  readonly clock: Clock;
+}): Promise<FileCache> {
+  const { folder, bytesMax, clock } = options;
+  await rm(folder, { recursive: true, force: true });
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  /** The least recently used first. */
+  const entries = new Map<Sha256, CachedFile & { readonly usedAt: number }>();
+  const loading = new Map<Sha256, Promise<CachedFile>>();
+  const sizeOnDisk = ({ bytes }: CachedFile) => Math.max(bytes, blockBytes);
+  let totalBytes = 0;
+  let stopTrimming = () => {};
+
+  function find(sha256: Sha256): CachedFile | null {
+    const entry = entries.get(sha256);
+    if (entry === undefined) return null;
+    entries.delete(sha256);
+    entries.set(sha256, { ...entry, usedAt: clock.monotonic() });
+    return entry;
+  }
+
+  async function drop(sha256: Sha256): Promise<void> {
+    const entry = entries.get(sha256);
+    if (entry === undefined) return;
+    entries.delete(sha256);
+    totalBytes -= sizeOnDisk(entry);
+    await rm(entry.path, { force: true });
+  }
+
+  async function trim(): Promise<void> {
+    for (const [sha256, { usedAt }] of entries) {
+      if (clock.monotonic() - usedAt < (totalBytes > bytesMax ? inUseMs : idleMsMax)) return;
+      await drop(sha256);
+    }
+  }
+
+  async function keep({ sha256, bytes }: BlobStat, scratch: string): Promise<CachedFile> {
+    // A new name each time, so that deleting an older copy can't hit this one.
+    const file = { path: `${scratch}.${sha256}`, bytes };
+    await rename(scratch, file.path);
+    const known = find(sha256);
+    if (known !== null) {
+      await rm(file.path);
+      return known;
+    }
+    entries.set(sha256, { ...file, usedAt: clock.monotonic() });
+    totalBytes += sizeOnDisk(file);
+    await trim();
+    return file;
+  }
+
+  async function withScratch<T>(use: (path: string) => Promise<T>): Promise<T> {
+    const path = join(folder, randomUUID());
+    try {
+      return await use(path);
+    } catch (error) {
+      throw isCode(error, "ENOSPC", "EDQUOT") ? new NoDiskSpace() : error;
+    } finally {
+      await rm(path, { force: true });
+    }
+  }
+
+  function trimRegularly(): void {
+    stopTrimming = clock.after(inUseMs, () => {
+      trimRegularly();
+      // A file that can't be deleted now goes at the next start.
+      trim().catch(() => {});
+    });
+  }
+  trimRegularly();
+
+  return {
+    folder,
+    find,
+    keep,
+    drop,
+    withScratch,
+    async fetch(sha256, load) {
+      const download = () =>
+        withScratch(async (path) => {
+          await pipeline(await load(), createWriteStream(path));
+          return keep({ sha256, bytes: (await stat(path)).size }, path);
+        }).finally(() => loading.delete(sha256));
+      return find(sha256) ?? loading.getOrInsertComputed(sha256, download);
+    },
+    async close() {
+      stopTrimming();
+      await Promise.allSettled(loading.values());
+      await rm(folder, { recursive: true, force: true });
+    },
+  };
+}

@@ -1,0 +1,43 @@
+/**
+ * Named objects that all nodes reach: in S3, or in a folder that they share. It asks for nothing but put, get, list and
+ * delete, which every provider has. If the storage can't be used, methods throw `StorageUnavailable`.
+ */
+import type { Readable } from "node:stream";
+import type { BlobRange, BlobStat, ServedAs, SharedStorage } from "../port.ts";
+
+export interface StoredObject {
+  /** Names separated by slashes. */
+  readonly key: string;
+  readonly bytes: number;
+  /** Milliseconds UTC, by the storage's clock. */
+  readonly storedAt: number;
+}
+
+/** Bytes to store. They are opened again for each attempt. */
+export interface Content extends BlobStat {
+  open(): Readable | Promise<Readable>;
+}
+
+export interface Bucket extends SharedStorage {
+  /** What all keys of a school start with. */
+  prefixOf(schoolId: string): string;
+  /** Creates the bucket if it's missing. */
+  create(): Promise<void>;
+  /** Stores all of `content` durably, or nothing. Replaces an object with the same key. */
+  put(key: string, content: Content): Promise<void>;
+  /** Null if there is no such object. */
+  get(key: string, range?: BlobRange): Promise<Readable | null>;
+  stat(key: string): Promise<StoredObject | null>;
+  /** The objects under `folder`, which ends with a slash. */
+  list(folder: string): AsyncIterable<StoredObject>;
+  /** A missing object is not an error. */
+  remove(key: string): Promise<void>;
+  /** Only if objects are files on this machine. Then they need no cache. */
+  pathOf?(key: string): string;
+  /** Only if there is a `linkOrigin`. */
+  link?(key: string, servedAs: ServedAs): Promise<string>;
+  close(): void;
+}
+
+/** What people hear if the storage is full. */
+export const fullMessage = "The school's file storage is full. Tell an admin, and try again later.";

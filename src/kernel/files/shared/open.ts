@@ -1,0 +1,53 @@
+/** The blob store of nodes that share their storage. */
+import { openFileCache } from "#engines/blobs/bucket/cache.ts";
+import { type BlobLimits, defaultBlobLimits } from "#engines/blobs/local/options.ts";
+import type { BlobStore } from "#engines/blobs/port.ts";
+import type { Store } from "#engines/store/port.ts";
+import type { Content } from "#engines/blobs/bucket/port.ts";
+import type { Log } from "../../declare/log.ts";
+import { usedBlobsOf } from "../collector.ts";
+import { sharedBlobs } from "./blobs.ts";
+import { type FolderParts, type SchoolFolder, schoolFolder } from "./school-folder.ts";
+import { sharedRows } from "./tables.ts";
+import { sharedUploads } from "./uploads.ts";
+
+export const cacheBytesMax = 1024 ** 3;
+
+export interface SharedBlobStore extends BlobStore {
+  readonly folder: SchoolFolder;
+  /** Stores a blob from a backup or from other storage. Refuses bytes that don't match it. */
+  put(content: Content): Promise<void>;
+}
+
+export interface SharedBlobOptions extends FolderParts {
+  readonly store: Store;
+  /** Only this process may use it. Everything in it is deleted. */
+  readonly cacheFolder: string;
+  readonly log: Log;
+  readonly limits?: Partial<BlobLimits>;
+}
+
+/** Touches neither the database nor the bucket until it's used. Closing it also closes the bucket. */
+export async function openSharedBlobStore(options: SharedBlobOptions): Promise<SharedBlobStore> {
+  const { store, bucket, clock, random, log } = options;
+  const cache = await openFileCache({ folder: options.cacheFolder, bytesMax: cacheBytesMax, clock });
+  const folder = schoolFolder(options);
+  const parts = { rows: sharedRows(store), bucket, folder, cache, clock, log };
+  const uploads = sharedUploads({
+    ...parts,
+    random,
+    limits: { ...defaultBlobLimits, ...options.limits },
+    usedBlobs: (names) => usedBlobsOf(store, names),
+  });
+  return {
+    ...sharedBlobs(parts),
+    ...uploads,
+    folder,
+    put: async (content) => bucket.put((await folder.keys()).blob(content.sha256), content),
+    async close() {
+      await uploads.close();
+      bucket.close();
+      await cache.close();
+    },
+  };
+}

@@ -1,0 +1,142 @@
+/**
+ * The school's own folder in a bucket. Lyceum touches nothing outside it.
+ *
+ *     blobs/ab/cd/<sha256>    chunks/<upload>.<sha256>    claims/<school>.<copy>
+ *
+ * A claim is an empty object that running nodes renew. It shows a node that it sees the same storage as the others. It
+ * also shows when a restored copy of the database uses the same files. Then neither deletes any, because each would
+ * take the other's new files for unused ones.
+ */
+import { hash } from "node:crypto";
+import { Readable } from "node:stream";
+import type { Clock } from "#base/clock.ts";
+import { uuidv7 } from "#base/ids.ts";
+import type { Random } from "#base/random.ts";
+import { dayMs } from "#base/time-units.ts";
+import type { Bucket } from "#engines/blobs/bucket/port.ts";
+import { StorageUnavailable } from "#engines/blobs/port.ts";
+import type { Store } from "#engines/store/port.ts";
+import { copyIdOf } from "../../access/restored-copy.ts";
+import { type SharedRows, sharedRows } from "./tables.ts";
+
+/** A copy that hasn't run for this long no longer keeps the others from deleting. */
+export const claimLifetimeMs = 30 * dayMs;
+const renewEveryMs = 60_000;
+
+/** The storage works, but the school's files are somewhere else. */
+export class WrongStorage extends StorageUnavailable {
+  constructor(here: string, there: string) {
+    super(
+      `This node doesn't see the school's files. It looks in ${here}, but they were stored in ${there}. ` +
+        "All nodes must use the same storage: give them the same LYCEUM_BLOBS_URL. To put the files somewhere else, use lyceum move.",
+      { message: "This server can't reach the school's files. Ask an admin to run lyceum doctor." },
+    );
+  }
+}
+
+export interface Keys {
+  readonly blobs: string;
+  readonly chunks: string;
+  readonly claims: string;
+  readonly ownClaim: string;
+  blob(sha256: string): string;
+  chunk(uploadId: string, sha256: string): string;
+}
+
+export interface SchoolFolder {
+  /** Sets the folder up at its first use. Throws `StorageUnavailable` or `WrongStorage`, until the cause is gone. */
+  keys(): Promise<Keys>;
+  /** The keys of other databases' claims. Nothing may be deleted while there are any. Renews this school's claim. */
+  otherClaims(): Promise<readonly string[]>;
+}
+
+export interface FolderParts {
+  readonly store: Pick<Store, "read" | "write" | "history" | "origin">;
+  readonly bucket: Bucket;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+export function schoolFolder({ store, bucket, clock, random }: FolderParts): SchoolFolder {
+  const rows = sharedRows(store);
+  let opening: Promise<Keys> | null = null;
+  let seen: { readonly at: number; readonly others: readonly string[] } | null = null;
+
+  function keysOf(schoolId: string): Keys {
+    const prefix = bucket.prefixOf(schoolId);
+    return {
+      blobs: `${prefix}blobs/`,
+      chunks: `${prefix}chunks/`,
+      claims: `${prefix}claims/`,
+      ownClaim: `${prefix}claims/${schoolId}.${store.origin === null ? "original" : copyIdOf(store)}`,
+      blob: (sha256) => `${prefix}blobs/${sha256.slice(0, 2)}/${sha256.slice(2, 4)}/${sha256}`,
+      chunk: (uploadId, sha256) => `${prefix}chunks/${uploadId}.${sha256}`,
+    };
+  }
+
+  const claim = ({ ownClaim }: Keys) =>
+    bucket.put(ownClaim, { bytes: 0, sha256: hash("sha256", ""), open: () => Readable.from([]) });
+
+  /** The claim comes first, so that a node that finds the row also finds the claim. */
+  async function setUp(): Promise<void> {
+    const schoolId = uuidv7(clock.now(), random);
+    const keys = keysOf(schoolId);
+    const inUse = await rows.read((db) =>
+      db.selectFrom("blobs").select("sha256").where("released_at", "is", null).limit(20).execute(),
+    );
+    const found = await Promise.all(inUse.map(({ sha256 }) => bucket.stat(keys.blob(sha256))));
+    if (found.length > 0 && found.every((each) => each === null))
+      throw new WrongStorage(bucket.location, "the data folder of the node that received them");
+    await bucket.create();
+    await claim(keys);
+    await rows.write((db) =>
+      db
+        .insertInto("blob_storage")
+        .values({ only_row: 1, school_id: schoolId, location: bucket.location })
+        .onConflict((conflict) => conflict.doNothing())
+        .execute(),
+    );
+    // Another node was faster.
+    if ((await recordedStorage(rows))?.school_id !== schoolId) await bucket.remove(keys.ownClaim);
+  }
+
+  async function open(): Promise<Keys> {
+    const recorded = await recordedStorage(rows);
+    if (recorded === undefined) return setUp().then(open);
+    const keys = keysOf(recorded.school_id);
+    const claims = await Array.fromAsync(bucket.list(keys.claims));
+    if (claims.some(({ key }) => key.startsWith(keys.claims + recorded.school_id))) return keys;
+    const { location } = recorded;
+    throw new WrongStorage(bucket.location, location === bucket.location ? "another place with that name" : location);
+  }
+
+  function keys(): Promise<Keys> {
+    opening ??= open().catch((error: unknown) => {
+      opening = null;
+      throw error;
+    });
+    return opening;
+  }
+
+  return {
+    keys,
+    async otherClaims() {
+      if (seen !== null && clock.monotonic() - seen.at < renewEveryMs) return seen.others;
+      const own = await keys();
+      await claim(own);
+      const claims = await Array.fromAsync(bucket.list(own.claims));
+      // Only the storage's clock counts, however wrong this node's is.
+      const now = Math.max(...claims.map(({ storedAt }) => storedAt));
+      const others = claims
+        .filter(({ key, storedAt }) => !key.startsWith(own.ownClaim) && now - storedAt < claimLifetimeMs)
+        .map(({ key }) => key);
+      seen = { at: clock.monotonic(), others };
+      return others;
+    },
+  };
+}
+
+/** Where the school's files are, or undefined if it has never used shared storage. */
+export function recordedStorage(rows: Pick<SharedRows, "read">) {
+  return rows.read((db) => db.selectFrom("blob_storage").select(["school_id", "location"]).executeTakeFirst());
+}
