@@ -10,7 +10,6 @@ import type { RateLimits } from "#api/http/rate-limits.ts";
 import type { HttpAddress } from "#api/http/server.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
-import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { callBack, callBackProof } from "#engines/peer/call-back.ts";
@@ -21,7 +20,6 @@ import { createAttemptLimiter } from "#kernel/access/limiter.ts";
 import { createTokenSealer } from "#kernel/access/tokens.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { usedBlobsOf } from "#kernel/files/collector.ts";
 import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
 import { type Kernel, openKernel } from "#kernel/kernel.ts";
 import { admit, sealedAuthorityIn } from "#slices/cluster/api.ts";
@@ -40,6 +38,7 @@ import { openControlSocket } from "./control-socket.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
 import { openOwnBus, openSharedBus } from "./open-bus.ts";
+import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
 import { openDoors } from "./open-doors.ts";
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
@@ -129,17 +128,11 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     opened.push(() => store.close());
     const { cluster } = store;
     seen.cluster = cluster;
-    const localBlobs = await openLocalBlobStore({
-      folder: paths.blobs,
-      usedBlobs: (names) => usedBlobsOf(store, names),
-      clock,
-      random,
-      report: (report) => log(report.kind === "recovered" ? "info" : "error", "files on disk", { ...report }),
-    });
-    opened.push(() => localBlobs.close());
+    const ownBlobs = await openBlobs({ config, store, clock, random, log });
+    opened.push(() => ownBlobs.close());
     const group =
-      membership === null || cluster === null ? null : openGroup(membership, cluster, localBlobs, log);
-    const blobs: BlobStore = group?.blobs.store ?? localBlobs;
+      membership === null || cluster === null || "folder" in ownBlobs ? null : openGroup(membership, cluster, ownBlobs, log);
+    const blobs: BlobStore = group?.blobs.store ?? ownBlobs;
     if (group !== null && cluster !== null) {
       opened.push(logLeadership(cluster, log));
       const closing = new AbortController();
@@ -209,6 +202,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     });
     opened.push(() => kernel.close());
     await requireSchoolKey(store, masterKey, { file: paths.masterKey, isMadeNow: !isKeyThere });
+    await requireSchoolFiles(ownBlobs, { config, store, log });
     const announcer = cluster === null ? null : createAnnouncer({ cluster, peers, clock, log });
     if (announcer !== null) opened.push(() => announcer.close());
     if (membership !== null) {

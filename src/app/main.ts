@@ -5,6 +5,7 @@
 
 import { confirm } from "#api/cli/composed-command.ts";
 import { CliFailure } from "#api/cli/failure.ts";
+import { StorageUnavailable } from "#engines/blobs/port.ts";
 import { JoinRefused } from "#engines/peer/port.ts";
 import { JoinTokenInvalid } from "#engines/peer/trust/join-token.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
@@ -132,6 +133,7 @@ function explain(error: unknown): { readonly message: string; readonly status: n
   if (error instanceof WebBuildFailed) return { message: error.message, status: exits.fault };
   if (error instanceof RestoreRefused || error instanceof ArchiveDamaged)
     return { message: error.message, status: exits.folderRefused };
+  if (error instanceof StorageUnavailable) return { message: error.problem, status: exits.unavailable };
   if (error instanceof NodeRefused) return { message: error.message, status: exits.unavailable };
   if (error instanceof JoinTokenInvalid || error instanceof JoinRefused)
     return { message: sentence(error.message), status: exits.badConfig };

@@ -1,4 +1,5 @@
 /** Opens the files from the settings: in shared storage, or in the node's own folder. */
+import { existsSync } from "node:fs";
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
 import { parseStorageAddress, type StorageAddress } from "#engines/blobs/bucket/address.ts";
@@ -11,7 +12,6 @@ import type { Log } from "#kernel/declare/log.ts";
 import { usedBlobsOf } from "#kernel/files/collector.ts";
 import { openSharedBlobStore, type SharedBlobStore } from "#kernel/files/shared/open.ts";
 import { recordedStorage, WrongStorage } from "#kernel/files/shared/school-folder.ts";
-import { sharedRows } from "#kernel/files/shared/tables.ts";
 import { type Config, ConfigError } from "./settings/config.ts";
 import { dataPathsOf } from "./settings/data-paths.ts";
 
@@ -23,8 +23,6 @@ export interface BlobOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  /** For commands that run beside a node, which has the usual one. */
-  readonly cacheFolder?: string;
 }
 
 /** Null if the node keeps its own files. Nodes on PostgreSQL never do: without the setting, they share a folder. */
@@ -45,8 +43,9 @@ export async function openBlobs(options: BlobOptions): Promise<OpenedBlobs> {
       random,
       report: (report) => log(report.kind === "recovered" ? "info" : "error", "files on disk", { ...report }),
     });
+  if (existsSync(paths.clusterNote)) throw clusterHasOwnFiles();
   const bucket = await openBucket(address, log);
-  return openSharedBlobStore({ store, bucket, clock, random, log, cacheFolder: options.cacheFolder ?? paths.fileCache });
+  return openSharedBlobStore({ store, bucket, clock, random, log, cacheFolder: paths.fileCache });
 }
 
 export async function openBucket(address: StorageAddress, log: Log): Promise<Bucket> {
@@ -66,7 +65,9 @@ export async function requireSchoolFiles(
   { config, store, log }: Pick<BlobOptions, "config" | "store" | "log">,
 ): Promise<void> {
   if (!("folder" in blobs)) {
-    const recorded = await recordedStorage(sharedRows(store));
+    // A node of a cluster may start before the others, and then it can't read.
+    if (existsSync(dataPathsOf(config).clusterNote)) return;
+    const recorded = await recordedStorage(store);
     if (recorded === undefined) return;
     throw new ConfigError(`This school's files are in ${recorded.location}. Set LYCEUM_BLOBS_URL.`);
   }
@@ -79,4 +80,10 @@ export async function requireSchoolFiles(
     if (error instanceof WrongStorage && storageAddressOf(config)?.kind === "s3") throw new ConfigError(error.problem);
     log("error", "this node starts without files", { problem: error.problem });
   }
+}
+
+export function clusterHasOwnFiles(): ConfigError {
+  return new ConfigError(
+    "A cluster keeps a copy of every file on each node, so it can't use LYCEUM_BLOBS_URL. To use S3 with several nodes, move the school to PostgreSQL with lyceum move.",
+  );
 }

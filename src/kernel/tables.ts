@@ -7,6 +7,7 @@ import { idempotencyMigrations } from "./audit/idempotency-records.ts";
 import type { Slice, TableFacts } from "./declare/slice.ts";
 import { eventLogMigrations, jobQueuesMigration } from "./events/event-log-tables.ts";
 import { blobMigrations } from "./files/blob-holds.ts";
+import { sharedStorageMigration } from "./files/shared/tables.ts";
 import { roomsMigration } from "./rooms/leases.ts";
 
 export const kernelMigrations: readonly Migration[] = [
@@ -18,6 +19,7 @@ export const kernelMigrations: readonly Migration[] = [
   ...openingMigrations,
   jobQueuesMigration,
   roomsMigration,
+  sharedStorageMigration,
 ];
 
 /** The tables that the kernel creates. Idempotency records can contain names. They are kept for days and erased by actor. */
@@ -30,6 +32,10 @@ export const kernelTables: Readonly<Record<string, TableFacts>> = {
   jobs: { personal: [] },
   blobs: { personal: [] },
   blob_holders: { personal: [] },
+  blob_storage: { personal: [] },
+  blob_deletions: { personal: [] },
+  uploads: { personal: ["file_name"] },
+  upload_chunks: { personal: [] },
   kernel_keys: { personal: [] },
   kernel_openings: { personal: [] },
   room_leases: { personal: [] },

@@ -26,6 +26,8 @@ export async function securityHeaders(options: {
   readonly tls: boolean;
   /** The only scripts that may run from inside the HTML. */
   readonly inlineScripts: readonly string[];
+  /** The bucket or CDN that recordings are played from, if any. */
+  readonly mediaOrigin: string | null;
 }): Promise<SecurityHeaders> {
   const shared: FastifyHelmetOptions = {
     // Without HTTPS, this header would lock people out of the school.
@@ -51,7 +53,7 @@ export async function securityHeaders(options: {
         frameAncestors: [none],
         imgSrc: [self, "data:", "blob:"],
         manifestSrc: [self],
-        mediaSrc: [self, "blob:"],
+        mediaSrc: [self, "blob:", ...(options.mediaOrigin === null ? [] : [options.mediaOrigin])],
         objectSrc: [none],
         // pdf.js decodes some images with its own WebAssembly. This allows that, but not `eval`.
         scriptSrc: [

@@ -14,6 +14,7 @@ import { exits } from "../lifecycle/run-node.ts";
 import { requireReadable } from "../lifecycle/service-user.ts";
 import { createLog } from "../log.ts";
 import { masterKeyAt } from "../master-key.ts";
+import { clusterHasOwnFiles } from "../open-blobs.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { isOwnMachine, peerAddressOf } from "./about.ts";
@@ -53,6 +54,7 @@ export async function initCluster(
     throw new ConfigError(
       "This school uses PostgreSQL, which has its own tools for replication. To create a Lyceum cluster, leave out LYCEUM_DATABASE_URL.",
     );
+  if (config.blobsUrl !== null) throw clusterHasOwnFiles();
   if (existsSync(clusterNote))
     throw new ConfigError(
       `${data} is already a node in a cluster. Start it with: lyceum serve --data ${data}`,

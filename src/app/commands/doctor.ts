@@ -1,10 +1,8 @@
 /** `lyceum doctor`: checks a node without changing anything, even while it's running, and says what to do. */
-import { createHash, X509Certificate } from "node:crypto";
-import { createReadStream, existsSync } from "node:fs";
-import { access, constants, readdir, readFile, stat, statfs } from "node:fs/promises";
+import { X509Certificate } from "node:crypto";
+import { existsSync } from "node:fs";
+import { access, constants, readFile, stat, statfs } from "node:fs/promises";
 import { createServer } from "node:net";
-import { basename, join } from "node:path";
-import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { archiveFinding, verifyDataFolder } from "#engines/store/sqlite/verify.ts";
 import { checkMasterKey, MasterKeyWrong } from "#kernel/access/keyring.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
@@ -20,10 +18,10 @@ import { foreignKey, readMasterKey } from "../master-key.ts";
 import { embedderFinding } from "../open-embedder.ts";
 import { type Config, describeConfig, type Provenance } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import { fileFindings } from "./file-findings.ts";
 import { chatModelFindings } from "./model-findings.ts";
 import { sizeText } from "./progress.ts";
 
-const blobSample = 50;
 /** Lyceum didn't exist before this, so the clock must be wrong. */
 const earliestMs = Date.UTC(2026, 0, 1);
 const certificateDaysMin = 14;
@@ -70,7 +68,7 @@ export async function examine(config: Config): Promise<Finding[]> {
       ? [archiveFinding(paths.store, config.logArchive)]
       : []),
     ...(isSchool ? [...(await closedFindings(config)), ...(await jobFindings(config))] : []),
-    ...(await blobFindings(paths.blobs)),
+    ...(isSchool ? await fileFindings(config, () => readSchool(config)) : []),
     await keyFinding(config, paths.masterKey, isSchool),
     ...unreadableFiles(config).map((message) => ({ level: "error" as const, message })),
     ...(await certificateFindings(config)),
@@ -207,29 +205,6 @@ async function folderFindings(folder: string): Promise<Finding[]> {
           message: `Only ${sizeText(free)} of disk space left. Free up space, or uploads and other changes will stop working.`,
         },
   );
-  return findings;
-}
-
-/** Reads some files again and compares them with their hashes. */
-async function blobFindings(folder: string): Promise<Finding[]> {
-  const root = blobPathsIn(folder).blobs;
-  if (!existsSync(root)) return [];
-  const entries = await readdir(root, { recursive: true, withFileTypes: true });
-  const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
-  const findings: Finding[] = [];
-  const step = Math.max(1, Math.ceil(files.length / blobSample));
-  const sample = files.filter((_file, index) => index % step === 0);
-  for (const file of sample) {
-    const hash = createHash("sha256");
-    for await (const piece of createReadStream(file)) hash.update(piece as Uint8Array);
-    if (hash.digest("hex") !== basename(file))
-      findings.push({ level: "error", message: `The file ${file} is damaged. Restore it from a backup.` });
-  }
-  if (findings.length === 0)
-    findings.push({
-      level: "ok",
-      message: `${files.length} files. Checked ${sample.length} of them, and they are fine.`,
-    });
   return findings;
 }
 

@@ -4,45 +4,50 @@
  */
 import { randomInt } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { rm, writeFile } from "node:fs/promises";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
+import { isSetUp } from "../lifecycle/is-set-up.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { seedDemoSchool } from "./seed.ts";
 
-/** Returns the password for a new demo school, or null if there already is a school. */
-export async function beginDemo(config: Config): Promise<string | null> {
-  const { data, store, blobs, demoUnfinished } = dataPathsOf(config);
-  if (config.databaseUrl !== null) return null;
-  if (existsSync(demoUnfinished))
-    for (const folder of [store, blobs]) await rm(folder, { recursive: true, force: true });
-  else if (existsSync(join(store, "CURRENT"))) return null;
-  await mkdir(data, { recursive: true, mode: 0o700 });
+/** Deletes an unfinished demo school in the data folder. Call it before the node opens. */
+export async function clearUnfinishedDemo(config: Config): Promise<void> {
+  const { store, blobs, demoUnfinished } = dataPathsOf(config);
+  if (config.databaseUrl !== null || !existsSync(demoUnfinished)) return;
+  for (const folder of [store, blobs]) await rm(folder, { recursive: true, force: true });
+}
+
+/** Creates the demo school if the database has no school yet, and saves its password in the data folder. */
+export async function ensureDemo(kernel: Kernel, config: Config, say: (line: string) => void): Promise<void> {
+  const { demoPassword, demoUnfinished, clusterNote } = dataPathsOf(config);
+  // A node of a cluster can't know anything before the others are up.
+  if (existsSync(clusterNote)) return;
+  if (await isSetUp(kernel)) {
+    if (!existsSync(demoUnfinished)) return;
+    // Other nodes may use this database, so we never empty it ourselves.
+    throw new ConfigError(
+      "The demo school in this database is incomplete, because its first start was interrupted. Drop the database, create it again, and start again.",
+    );
+  }
+  // Fails now if the storage doesn't work, and not in the middle of the first course.
+  await kernel.services.blobs.stat("0".repeat(64));
   await writeFile(
     demoUnfinished,
     "The demo school is being created. If this file is still here later, the demo school will be created again.\n",
   );
-  return config.demoPassword ?? makePassword();
-}
-
-/** Creates the school and saves its password in the data folder. */
-export async function makeDemo(
-  kernel: Kernel,
-  config: Config,
-  password: string,
-  say: (line: string) => void,
-): Promise<void> {
-  const { demoPassword, demoUnfinished } = dataPathsOf(config);
+  const password = config.demoPassword ?? makePassword();
   say("Creating the demo school…");
   try {
     await seedDemoSchool(kernel, { password, now: Date.now(), progress: (line) => say(`  ${line}`) });
+    await writeFile(demoPassword, `${password}\n`, { mode: 0o600 });
   } catch (error) {
-    if (!(error instanceof Refusal && error.code === "weak_password")) throw error;
-    throw new ConfigError(`Can't use --demo-password. ${error.message}`);
+    if (!(error instanceof Refusal)) throw error;
+    if (error.code === "weak_password") throw new ConfigError(`Can't use --demo-password. ${error.message}`);
+    if (error.code !== "set_up_done") throw error;
+    say("  Another node is already creating it.");
   }
-  await writeFile(demoPassword, `${password}\n`, { mode: 0o600 });
   await rm(demoUnfinished);
 }
 

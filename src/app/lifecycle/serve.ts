@@ -4,6 +4,7 @@ import { setTimeout } from "node:timers/promises";
 import { Unavailable } from "#engines/errors.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
+import { isSetUp } from "./is-set-up.ts";
 import { createLog } from "../log.ts";
 import { defaultProcessCount } from "../processes/process-count.ts";
 import type { Config } from "../settings/config.ts";
@@ -52,11 +53,6 @@ async function offerSetUp(node: OpenNode): Promise<void> {
       await setTimeout(againMs, undefined, { ref: false });
     }
   }
-}
-
-async function isSetUp(kernel: OpenNode["kernel"]): Promise<boolean> {
-  const { output } = await kernel.callAs({ kind: "system", name: "serve" }, "identity.getSchool", {});
-  return (output as { isSetUp: boolean }).isSetUp;
 }
 
 /** On standard error and not in the log, because anyone with the link can become an admin. */

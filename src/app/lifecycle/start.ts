@@ -1,7 +1,7 @@
 /** `npm start` runs the demo school on this machine and prints how to sign in. The first start creates it. */
 import { readFile } from "node:fs/promises";
 import { openNode } from "../compose.ts";
-import { beginDemo, makeDemo } from "../demo/first-start.ts";
+import { clearUnfinishedDemo, ensureDemo } from "../demo/first-start.ts";
 import { people, shownAccounts } from "../demo/school.ts";
 import { createLog } from "../log.ts";
 import type { Config } from "../settings/config.ts";
@@ -20,13 +20,13 @@ export async function start(config: Config): Promise<number> {
   const say = (line: string) => process.stderr.write(`${line}\n`);
 
   const webRoot = config.webRoot ?? (await builtWeb(say));
-  const password = await beginDemo(config);
+  await clearUnfinishedDemo(config);
   const node = await openNode({ config, log, webRoot });
   const closing = async (error: unknown) => {
     await node.close();
     throw error;
   };
-  if (password !== null) await makeDemo(node.kernel, config, password, say).catch(closing);
+  await ensureDemo(node.kernel, config, say).catch(closing);
   const { addresses, stopped } = await goLive(node, log).catch(closing);
   if (addresses !== null) say(await banner(config, node.publicUrl(), addresses.grpc));
   return stopped;
@@ -43,7 +43,11 @@ async function banner(
   const width = Math.max(...accounts.map(({ email }) => email.length));
   const signIn =
     password === null
-      ? ["  This folder contains your own school. Sign in with one of its accounts."]
+      ? [
+          config.databaseUrl === null
+            ? "  This folder contains your own school. Sign in with one of its accounts."
+            : "  This node has joined the school in the database. Sign in with one of its accounts.",
+        ]
       : [
           "  Sign in with any of these accounts. They all have the password",
           `      ${password.trim()}`,
@@ -61,7 +65,7 @@ async function banner(
     `  The tutor quotes your courses. For explanations, an admin can download a model at ${url}/models`,
     "",
     `  API reference ${url}/docs   gRPC ${grpc.host}:${grpc.port}   Data ${data}`,
-    "  Press Ctrl-C to stop. To start over, delete the data folder.",
+    `  Press Ctrl-C to stop. To start over, delete the data folder${config.databaseUrl === null ? "" : " and use an empty database"}.`,
     "",
   ].join("\n");
 }

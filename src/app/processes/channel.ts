@@ -1,7 +1,7 @@
 /** Lets two processes of a node call each other's objects. Errors keep their kind, and signals still abort. */
 
 import type { EventEmitter } from "node:events";
-import { BlobError } from "#engines/blobs/port.ts";
+import { BlobError, StorageUnavailable } from "#engines/blobs/port.ts";
 import { asCaller, currentCaller } from "#engines/caller.ts";
 import { NotLeader, Unavailable } from "#engines/errors.ts";
 import { type Failure, refusalOf, toFailure } from "#kernel/declare/errors.ts";
@@ -32,6 +32,7 @@ type Message =
 
 type SentError =
   | { readonly blob: BlobError["code"]; readonly message: string }
+  | { readonly storage: string; readonly message: string }
   | { readonly leaderId: string | null }
   | { readonly failure: Failure; readonly stack: string };
 
@@ -130,12 +131,14 @@ function proxy<Part>(local: object, call: (method: string, args: unknown[]) => u
 
 function encodeError(error: unknown): SentError {
   if (error instanceof BlobError) return { blob: error.code, message: error.message };
+  if (error instanceof StorageUnavailable) return { storage: error.problem, message: error.message };
   if (error instanceof NotLeader) return { leaderId: error.leaderId };
   return { failure: toFailure(error), stack: String(error instanceof Error ? error.stack : error) };
 }
 
 function decodeError(sent: SentError): Error {
   if ("blob" in sent) return new BlobError(sent.blob, sent.message);
+  if ("storage" in sent) return new StorageUnavailable(sent.storage, { message: sent.message });
   if ("leaderId" in sent) return new NotLeader(sent.leaderId);
   const { kind, message, retryAfterMs } = sent.failure;
   if (kind === "bug") return new Error(`in another process of this node: ${sent.stack}`);

@@ -1,26 +1,54 @@
 /**
- * Files in a helper process. It reads them from the disk itself. Uploads belong to the main process, so that any
+ * Files in a helper process. It reads them from the disk itself, or gets them from the main process if the storage is shared. Uploads belong to the main process, so that any
  * process can continue one.
  */
 import { nodeFiles } from "#engines/blobs/local/file-port.ts";
-import { readBlob } from "#engines/blobs/local/read-blob.ts";
-import type { BlobStore } from "#engines/blobs/port.ts";
+import { type ReadBlobOptions, readBlob } from "#engines/blobs/local/read-blob.ts";
+import type { BlobStore, SharedStorage } from "#engines/blobs/port.ts";
+import { blobNotFound } from "#engines/blobs/refusals.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Channel } from "./channel.ts";
 import type { HelperParts, MainParts } from "./protocol.ts";
 
+const pieceBytes = 4 * 1024 ** 2;
+
 /** The blob store's port, and what the main process calls to fetch the bytes of uploads. */
 export function helperBlobs(
   main: Channel<MainParts>,
+  shared: SharedStorage | undefined,
   log: Log,
 ): { readonly blobs: BlobStore } & Pick<HelperParts, "uploads"> {
   const node = main.remote("node");
   const sources = new Map<number, () => Promise<Uint8Array | null>>();
   let lastSource = 0;
 
+  /** Fetches a few megabytes at a time, because each piece may cost a request to the storage. */
+  async function fileOfMain(...[sha256, range, options]: Parameters<BlobStore["open"]>): Promise<ReadBlobOptions["file"]> {
+    const found = await blobs.stat(sha256);
+    if (found === null) throw blobNotFound();
+    let piece: { start: number; bytes: Uint8Array } = { start: 0, bytes: new Uint8Array() };
+    return {
+      stat: async () => ({ bytes: found.bytes, changedAt: 0 }),
+      async read(buffer, start) {
+        if (start >= piece.start + piece.bytes.length) {
+          const end = Math.min(start + pieceBytes - 1, range?.end ?? found.bytes - 1);
+          piece = { start, bytes: await node.readBlob(sha256, { start, end }, options) };
+        }
+        const bytes = piece.bytes.subarray(start - piece.start).subarray(0, buffer.length);
+        buffer.set(bytes);
+        return bytes.length;
+      },
+      close: async () => {},
+    };
+  }
+
   const blobs: BlobStore = main.remote("blobs", {
-    async open(sha256, range) {
-      const file = await nodeFiles.open(await blobs.localPath(sha256), "read");
+    shared,
+    async open(sha256, range, options) {
+      const file =
+        shared === undefined
+          ? await nodeFiles.open(await blobs.localPath(sha256), "read")
+          : await fileOfMain(sha256, range, options);
       return readBlob({
         file,
         sha256,

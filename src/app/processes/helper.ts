@@ -40,7 +40,7 @@ process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
 
 const main = openChannel<MainParts>(process, (): HelperParts => parts);
 const node = main.remote("node");
-const { config, masterKey, webRoot, limits, busNode, state: first } = await node.setup();
+const { config, masterKey, webRoot, limits, busNode, storage, state: first } = await node.setup();
 const log = createLog(config.logLevel);
 const reader = await openStoreToRead(
   config.databaseUrl === null
@@ -48,7 +48,7 @@ const reader = await openStoreToRead(
     : { engine: "postgres", url: config.databaseUrl, readersMax },
 );
 const { store, commits, state, update } = helperStore({ main, reader, state: first, clock });
-const { blobs, uploads } = helperBlobs(main, log);
+const { blobs, uploads } = helperBlobs(main, storage, log);
 const { bus, inbox } = helperBus(main, busNode);
 const { modelHost, answers } = helperModels(node, main.remote("chatFiles"));
 const tokens = createTokenSealer({ keyring: createKeyring({ store, masterKey, clock, random }), random });

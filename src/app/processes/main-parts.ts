@@ -1,5 +1,6 @@
 /** What the main process does for a helper. */
 
+import { buffer } from "node:stream/consumers";
 import type { Bus } from "#engines/bus/port.ts";
 import { relayed } from "#engines/chat/relay.ts";
 import { checkBlob } from "#kernel/files/scrub.ts";
@@ -68,7 +69,7 @@ export function mainParts(
     embedder,
     chatFiles: kernel.services.languageModels.host.files,
     node: {
-      setup: async () => ({ ...options.setup, state: stateOf(options) }),
+      setup: async () => ({ ...options.setup, state: stateOf(options), storage: blobs.shared }),
       ready,
       command: (call, signal) =>
         kernel.forHelpers.command(
@@ -77,6 +78,7 @@ export function mainParts(
       heavyRead,
       reach: async (wanted) => (await store.read(async () => null, wanted)).position,
       append: (id, offset, source) => blobs.appendToUpload(id, offset, chunksOf(source)),
+      readBlob: async (...piece) => buffer(await blobs.open(...piece)),
       checkBlob: (blob) => checkBlob(blobs, blob),
       async complete({ id, target, completion }, signal) {
         for await (const piece of relayed(

@@ -53,7 +53,7 @@ export interface Usage {
 
 export interface MainParts {
   readonly node: {
-    setup(): Promise<Setup & { readonly state: NodeState }>;
+    setup(): Promise<Setup & { readonly state: NodeState; readonly storage: BlobStore["shared"] }>;
     /** The helper can answer now. It gets the ports, each in a `PortMessage`. */
     ready(): Promise<void>;
     command(call: ForwardedCall, signal: AbortSignal | undefined): Promise<CallAnswer>;
@@ -62,6 +62,8 @@ export interface MainParts {
     reach(options: ReadOptions): Promise<number>;
     /** Adds bytes to an upload. They are fetched with `uploads.nextChunk(source)`. */
     append(id: string, offset: number, source: number): Promise<Upload>;
+    /** A piece of a file in shared storage. */
+    readBlob(...piece: Parameters<BlobStore["open"]>): Promise<Uint8Array>;
     /** Reports and repairs a file that a helper found damaged. */
     checkBlob(blob: BlobStat): Promise<unknown>;
     /** Calls a chat model. The pieces arrive with `answers.deliver(id)`. */

@@ -5,6 +5,7 @@
  * because people might rely on a setting that is silently ignored.
  */
 import { isIP } from "node:net";
+import { parseStorageAddress } from "#engines/blobs/bucket/address.ts";
 import { chatUrl, embeddingsUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
 import { defaultHub } from "#engines/model-files/hub.ts";
 
@@ -114,6 +115,15 @@ export const settings = {
     fallback: null,
     parse: (text) =>
       /^(nats|tls|rediss?|postgres(ql)?):\/\/./.test(text) && URL.canParse(text) ? text : null,
+    secret: true,
+  }),
+  blobsUrl: setting<string | null>({
+    name: "blobs-url",
+    summary:
+      "Where the school's files are, instead of in the data folder: an S3 bucket, with credentials from the AWS_… variables, or a shared folder. Must be the same on every node.",
+    takes: "s3://BUCKET, optionally with /FOLDER and ?endpoint=https://HOST&region=NAME&downloads=direct, or file:///PATH",
+    fallback: null,
+    parse: (text) => (parseStorageAddress(text) === null ? null : text),
     secret: true,
   }),
   smtpUrl: setting<string | null>({

@@ -11,6 +11,8 @@ export function dataPathsOf(config: Config) {
     data,
     store: join(data, "store"),
     blobs: join(data, "blobs"),
+    /** Copies of files from shared storage. Emptied at each start. */
+    fileCache: join(data, "file-cache"),
     /** Emails, if there is no SMTP server. */
     outbox: join(data, "outbox"),
     /** Derived from the store. If it's deleted, it's built again. */

@@ -6,6 +6,7 @@
  * Recent blobs are never deleted, because someone may be about to use them.
  */
 import { assert } from "#base/assert.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { ReplicatedBlobs } from "#engines/blobs/replicated/port.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
@@ -40,14 +41,19 @@ export function collectSchedule(
   };
 }
 
-/** The schedule on every node that deletes expired uploads, and unused blobs in its folder. */
+/** The schedule that deletes expired uploads, and blobs without a row. */
 export function sweepSchedule({ store, blobs, log }: CollectorParts): Schedule {
+  // Listing a whole bucket takes long and costs money.
+  const listEveryMs = blobs.shared === undefined ? 0 : dayMs;
+  let listedAt = Number.NEGATIVE_INFINITY;
   return {
     name: "sweep-files",
     everyMs: collectEveryMs,
     async run(now) {
       const uploads = await blobs.expireUploads();
-      const orphans = await collectOrphans(store, blobs, now);
+      const isDue = Math.abs(now - listedAt) >= listEveryMs;
+      const orphans = isDue ? await collectOrphans(store, blobs, now) : 0;
+      if (isDue) listedAt = now;
       if (uploads + orphans > 0) log("info", "deleted unused files", { uploads, orphans });
       return false;
     },

@@ -2,7 +2,7 @@
  * Checks the blobs in use: each run reads a few of this node's files again. Damaged or missing files are fetched from
  * another node. If no node has them, the log tells the admins while a backup still does, before a student notices.
  */
-import { BlobError, type BlobStat, type Blobs } from "#engines/blobs/port.ts";
+import { BlobError, type BlobStat, type Blobs, StorageUnavailable } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { Log } from "../declare/log.ts";
@@ -65,7 +65,7 @@ interface BlobProblem {
   readonly because: string | null;
 }
 
-/** Reads a blob, and replaces a bad one with another node's copy. */
+/** Reads a blob, and replaces a bad one with another copy. Throws if shared storage is down: that proves nothing. */
 export async function checkBlob(
   blobs: Blobs,
   blob: BlobStat,
@@ -83,9 +83,10 @@ export async function checkBlob(
 async function faultOf(blobs: Blobs, { sha256, bytes }: BlobStat): Promise<"missing" | "damaged" | null> {
   try {
     let count = 0;
-    for await (const piece of await blobs.open(sha256)) count += (piece as Uint8Array).byteLength;
+    for await (const piece of await blobs.open(sha256, undefined, { skipsCache: true })) count += (piece as Uint8Array).byteLength;
     return count === bytes ? null : "damaged";
   } catch (error) {
+    if (error instanceof StorageUnavailable) throw error;
     // Missing here, and the nodes that may have it don't respond.
     if (error instanceof Unavailable) return "missing";
     if (error instanceof BlobError && error.code === "not_found") return "missing";

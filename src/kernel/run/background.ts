@@ -13,7 +13,7 @@ import type { Services } from "../declare/services.ts";
 import type { Slice } from "../declare/slice.ts";
 import { type StepParts, stepsOf } from "../declare/step.ts";
 import { createSubscribers } from "../events/subscribers.ts";
-import { collectSchedule, sweepSchedule } from "../files/collector.ts";
+import { type CollectorParts, collectSchedule, sweepSchedule } from "../files/collector.ts";
 import { keepFilesSchedule } from "../files/keep-files.ts";
 import { scrubSchedule } from "../files/scrub.ts";
 import { createSchedules, type Schedule } from "../jobs/schedules.ts";
@@ -62,6 +62,7 @@ export async function clusterWork({
         schedules: [
           oncePerInstant(trimSchedule(store, subscribers, jobs)),
           collectSchedule({ store, blobs, replicas, log }),
+          ...(blobs.shared === undefined ? [] : fileCare({ store, blobs, log })),
           ...slices
             .flatMap((slice) => scheduled(slice, { store, clock, random }, services))
             .map((schedule) => (schedule.everyMs < cleanUpEveryMsMin ? schedule : oncePerInstant(schedule))),
@@ -120,8 +121,7 @@ export function nodeWork({
   const closing = new AbortController();
   const schedules = createSchedules({
     schedules: [
-      sweepSchedule({ store, blobs, log }),
-      scrubSchedule({ store, blobs, log }),
+      ...(blobs.shared === undefined ? fileCare({ store, blobs, log }) : []),
       ...(parts.group == null ? [] : [keepFilesSchedule({ store, blobs, clock })]),
       ...slices.flatMap((slice) => nodeSchedulesOf(slice, { store, services, signal: closing.signal })),
     ],
@@ -143,6 +143,11 @@ export function nodeWork({
       await schedules.close();
     },
   };
+}
+
+/** Each node looks after its own files. Shared ones are left to the nodes that run jobs. */
+function fileCare(parts: CollectorParts): readonly Schedule[] {
+  return [sweepSchedule(parts), scrubSchedule(parts)];
 }
 
 /** Schedules that rest this long clean up what is old. */

@@ -91,16 +91,28 @@ export function addFiles(
       // on a shared computer.
       reply.header("cache-control", "private, no-cache");
       if (isKnown(request.headers["if-none-match"], etag)) return reply.code(304).send();
-      countReply(parts, reply, "file", actor);
       const inline = inlineTypes.includes(file.mediaType) && request.query.download === undefined;
-      reply.header(
-        "content-disposition",
-        contentDisposition(inline ? "inline" : "attachment", file.fileName),
-      );
-      reply.header("content-type", servedType(file.mediaType));
+      const servedAs = {
+        contentType: servedType(file.mediaType),
+        contentDisposition: contentDisposition(inline ? "inline" : "attachment", file.fileName),
+      };
+      const link = parts.blobs.shared?.linkOrigin && canFollowLink(request) && (await parts.blobs.link?.(file.sha256, servedAs));
+      if (link) return reply.removeHeader("etag").header("cache-control", "no-store").redirect(link, 307);
+      countReply(parts, reply, "file", actor);
+      reply.header("content-disposition", servedAs.contentDisposition);
+      reply.header("content-type", servedAs.contentType);
       return send(request, reply, parts.blobs, { ...stat, etag });
     },
   });
+}
+
+/**
+ * Whether a browser is saving, opening or playing the file. Scripts would need CORS rules on the bucket, and images
+ * would lose the browser's cache, so these still get their files from here, as programs do.
+ */
+function canFollowLink({ method, headers }: FastifyRequest): boolean {
+  const isPlayed = ["audio", "video"].includes(String(headers["sec-fetch-dest"]));
+  return method === "GET" && headers["sec-fetch-mode"] === (isPlayed ? "no-cors" : "navigate");
 }
 
 /** A type that browsers never run. Web pages, SVG and unknown types are served as plain bytes. */
@@ -130,11 +142,12 @@ async function send(
 ): Promise<FastifyReply> {
   const range = wantedRange(request, file);
   const length = range === null ? file.bytes : range.end - range.start + 1;
+  // First, so that an error isn't sent with the file's length.
+  const body = request.method === "HEAD" ? undefined : await blobs.open(file.sha256, range ?? undefined);
   reply.header("content-length", String(length));
   if (range !== null)
     reply.code(206).header("content-range", `bytes ${range.start}-${range.end}/${file.bytes}`);
-  if (request.method === "HEAD") return reply.send();
-  return reply.send(await blobs.open(file.sha256, range ?? undefined));
+  return reply.send(body);
 }
 
 /** The requested range, or null for the whole file. Clients with another version get the whole file. */

@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { openNode } from "../../compose.ts";
-import { beginDemo, makeDemo } from "../../demo/first-start.ts";
+import { clearUnfinishedDemo, ensureDemo } from "../../demo/first-start.ts";
 import { people } from "../../demo/school.ts";
 import { createLog } from "../../log.ts";
 import { ConfigError } from "../../settings/config.ts";
@@ -105,17 +105,11 @@ async function refuseRunning({ name, config }: NodeFolder): Promise<void> {
 async function makeFirst({ config, name }: NodeFolder, options: LocalClusterOptions): Promise<void> {
   const { say, signal } = options;
   signal.throwIfAborted();
-  const password = await beginDemo({ ...config, demoPassword: options.demoPassword });
-  if (password !== null) {
-    const node = await openNode({ config, log: createLog("warn"), webRoot: null });
-    try {
-      await makeDemo(node.kernel, config, password, say);
-    } finally {
-      await node.close();
-    }
-  }
-  signal.throwIfAborted();
   if (existsSync(dataPathsOf(config).clusterNote)) return;
+  await clearUnfinishedDemo(config);
+  const node = await openNode({ config, log: createLog("warn"), webRoot: null });
+  await ensureDemo(node.kernel, { ...config, demoPassword: options.demoPassword }, say).finally(() => node.close());
+  signal.throwIfAborted();
   say(`${name} is creating the cluster…`);
   await initCluster(config);
 }

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { mkdir, rename, rm, stat } from "node:fs/promises";
+import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { Clock } from "#base/clock.ts";
@@ -38,14 +38,18 @@ export interface FileCache {
   close(): Promise<void>;
 }
 
+/** Each process has its own folder in `parent`, because a command may run beside a node. */
 export async function openFileCache(options: {
-  readonly folder: string;
+  readonly parent: string;
   readonly bytesMax: number;
   readonly clock: Clock;
 }): Promise<FileCache> {
-  const { folder, bytesMax, clock } = options;
-  await rm(folder, { recursive: true, force: true });
-  await mkdir(folder, { recursive: true, mode: 0o700 });
+  const { parent, bytesMax, clock } = options;
+  const folder = join(parent, String(process.pid));
+  await mkdir(parent, { recursive: true, mode: 0o700 });
+  for (const name of await readdir(parent))
+    if (!isOtherProcess(Number(name))) await rm(join(parent, name), { recursive: true, force: true });
+  await mkdir(folder);
   /** The least recently used first. */
   const entries = new Map<Sha256, CachedFile & { readonly usedAt: number }>();
   const loading = new Map<Sha256, Promise<CachedFile>>();
@@ -118,12 +122,15 @@ export async function openFileCache(options: {
     drop,
     withScratch,
     async fetch(sha256, load) {
-      const download = () =>
+      const known = find(sha256) ?? loading.get(sha256);
+      if (known !== undefined) return known;
+      const download =
         withScratch(async (path) => {
           await pipeline(await load(), createWriteStream(path));
           return keep({ sha256, bytes: (await stat(path)).size }, path);
         }).finally(() => loading.delete(sha256));
-      return find(sha256) ?? loading.getOrInsertComputed(sha256, download);
+      loading.set(sha256, download);
+return download;
     },
     async close() {
       stopTrimming();
@@ -131,4 +138,12 @@ export async function openFileCache(options: {
       await rm(folder, { recursive: true, force: true });
     },
   };
+}
+
+function isOtherProcess(pid: number): boolean {
+  try {
+    return pid !== process.pid && process.kill(pid, 0);
+  } catch {
+    return false;
+  }
 }

@@ -21,7 +21,6 @@ export interface SharedBlobStore extends BlobStore {
 
 export interface SharedBlobOptions extends FolderParts {
   readonly store: Store;
-  /** Only this process may use it. Everything in it is deleted. */
   readonly cacheFolder: string;
   readonly log: Log;
   readonly limits?: Partial<BlobLimits>;
@@ -30,7 +29,7 @@ export interface SharedBlobOptions extends FolderParts {
 /** Touches neither the database nor the bucket until it's used. Closing it also closes the bucket. */
 export async function openSharedBlobStore(options: SharedBlobOptions): Promise<SharedBlobStore> {
   const { store, bucket, clock, random, log } = options;
-  const cache = await openFileCache({ folder: options.cacheFolder, bytesMax: cacheBytesMax, clock });
+  const cache = await openFileCache({ parent: options.cacheFolder, bytesMax: cacheBytesMax, clock });
   const folder = schoolFolder(options);
   const parts = { rows: sharedRows(store), bucket, folder, cache, clock, log };
   const uploads = sharedUploads({

@@ -15,9 +15,9 @@ import type { Random } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { Bucket } from "#engines/blobs/bucket/port.ts";
 import { StorageUnavailable } from "#engines/blobs/port.ts";
-import type { Store } from "#engines/store/port.ts";
+import { type Store, tablesOf } from "#engines/store/port.ts";
 import { copyIdOf } from "../../access/restored-copy.ts";
-import { type SharedRows, sharedRows } from "./tables.ts";
+import { type SharedTables, sharedRows } from "./tables.ts";
 
 /** A copy that hasn't run for this long no longer keeps the others from deleting. */
 export const claimLifetimeMs = 30 * dayMs;
@@ -57,22 +57,12 @@ export interface FolderParts {
   readonly random: Random;
 }
 
+type School = Pick<Store, "read" | "history" | "origin">;
+
 export function schoolFolder({ store, bucket, clock, random }: FolderParts): SchoolFolder {
   const rows = sharedRows(store);
   let opening: Promise<Keys> | null = null;
   let seen: { readonly at: number; readonly others: readonly string[] } | null = null;
-
-  function keysOf(schoolId: string): Keys {
-    const prefix = bucket.prefixOf(schoolId);
-    return {
-      blobs: `${prefix}blobs/`,
-      chunks: `${prefix}chunks/`,
-      claims: `${prefix}claims/`,
-      ownClaim: `${prefix}claims/${schoolId}.${store.origin === null ? "original" : copyIdOf(store)}`,
-      blob: (sha256) => `${prefix}blobs/${sha256.slice(0, 2)}/${sha256.slice(2, 4)}/${sha256}`,
-      chunk: (uploadId, sha256) => `${prefix}chunks/${uploadId}.${sha256}`,
-    };
-  }
 
   const claim = ({ ownClaim }: Keys) =>
     bucket.put(ownClaim, { bytes: 0, sha256: hash("sha256", ""), open: () => Readable.from([]) });
@@ -80,7 +70,7 @@ export function schoolFolder({ store, bucket, clock, random }: FolderParts): Sch
   /** The claim comes first, so that a node that finds the row also finds the claim. */
   async function setUp(): Promise<void> {
     const schoolId = uuidv7(clock.now(), random);
-    const keys = keysOf(schoolId);
+    const keys = keysIn(bucket, store, schoolId);
     const inUse = await rows.read((db) =>
       db.selectFrom("blobs").select("sha256").where("released_at", "is", null).limit(20).execute(),
     );
@@ -97,18 +87,10 @@ export function schoolFolder({ store, bucket, clock, random }: FolderParts): Sch
         .execute(),
     );
     // Another node was faster.
-    if ((await recordedStorage(rows))?.school_id !== schoolId) await bucket.remove(keys.ownClaim);
+    if ((await recordedStorage(store))?.school_id !== schoolId) await bucket.remove(keys.ownClaim);
   }
 
-  async function open(): Promise<Keys> {
-    const recorded = await recordedStorage(rows);
-    if (recorded === undefined) return setUp().then(open);
-    const keys = keysOf(recorded.school_id);
-    const claims = await Array.fromAsync(bucket.list(keys.claims));
-    if (claims.some(({ key }) => key.startsWith(keys.claims + recorded.school_id))) return keys;
-    const { location } = recorded;
-    throw new WrongStorage(bucket.location, location === bucket.location ? "another place with that name" : location);
-  }
+  const open = async (): Promise<Keys> => (await findFolder(store, bucket)) ?? setUp().then(open);
 
   function keys(): Promise<Keys> {
     opening ??= open().catch((error: unknown) => {
@@ -121,22 +103,52 @@ export function schoolFolder({ store, bucket, clock, random }: FolderParts): Sch
   return {
     keys,
     async otherClaims() {
-      if (seen !== null && clock.monotonic() - seen.at < renewEveryMs) return seen.others;
-      const own = await keys();
-      await claim(own);
-      const claims = await Array.fromAsync(bucket.list(own.claims));
-      // Only the storage's clock counts, however wrong this node's is.
-      const now = Math.max(...claims.map(({ storedAt }) => storedAt));
-      const others = claims
-        .filter(({ key, storedAt }) => !key.startsWith(own.ownClaim) && now - storedAt < claimLifetimeMs)
-        .map(({ key }) => key);
-      seen = { at: clock.monotonic(), others };
-      return others;
+      if (seen === null || clock.monotonic() - seen.at >= renewEveryMs) {
+        await claim(await keys());
+        seen = { at: clock.monotonic(), others: await otherClaimsIn(bucket, await keys()) };
+      }
+      return seen.others;
     },
   };
 }
 
+/** Null if the school has never used shared storage. Throws `WrongStorage` if its folder isn't in this bucket. */
+export async function findFolder(store: School, bucket: Bucket): Promise<Keys | null> {
+  const recorded = await recordedStorage(store);
+  if (recorded === undefined) return null;
+  const { school_id: schoolId, location } = recorded;
+  const keys = keysIn(bucket, store, schoolId);
+  const claims = await Array.fromAsync(bucket.list(keys.claims));
+  if (claims.some(({ key }) => key.startsWith(keys.claims + schoolId))) return keys;
+  throw new WrongStorage(bucket.location, location === bucket.location ? "another place with that name" : location);
+}
+
+export async function otherClaimsIn(bucket: Bucket, keys: Keys): Promise<string[]> {
+  const claims = await Array.fromAsync(bucket.list(keys.claims));
+  // Only the storage's clock counts, however wrong this node's is.
+  const now = Math.max(...claims.map(({ storedAt }) => storedAt));
+  return claims
+    .filter(({ key, storedAt }) => !key.startsWith(keys.ownClaim) && now - storedAt < claimLifetimeMs)
+    .map(({ key }) => key);
+}
+
 /** Where the school's files are, or undefined if it has never used shared storage. */
-export function recordedStorage(rows: Pick<SharedRows, "read">) {
-  return rows.read((db) => db.selectFrom("blob_storage").select(["school_id", "location"]).executeTakeFirst());
+export async function recordedStorage(store: Pick<Store, "read">) {
+  const { value } = await store.read(
+    (database) => tablesOf<SharedTables>(database).selectFrom("blob_storage").selectAll().executeTakeFirst(),
+    { strong: true },
+  );
+  return value;
+}
+
+function keysIn(bucket: Bucket, store: School, schoolId: string): Keys {
+  const prefix = bucket.prefixOf(schoolId);
+  return {
+    blobs: `${prefix}blobs/`,
+    chunks: `${prefix}chunks/`,
+    claims: `${prefix}claims/`,
+    ownClaim: `${prefix}claims/${schoolId}.${store.origin === null ? "original" : copyIdOf(store)}`,
+    blob: (sha256) => `${prefix}blobs/${sha256.slice(0, 2)}/${sha256.slice(2, 4)}/${sha256}`,
+    chunk: (uploadId, sha256) => `${prefix}chunks/${uploadId}.${sha256}`,
+  };
 }

@@ -1,0 +1,107 @@
+/** What `lyceum doctor` finds out about the school's files. */
+import { createHash, hash, randomUUID } from "node:crypto";
+import { createReadStream, existsSync } from "node:fs";
+import { readdir } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { Readable } from "node:stream";
+import type { Bucket } from "#engines/blobs/bucket/port.ts";
+import { blobPathsIn } from "#engines/blobs/local/paths.ts";
+import { StorageUnavailable } from "#engines/blobs/port.ts";
+import type { StoreReader } from "#engines/store/sqlite/reader.ts";
+import { blobsInUse, countBlobsInUse } from "#kernel/files/scrub.ts";
+import { findFolder, type Keys, otherClaimsIn } from "#kernel/files/shared/school-folder.ts";
+import type { Finding } from "../finding.ts";
+import { openBucket, storageAddressOf } from "../open-blobs.ts";
+import type { Config } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
+
+const sampleMax = 50;
+/** Larger files in shared storage are only looked up, so that the answer comes in seconds. */
+const readBytesMax = 8 * 1024 ** 2;
+/** S3 refuses requests from 15 minutes on. The client corrects for that, but people should know. */
+const clockGapMsMax = 5 * 60_000;
+
+export async function fileFindings(config: Config, readSchool: () => Promise<StoreReader>): Promise<Finding[]> {
+  const address = storageAddressOf(config);
+  if (address === null) return ownFileFindings(dataPathsOf(config).blobs);
+  const bucket = await openBucket(address, () => {});
+  try {
+    const store = await readSchool();
+    return await sharedFileFindings(store, bucket).finally(() => store.close());
+  } catch (error) {
+    if (error instanceof StorageUnavailable) return [{ level: "error", message: error.problem }];
+    return [{ level: "warn", message: "The files can't be checked before the school's database works." }];
+  } finally {
+    bucket.close();
+  }
+}
+
+async function sharedFileFindings(store: StoreReader, bucket: Bucket): Promise<Finding[]> {
+  const keys = await findFolder(store, bucket);
+  if (keys === null)
+    return [{ level: "warn", message: `The school hasn't used ${bucket.location} yet. Start it first.` }];
+  const findings = await probe(bucket, keys);
+  for (const claim of await otherClaimsIn(bucket, keys))
+    findings.push({
+      level: "warn",
+      message: `Another copy of this school has used ${bucket.location}, so unused files aren't deleted. If that copy is gone for good, delete ${claim}.`,
+    });
+  const { value: total } = await store.read(countBlobsInUse);
+  const sample = (await store.read((database) => blobsInUse(database, ""))).value.slice(0, sampleMax);
+  for (const { sha256, bytes } of sample) {
+    const key = keys.blob(sha256);
+    const found = await bucket.stat(key);
+    const body = found !== null && bytes <= readBytesMax ? await bucket.get(key) : null;
+    if (found?.bytes === bytes && (body === null || (await sha256Of(body)) === sha256)) continue;
+    const fault = found === null ? "missing" : "damaged";
+    findings.push({
+      level: "error",
+      message: `The file ${key} in ${bucket.location} is ${fault}. Restore it from a backup. To check all files, run: lyceum system check-files`,
+    });
+  }
+  if (findings.every(({ level }) => level !== "error"))
+    findings.push({
+      level: "ok",
+      message: `${total} files in ${bucket.location}. Checked ${sample.length} of them, and they are fine.`,
+    });
+  return findings;
+}
+
+/** Writes and deletes a small object. It's named like a chunk, so it's swept if it stays behind. */
+async function probe(bucket: Bucket, keys: Keys): Promise<Finding[]> {
+  const content = Buffer.from("lyceum doctor");
+  const sha256 = hash("sha256", content);
+  const key = keys.chunk(randomUUID(), sha256);
+  await bucket.put(key, { sha256, bytes: content.length, open: () => Readable.from([content]) });
+  const gapMs = Math.abs(((await bucket.stat(key))?.storedAt ?? Date.now()) - Date.now());
+  await bucket.remove(key);
+  if (gapMs <= clockGapMsMax) return [];
+  const message = `The clocks of this machine and ${bucket.location} differ by ${Math.round(gapMs / 60_000)} minutes. Set the wrong one.`;
+  return [{ level: "warn", message }];
+}
+
+/** Reads some files again and compares them with their hashes. */
+async function ownFileFindings(folder: string): Promise<Finding[]> {
+  const root = blobPathsIn(folder).blobs;
+  if (!existsSync(root)) return [];
+  const entries = await readdir(root, { recursive: true, withFileTypes: true });
+  const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
+  const findings: Finding[] = [];
+  const step = Math.max(1, Math.ceil(files.length / sampleMax));
+  const sample = files.filter((_file, index) => index % step === 0);
+  for (const file of sample)
+    if ((await sha256Of(createReadStream(file))) !== basename(file))
+      findings.push({ level: "error", message: `The file ${file} is damaged. Restore it from a backup.` });
+  if (findings.length === 0)
+    findings.push({
+      level: "ok",
+      message: `${files.length} files. Checked ${sample.length} of them, and they are fine.`,
+    });
+  return findings;
+}
+
+async function sha256Of(source: AsyncIterable<Uint8Array>): Promise<string> {
+  const hasher = createHash("sha256");
+  for await (const piece of source) hasher.update(piece);
+  return hasher.digest("hex");
+}
