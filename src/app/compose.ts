@@ -131,7 +131,9 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     const ownBlobs = await openBlobs({ config, store, clock, random, log });
     opened.push(() => ownBlobs.close());
     const group =
-      membership === null || cluster === null || "folder" in ownBlobs ? null : openGroup(membership, cluster, ownBlobs, log);
+      membership === null || cluster === null || "folder" in ownBlobs
+        ? null
+        : openGroup(membership, cluster, ownBlobs, log);
     const blobs: BlobStore = group?.blobs.store ?? ownBlobs;
     if (group !== null && cluster !== null) {
       opened.push(logLeadership(cluster, log));

@@ -52,7 +52,9 @@ export async function openBucket(address: StorageAddress, log: Log): Promise<Buc
   if (address.kind === "folder") return folderBucket(address.path);
   const { s3Bucket } = await import("#engines/blobs/bucket/s3.ts");
   return s3Bucket(address, (problem) =>
-    problem === null ? log("info", "the file storage works again") : log("error", "files aren't available", { problem }),
+    problem === null
+      ? log("info", "the file storage works again")
+      : log("error", "files aren't available", { problem }),
   );
 }
 
@@ -74,10 +76,13 @@ export async function requireSchoolFiles(
   try {
     const claims = await blobs.folder.otherClaims();
     if (claims.length > 0)
-      log("warn", "another copy of this school uses the same storage, so unused files aren't deleted", { claims });
+      log("warn", "another copy of this school uses the same storage, so unused files aren't deleted", {
+        claims,
+      });
   } catch (error) {
     if (!(error instanceof StorageUnavailable)) throw error;
-    if (error instanceof WrongStorage && storageAddressOf(config)?.kind === "s3") throw new ConfigError(error.problem);
+    if (error instanceof WrongStorage && storageAddressOf(config)?.kind === "s3")
+      throw new ConfigError(error.problem);
     log("error", "this node starts without files", { problem: error.problem });
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import type { Uploads, Upload } from "#engines/blobs/port.ts";
+import type { Upload, Uploads } from "#engines/blobs/port.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { asRefusal, invalidField } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";

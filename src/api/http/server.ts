@@ -113,7 +113,11 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   let draining = false;
   const publicUrl = () => settings.publicUrl ?? listening?.url ?? "";
   const tls = settings.tls !== null || (settings.publicUrl?.startsWith("https:") ?? false);
-  const headers = await securityHeaders({ tls, inlineScripts: await inlineScriptsOf(options.webRoot), mediaOrigin: kernel.services.blobs.shared?.linkOrigin ?? null });
+  const headers = await securityHeaders({
+    tls,
+    inlineScripts: await inlineScriptsOf(options.webRoot),
+    mediaOrigin: kernel.services.blobs.shared?.linkOrigin ?? null,
+  });
   const app = openFastify(options, headers.data);
   const silent = silentConnections(app.server, clock);
   for (const event of ["request", "upgrade"])

@@ -21,7 +21,10 @@ const readBytesMax = 8 * 1024 ** 2;
 /** S3 refuses requests from 15 minutes on. The client corrects for that, but people should know. */
 const clockGapMsMax = 5 * 60_000;
 
-export async function fileFindings(config: Config, readSchool: () => Promise<StoreReader>): Promise<Finding[]> {
+export async function fileFindings(
+  config: Config,
+  readSchool: () => Promise<StoreReader>,
+): Promise<Finding[]> {
   const address = storageAddressOf(config);
   if (address === null) return ownFileFindings(dataPathsOf(config).blobs);
   const bucket = await openBucket(address, () => {});

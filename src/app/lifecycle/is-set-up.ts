@@ -5,4 +5,3 @@ export async function isSetUp(kernel: Kernel): Promise<boolean> {
   const { output } = await kernel.callAs({ kind: "system", name: "serve" }, "identity.getSchool", {});
   return (output as { isSetUp: boolean }).isSetUp;
 }
-

@@ -4,12 +4,12 @@ import { setTimeout } from "node:timers/promises";
 import { Unavailable } from "#engines/errors.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
-import { isSetUp } from "./is-set-up.ts";
 import { createLog } from "../log.ts";
 import { defaultProcessCount } from "../processes/process-count.ts";
 import type { Config } from "../settings/config.ts";
 import { refuseClearText, refuseLonelyRoles } from "../settings/exposure.ts";
 import { installedWeb } from "../web-build.ts";
+import { isSetUp } from "./is-set-up.ts";
 import { goLive } from "./run-node.ts";
 import { ownUser, requireReadable } from "./service-user.ts";
 

@@ -23,7 +23,9 @@ export function helperBlobs(
   let lastSource = 0;
 
   /** Fetches a few megabytes at a time, because each piece may cost a request to the storage. */
-  async function fileOfMain(...[sha256, range, options]: Parameters<BlobStore["open"]>): Promise<ReadBlobOptions["file"]> {
+  async function fileOfMain(
+    ...[sha256, range, options]: Parameters<BlobStore["open"]>
+  ): Promise<ReadBlobOptions["file"]> {
     const found = await blobs.stat(sha256);
     if (found === null) throw blobNotFound();
     let piece: { start: number; bytes: Uint8Array } = { start: 0, bytes: new Uint8Array() };

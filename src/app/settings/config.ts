@@ -121,7 +121,8 @@ export const settings = {
     name: "blobs-url",
     summary:
       "Where the school's files are, instead of in the data folder: an S3 bucket, with credentials from the AWS_… variables, or a shared folder. Must be the same on every node.",
-    takes: "s3://BUCKET, optionally with /FOLDER and ?endpoint=https://HOST&region=NAME&downloads=direct, or file:///PATH",
+    takes:
+      "s3://BUCKET, optionally with /FOLDER and ?endpoint=https://HOST&region=NAME&downloads=direct, or file:///PATH",
     fallback: null,
     parse: (text) => (parseStorageAddress(text) === null ? null : text),
     secret: true,

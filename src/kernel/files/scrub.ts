@@ -66,10 +66,7 @@ interface BlobProblem {
 }
 
 /** Reads a blob, and replaces a bad one with another copy. Throws if shared storage is down: that proves nothing. */
-export async function checkBlob(
-  blobs: Blobs,
-  blob: BlobStat,
-): Promise<"intact" | "repaired" | BlobProblem> {
+export async function checkBlob(blobs: Blobs, blob: BlobStat): Promise<"intact" | "repaired" | BlobProblem> {
   const fault = await faultOf(blobs, blob);
   if (fault === null) return "intact";
   try {
@@ -83,7 +80,8 @@ export async function checkBlob(
 async function faultOf(blobs: Blobs, { sha256, bytes }: BlobStat): Promise<"missing" | "damaged" | null> {
   try {
     let count = 0;
-    for await (const piece of await blobs.open(sha256, undefined, { skipsCache: true })) count += (piece as Uint8Array).byteLength;
+    for await (const piece of await blobs.open(sha256, undefined, { skipsCache: true }))
+      count += (piece as Uint8Array).byteLength;
     return count === bytes ? null : "damaged";
   } catch (error) {
     if (error instanceof StorageUnavailable) throw error;

@@ -96,7 +96,10 @@ export function addFiles(
         contentType: servedType(file.mediaType),
         contentDisposition: contentDisposition(inline ? "inline" : "attachment", file.fileName),
       };
-      const link = parts.blobs.shared?.linkOrigin && canFollowLink(request) && (await parts.blobs.link?.(file.sha256, servedAs));
+      const link =
+        parts.blobs.shared?.linkOrigin &&
+        canFollowLink(request) &&
+        (await parts.blobs.link?.(file.sha256, servedAs));
       if (link) return reply.removeHeader("etag").header("cache-control", "no-store").redirect(link, 307);
       countReply(parts, reply, "file", actor);
       reply.header("content-disposition", servedAs.contentDisposition);

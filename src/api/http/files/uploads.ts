@@ -10,7 +10,7 @@ import { DataStore, Server, Upload as TusUpload } from "@tus/server";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
-import { BlobError, type Uploads, type Upload } from "#engines/blobs/port.ts";
+import { BlobError, type Upload, type Uploads } from "#engines/blobs/port.ts";
 import { noSuchUpload } from "#engines/blobs/refusals.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Actor, actorKey } from "#kernel/declare/actor.ts";

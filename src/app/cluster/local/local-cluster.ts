@@ -108,7 +108,9 @@ async function makeFirst({ config, name }: NodeFolder, options: LocalClusterOpti
   if (existsSync(dataPathsOf(config).clusterNote)) return;
   await clearUnfinishedDemo(config);
   const node = await openNode({ config, log: createLog("warn"), webRoot: null });
-  await ensureDemo(node.kernel, { ...config, demoPassword: options.demoPassword }, say).finally(() => node.close());
+  await ensureDemo(node.kernel, { ...config, demoPassword: options.demoPassword }, say).finally(() =>
+    node.close(),
+  );
   signal.throwIfAborted();
   say(`${name} is creating the cluster…`);
   await initCluster(config);

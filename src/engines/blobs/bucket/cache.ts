@@ -124,13 +124,12 @@ export async function openFileCache(options: {
     async fetch(sha256, load) {
       const known = find(sha256) ?? loading.get(sha256);
       if (known !== undefined) return known;
-      const download =
-        withScratch(async (path) => {
-          await pipeline(await load(), createWriteStream(path));
-          return keep({ sha256, bytes: (await stat(path)).size }, path);
-        }).finally(() => loading.delete(sha256));
+      const download = withScratch(async (path) => {
+        await pipeline(await load(), createWriteStream(path));
+        return keep({ sha256, bytes: (await stat(path)).size }, path);
+      }).finally(() => loading.delete(sha256));
       loading.set(sha256, download);
-return download;
+      return download;
     },
     async close() {
       stopTrimming();

@@ -13,7 +13,7 @@ export interface StoredObject {
   readonly storedAt: number;
 }
 
-/** Bytes to store. They are opened again for each attempt. */
+/** Bytes to store. They are opened more than once. */
 export interface Content extends BlobStat {
   open(): Readable | Promise<Readable>;
 }

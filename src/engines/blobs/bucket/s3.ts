@@ -1,4 +1,5 @@
 /** A bucket in Amazon S3, or in any server with the same API. Load this file only if a school uses one. */
+import { createHash } from "node:crypto";
 import { PassThrough, type Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
@@ -17,6 +18,7 @@ import { BlobError, StorageUnavailable } from "../port.ts";
 import type { S3Address } from "./address.ts";
 import type { Bucket, Content } from "./port.ts";
 import { explainFailure, isAboutCredentials, isMissing, isNamed } from "./s3-failures.ts";
+import { verified } from "./verified.ts";
 
 /** Together, these bridge a restart of the storage without an error for anyone. */
 const retryDelaysMs = [100, 400, 1_000, 1_500];
@@ -49,7 +51,12 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
   const agent = { maxSockets: Number.POSITIVE_INFINITY };
   let client = new S3Client({
     ...options,
-    requestHandler: { connectionTimeout: connectMsMax, socketTimeout: silenceMsMax, httpAgent: agent, httpsAgent: agent },
+    requestHandler: {
+      connectionTimeout: connectMsMax,
+      socketTimeout: silenceMsMax,
+      httpAgent: agent,
+      httpsAgent: agent,
+    },
   });
   let problem: string | null = null;
 
@@ -89,14 +96,13 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
   const unlessMissing = <T>(request: () => Promise<T>) =>
     send(() => request().catch((error: unknown) => (isMissing(error) ? null : Promise.reject(error))));
 
-  async function put(Key: string, { bytes, sha256, open }: Content): Promise<void> {
+  async function put(Key: string, { bytes, open }: Content, ContentMD5: string): Promise<void> {
     const Body = await open();
     // The SDK doesn't notice if the body fails, and would wait for the rest.
     const failed = new AbortController();
     Body.on("error", (error) => failed.abort(error));
-    const ChecksumSHA256 = Buffer.from(sha256, "hex").toString("base64");
     try {
-      await client.send(new PutObjectCommand({ Bucket, Key, Body, ContentLength: bytes, ChecksumSHA256 }), {
+      await client.send(new PutObjectCommand({ Bucket, Key, Body, ContentLength: bytes, ContentMD5 }), {
         abortSignal: failed.signal,
       });
     } catch (error) {
@@ -118,7 +124,8 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
     endpoint === null
       ? client.config.endpointProvider({ Bucket, Region: region }).url.origin
       : new URL(endpoint).origin;
-  const linkOrigin = downloads === null ? null : downloads === "direct" ? bucketOrigin() : new URL(downloads).origin;
+  const linkOrigin =
+    downloads === null ? null : downloads === "direct" ? bucketOrigin() : new URL(downloads).origin;
 
   return {
     location,
@@ -136,7 +143,13 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
           await client.send(new CreateBucketCommand({ Bucket, ...where }));
         }
       }),
-    put: (key, content) => send(() => put(key, content)),
+    async put(key, content) {
+      // MD5 is the only checksum that every server verifies. SeaweedFS, for one, ignores a wrong SHA-256.
+      const md5 = createHash("md5");
+      for await (const chunk of verified(await content.open(), content.sha256)) md5.update(chunk);
+      const checksum = md5.digest("base64");
+      await send(() => put(key, content, checksum));
+    },
     async get(Key, range) {
       const Range = range && `bytes=${range.start}-${range.end}`;
       const answer = await unlessMissing(() => client.send(new GetObjectCommand({ Bucket, Key, Range })));
@@ -144,12 +157,16 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
     },
     async stat(key) {
       const answer = await unlessMissing(() => client.send(new HeadObjectCommand({ Bucket, Key: key })));
-      return answer === null ? null : { key, bytes: answer.ContentLength ?? 0, storedAt: Number(answer.LastModified) };
+      return answer === null
+        ? null
+        : { key, bytes: answer.ContentLength ?? 0, storedAt: Number(answer.LastModified) };
     },
     async *list(Prefix) {
       let ContinuationToken: string | undefined;
       do {
-        const page = await send(() => client.send(new ListObjectsV2Command({ Bucket, Prefix, ContinuationToken })));
+        const page = await send(() =>
+          client.send(new ListObjectsV2Command({ Bucket, Prefix, ContinuationToken })),
+        );
         for (const { Key = "", Size = 0, LastModified } of page.Contents ?? [])
           yield { key: Key, bytes: Size, storedAt: Number(LastModified) };
         ContinuationToken = page.IsTruncated === true ? page.NextContinuationToken : undefined;
@@ -169,9 +186,10 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
       // The storage's clock decides when a link expires. The SDK learns the difference from its answers.
       const now = Date.now() + client.config.systemClockOffset;
       const signingDate = new Date(now - (now % (linkPeriodSeconds * 1_000)));
-      const signed = await getSignedUrl(client, command, { signingDate, expiresIn: 2 * linkPeriodSeconds }).catch(
-        (error: unknown) => Promise.reject(explainFailure(error, location)),
-      );
+      const signed = await getSignedUrl(client, command, {
+        signingDate,
+        expiresIn: 2 * linkPeriodSeconds,
+      }).catch((error: unknown) => Promise.reject(explainFailure(error, location)));
       const { pathname, search } = new URL(signed);
       return `${present(linkOrigin, "links are switched on")}${pathname}${search}`;
     },

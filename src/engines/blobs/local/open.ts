@@ -26,7 +26,18 @@ import {
   sha256Pattern,
   type Upload,
 } from "../port.ts";
-import { alreadyFinished, blobNotFound, closing, continuedElsewhere, demandSize, incomplete, noSuchUpload, tooManyUploads, uploadBusy, wrongOffset } from "../refusals.ts";
+import {
+  alreadyFinished,
+  blobNotFound,
+  closing,
+  continuedElsewhere,
+  demandSize,
+  incomplete,
+  noSuchUpload,
+  tooManyUploads,
+  uploadBusy,
+  wrongOffset,
+} from "../refusals.ts";
 import { type FilePort, isCode, nodeFiles, type PortFile, sayWhenFull } from "./file-port.ts";
 import { mediaTypeOf } from "./media-type.ts";
 import {
@@ -329,8 +340,7 @@ class LocalBlobStore implements LocalBlobs {
     work: Interruption,
   ): Promise<Upload> {
     const from = state.record.bytesDurable;
-    if (offset !== from)
-      throw wrongOffset(from);
+    if (offset !== from) throw wrongOffset(from);
     return this.#withPart(state, async (part) => {
       // A failed write may have left bytes after the durable ones.
       await part.truncate(from);
@@ -408,8 +418,7 @@ class LocalBlobStore implements LocalBlobs {
   /** Runs `work` exclusively on this upload. `close` waits for it. */
   async #working<T>(state: UploadState, work: (interruption: Interruption) => Promise<T>): Promise<T> {
     this.#demandOpen();
-    if (state.work !== null)
-      throw uploadBusy();
+    if (state.work !== null) throw uploadBusy();
     const interruption = new Interruption();
     const { promise: over, resolve: end } = Promise.withResolvers<void>();
     state.work = { interruption, over };
@@ -507,4 +516,3 @@ function viewOf(state: UploadState): Upload {
   const { bytesDurable, ...record } = state.record;
   return { ...record, bytesReceived: bytesDurable };
 }
-

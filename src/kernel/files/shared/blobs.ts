@@ -46,7 +46,9 @@ export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedP
     if (range !== undefined) return body;
     const onDamage = () => log("error", "a file in the storage is damaged", { sha256 });
     // A generator that was never started doesn't close its source.
-    return Readable.from(verified(body, sha256, onDamage), { objectMode: false }).on("close", () => body.destroy());
+    return Readable.from(verified(body, sha256, onDamage), { objectMode: false }).on("close", () =>
+      body.destroy(),
+    );
   }
 
   const cached = (sha256: string) => cache.fetch(sha256, () => download(sha256));
@@ -68,7 +70,8 @@ export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedP
       if ((await stat(sha256)) === null) throw blobNotFound();
       return bucket.pathOf(await keyOfBlob(sha256));
     },
-    link: async (sha256, servedAs) => present(bucket.link, "links are switched on")(await keyOfBlob(sha256), servedAs),
+    link: async (sha256, servedAs) =>
+      present(bucket.link, "links are switched on")(await keyOfBlob(sha256), servedAs),
     /** The only other copy that there can be is in this node's cache. */
     async mend(blob) {
       const copy = cache.find(blob.sha256);
@@ -106,13 +109,24 @@ export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedP
 
 /** Marks the blob, unless a row or an upload needs it or another node is deleting it. No clock has a say in this. */
 async function beginDeletion(db: SharedDatabase, sha256: string, now: number): Promise<boolean> {
-  const [upload] = await db.selectFrom("uploads").select("id").where("sha256", "=", sha256).limit(1).execute();
-  const blob = await db.selectFrom("blobs").select("collected_at").where("sha256", "=", sha256).executeTakeFirst();
+  const [upload] = await db
+    .selectFrom("uploads")
+    .select("id")
+    .where("sha256", "=", sha256)
+    .limit(1)
+    .execute();
+  const blob = await db
+    .selectFrom("blobs")
+    .select("collected_at")
+    .where("sha256", "=", sha256)
+    .executeTakeFirst();
   if (upload !== undefined || blob?.collected_at === null || (await isBeingDeleted(db, sha256))) return false;
   await db.insertInto("blob_deletions").values({ sha256, started_at: now }).execute();
   return true;
 }
 
 export async function isBeingDeleted(db: SharedDatabase, sha256: string): Promise<boolean> {
-  return (await db.selectFrom("blob_deletions").select("sha256").where("sha256", "=", sha256).execute()).length > 0;
+  return (
+    (await db.selectFrom("blob_deletions").select("sha256").where("sha256", "=", sha256).execute()).length > 0
+  );
 }

@@ -1,9 +1,9 @@
 /** The blob store of nodes that share their storage. */
 import { openFileCache } from "#engines/blobs/bucket/cache.ts";
+import type { Content } from "#engines/blobs/bucket/port.ts";
 import { type BlobLimits, defaultBlobLimits } from "#engines/blobs/local/options.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Store } from "#engines/store/port.ts";
-import type { Content } from "#engines/blobs/bucket/port.ts";
 import type { Log } from "../../declare/log.ts";
 import { usedBlobsOf } from "../collector.ts";
 import { sharedBlobs } from "./blobs.ts";

@@ -120,7 +120,10 @@ export async function findFolder(store: School, bucket: Bucket): Promise<Keys | 
   const keys = keysIn(bucket, store, schoolId);
   const claims = await Array.fromAsync(bucket.list(keys.claims));
   if (claims.some(({ key }) => key.startsWith(keys.claims + schoolId))) return keys;
-  throw new WrongStorage(bucket.location, location === bucket.location ? "another place with that name" : location);
+  throw new WrongStorage(
+    bucket.location,
+    location === bucket.location ? "another place with that name" : location,
+  );
 }
 
 export async function otherClaimsIn(bucket: Bucket, keys: Keys): Promise<string[]> {

@@ -41,7 +41,8 @@ async function openNodes(t: TestContext, engine: TestEngine) {
     return openSharedBlobStore({ store, bucket, clock, random, cacheFolder, log: () => {}, ...options });
   }
   const sweep = (blobs: BlobStore) => sweepSchedule({ store, blobs, log: () => {} }).run(clock.now());
-  const hold = () => store.write(({ database }) => heldBlobs(database, 0).hold({ sha256, bytes: text.length }, "a"));
+  const hold = () =>
+    store.write(({ database }) => heldBlobs(database, 0).hold({ sha256, bytes: text.length }, "a"));
   return { a: await openNode(), b: await openNode(), openNode, store, bucket, root, clock, sweep, hold };
 }
 
@@ -59,7 +60,10 @@ eachEngine("shared storage", (engine) => {
       throw new Error("connection lost");
     }
     await assert.rejects(a.appendToUpload(id, 0, cutOff()), /connection lost/);
-    assert.deepEqual((await b.unfinishedUploads("mira")).map((each) => each.bytesReceived), [100]);
+    assert.deepEqual(
+      (await b.unfinishedUploads("mira")).map((each) => each.bytesReceived),
+      [100],
+    );
     await b.appendToUpload(id, 100, once(text.subarray(100, 5_000)));
     await assert.rejects(a.appendToUpload(id, 100, once(text)), { code: "offset_mismatch" });
     await a.appendToUpload(id, 5_000, once(text.subarray(5_000)));
@@ -87,7 +91,9 @@ eachEngine("shared storage", (engine) => {
     const unused = present((await upload(a, Buffer.from("unused"))).finished, "it is finished");
     const { id } = await a.beginUpload({ owner: "mira", fileName: "", bytesExpected: 9 });
     await a.appendToUpload(id, 0, once(Buffer.from("half")));
-    const foreign = ["photo.png", `blobs/${unused.sha256}`, "chunks/notes.txt"].map((name) => join(root, name));
+    const foreign = ["photo.png", `blobs/${unused.sha256}`, "chunks/notes.txt"].map((name) =>
+      join(root, name),
+    );
     for (const path of foreign) await writeFile(path, "someone else's");
     // However old it looks, the file of a living upload stays.
     assert.equal(await b.remove(unused.sha256, { storedBefore: Number.POSITIVE_INFINITY }), false);
@@ -95,7 +101,10 @@ eachEngine("shared storage", (engine) => {
     await sweep(b);
     const left = await readdir(root, { recursive: true, withFileTypes: true });
     assert.deepEqual(
-      left.filter((each) => each.isFile() && !each.parentPath.endsWith("claims")).map(({ name }) => name).sort(),
+      left
+        .filter((each) => each.isFile() && !each.parentPath.endsWith("claims"))
+        .map(({ name }) => name)
+        .sort(),
       [sha256, unused.sha256, "notes.txt", "photo.png"].sort(),
     );
     assert.equal(await a.stat(unused.sha256), null, "the other node's copy is gone too");
@@ -122,7 +131,11 @@ eachEngine("shared storage", (engine) => {
     await mkdir(dirname(path), { recursive: true });
     await writeFile(path, text);
     const { read, write } = store;
-    const restored = { read: read.bind(store), write: write.bind(store), origin: { restoredAt: 1, copyId: "copy" } };
+    const restored = {
+      read: read.bind(store),
+      write: write.bind(store),
+      origin: { restoredAt: 1, copyId: "copy" },
+    };
     clock.advance(2 * dayMs);
     await sweep(await openNode({ store: restored as Store }));
     assert.notEqual(await a.stat(sha256), null);
@@ -149,7 +162,8 @@ eachEngine("shared storage", (engine) => {
     const { openNode } = await openNodes(t, engine);
     const limits = { unusedBytesPerOwnerMax: 1024 ** 2, unfinishedPerOwnerMax: 2 };
     const [a, b] = [await openNode({ limits }), await openNode({ limits })];
-    const begin = (blobs: BlobStore, bytesExpected: number) => blobs.beginUpload({ owner: "mira", fileName: "", bytesExpected });
+    const begin = (blobs: BlobStore, bytesExpected: number) =>
+      blobs.beginUpload({ owner: "mira", fileName: "", bytesExpected });
     const first = await begin(a, 700_000);
     await assert.rejects(begin(b, 700_000), { code: "too_large" });
     await begin(b, 1);

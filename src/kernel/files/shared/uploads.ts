@@ -16,7 +16,11 @@ import { deleteUploads, type Spool, withSpool } from "./upload-bytes.ts";
 const expireBatchMax = 500;
 
 export function sharedUploads(
-  parts: SharedParts & { readonly random: Random; readonly limits: BlobLimits; readonly usedBlobs: UsedBlobs },
+  parts: SharedParts & {
+    readonly random: Random;
+    readonly limits: BlobLimits;
+    readonly usedBlobs: UsedBlobs;
+  },
 ): Uploads & Pick<BlobStore, "close"> {
   const { rows, bucket, folder, cache, clock, random, limits, usedBlobs } = parts;
   /** The uploads that this node is working on. */
@@ -26,7 +30,9 @@ export function sharedUploads(
 
   async function find(id: string): Promise<UploadsTable | null> {
     if (!uuidPattern.test(id)) return null;
-    const row = await rows.read((db) => db.selectFrom("uploads").selectAll().where("id", "=", id).executeTakeFirst());
+    const row = await rows.read((db) =>
+      db.selectFrom("uploads").selectAll().where("id", "=", id).executeTakeFirst(),
+    );
     return row === undefined || row.is_abandoned === 1 || row.expires_at <= clock.now() ? null : row;
   }
 
@@ -50,7 +56,10 @@ export function sharedUploads(
     );
 
   function demandShare(own: readonly UploadsTable[]): Promise<void> {
-    const counted = own.map((row) => ({ record: { ...viewOf(row), bytesDurable: row.bytes_received }, bytesCounted: 0 }));
+    const counted = own.map((row) => ({
+      record: { ...viewOf(row), bytesDurable: row.bytes_received },
+      bytesCounted: 0,
+    }));
     const freeBytes = Number.POSITIVE_INFINITY;
     return demandFairShare(counted, { bytesMax: limits.unusedBytesPerOwnerMax, freeBytes, usedBlobs });
   }
@@ -66,8 +75,8 @@ export function sharedUploads(
     if (isClosed) throw refusals.closing();
     if (active.has(row.id)) throw refusals.uploadBusy();
     const interruption = new Interruption();
-    const running = withSpool({ ...parts, newExpiry }, row, (spool) => work(spool, interruption)).finally(() =>
-      active.delete(row.id),
+    const running = withSpool({ ...parts, newExpiry }, row, (spool) => work(spool, interruption)).finally(
+      () => active.delete(row.id),
     );
     active.set(row.id, { interruption, over: Promise.allSettled([running]) });
     await running;
@@ -136,7 +145,10 @@ export function sharedUploads(
       return row === null ? null : viewOf(row);
     },
     unfinishedUploads: async (owner) =>
-      (await uploadsOf(owner)).filter(({ media_type }) => media_type === null).toReversed().map(viewOf),
+      (await uploadsOf(owner))
+        .filter(({ media_type }) => media_type === null)
+        .toReversed()
+        .map(viewOf),
     async appendToUpload(id, offset, source) {
       const row = await demand(id);
       const { owner, bytes_expected: expected, bytes_received: from } = row;
@@ -152,7 +164,9 @@ export function sharedUploads(
         await checkpoint(from);
         const silence = watchSilence(clock, limits, interruption);
         const taking = { file, from, hash, demandFits, checkpoint };
-        const { bytes, brokenBy } = await takeBytes(source, taking, interruption, silence.heard).finally(silence.stop);
+        const { bytes, brokenBy } = await takeBytes(source, taking, interruption, silence.heard).finally(
+          silence.stop,
+        );
         if (bytes === expected) return finish(bytes);
         await saveChunk(bytes);
         if (brokenBy !== null) throw brokenBy.cause;
@@ -181,14 +195,21 @@ export function sharedUploads(
       for (let batch = expireBatchMax; batch === expireBatchMax; count += batch)
         batch = await rows.write(async (db) => {
           const now = clock.now();
-          await db.deleteFrom("blob_deletions").where("started_at", "<", now - deletionMsMax).execute();
+          await db
+            .deleteFrom("blob_deletions")
+            .where("started_at", "<", now - deletionMsMax)
+            .execute();
           const expired = await db
             .selectFrom("uploads")
             .select("id")
             .where("expires_at", "<=", now)
             .limit(expireBatchMax)
             .execute();
-          if (expired.length > 0) await deleteUploads(db, expired.map(({ id }) => id));
+          if (expired.length > 0)
+            await deleteUploads(
+              db,
+              expired.map(({ id }) => id),
+            );
           return expired.length;
         });
       await sweepChunks();
