@@ -1,5 +1,6 @@
 /** Chooses the skills of a round, each with its reason. Pure, so that `eval/path.ts` runs the same code. */
-import { isPassed, type Standing, streakToPass, untouched } from "./standing.ts";
+import { rightInARowToMaster } from "#slices/skills/api.ts";
+import { isMastered, type Standing, untouched } from "./standing.ts";
 
 /** Why a question is asked. `retry` repeats one that was missed in the same round. */
 export const questionReasons = [
@@ -46,12 +47,12 @@ export interface Slot {
 const repeated = (skill: PlannedSkill, count: number, reason: QuestionReason): Slot[] =>
   Array.from({ length: Math.min(count, skill.questionCount) }, () => ({ skillId: skill.id, reason }));
 
-/** The skills to work on: pinned ones, then the first of the outline that aren't passed and whose prerequisites are. */
+/** The skills to work on: pinned ones, then the first of the outline that aren't mastered and whose prerequisites are. */
 export function activeSkills({ skills, standings }: Learner): PlannedSkill[] {
   const known = new Set(skills.map(({ id }) => id));
-  // A prerequisite without questions can't be passed here, so it holds nothing back.
-  const isMet = (id: string) => !known.has(id) || standings.get(id)?.wasPassed === true;
-  const open = skills.filter(({ id }) => !isPassed(standings.get(id) ?? untouched));
+  // A prerequisite without questions can't be mastered here, so it holds nothing back.
+  const isMet = (id: string) => !known.has(id) || standings.get(id)?.wasMastered === true;
+  const open = skills.filter(({ id }) => !isMastered(standings.get(id) ?? untouched));
   const ready = open.filter(({ isPinned, prerequisiteIds }) => !isPinned && prerequisiteIds.every(isMet));
   return [...open.filter(({ isPinned }) => isPinned), ...ready].slice(0, activeSkillsMax);
 }
@@ -69,7 +70,8 @@ export function planRound(learner: Learner): Slot[] {
   const active = longestWaiting(activeSkills(learner));
   const learning = active.flatMap((skill) => {
     const { streak, answeredAt } = standing(skill);
-    return repeated(skill, streakToPass - streak, skill.isPinned ? "pinned" : answeredAt > 0 ? "continue" : "new");
+    const reason = answeredAt > 0 ? "continue" : "new";
+    return repeated(skill, Math.max(1, rightInARowToMaster - streak), skill.isPinned ? "pinned" : reason);
   });
   const reviews = skills
     .filter((skill) => reviewAt(skill) <= now)
@@ -79,7 +81,7 @@ export function planRound(learner: Learner): Slot[] {
   const kept = roundLength - Math.min(1, reviews.length);
   const slots = [...learning.slice(0, kept), ...reviews].slice(0, roundLength);
   // Rounds never run out: what is active comes once more, then what has waited longest.
-  const spare = [...active, ...longestWaiting(skills.filter((skill) => isPassed(standing(skill))))];
+  const spare = [...active, ...longestWaiting(skills.filter((skill) => isMastered(standing(skill))))];
   for (let pass = 0; pass < perSkillMax; pass++)
     for (const skill of spare) {
       const count = slots.filter(({ skillId }) => skillId === skill.id).length;
@@ -95,25 +97,29 @@ export function planOutlineRound(skills: readonly PlannedSkill[], lastSkillId: s
   const rotated = [...skills.slice(next), ...skills.slice(0, next)];
   const pinned = rotated.filter(({ isPinned }) => isPinned).slice(0, 1);
   return [...new Set([...pinned, ...rotated])]
-    .flatMap((skill) => repeated(skill, streakToPass, skill.isPinned ? "pinned" : "outline"))
+    .flatMap((skill) => repeated(skill, rightInARowToMaster, skill.isPinned ? "pinned" : "outline"))
     .slice(0, roundLength);
 }
 
 /** A round on one skill that the student has chosen. */
 export const planSkillRound = (skill: PlannedSkill): Slot[] => repeated(skill, roundLength, "chosen");
 
-/** Whether a skill has enough different questions to pass it in one round. */
-export const canTestOut = ({ questionCount }: PlannedSkill): boolean => questionCount >= streakToPass;
+/** Whether a skill has enough different questions to master it in one round. */
+export const canTestOut = ({ questionCount }: PlannedSkill): boolean => questionCount >= rightInARowToMaster;
 
 /** All answers must be correct, so the round ends at the first that isn't. */
 export const planTestOut = (skill: PlannedSkill): Slot[] =>
   canTestOut(skill) ? repeated(skill, testOutLength, "test_out") : [];
 
-/** Skills from all over the outline, with enough questions to pass each. After a mistake, the rest of a skill is skipped. */
+/** Skills from all over the outline, with enough questions to master each. After a mistake, the rest of a skill is skipped. */
 export function planPlacement(skills: readonly PlannedSkill[]): Slot[] {
   const testable = skills.filter(canTestOut);
   const count = Math.min(placementSkillsMax, testable.length);
   return Array.from({ length: count }, (_, at) => testable[Math.floor((at * testable.length) / count)] ?? [])
     .flat()
-    .flatMap((skill) => repeated(skill, streakToPass, "placement"));
+    .flatMap((skill) => repeated(skill, rightInARowToMaster, "placement"));
 }
+
+/** Placement is for students who haven't answered anything yet, in a course with something to skip. */
+export const offersPlacement = ({ skills, standings }: Learner): boolean =>
+  standings.size === 0 && skills.filter(canTestOut).length > 1;

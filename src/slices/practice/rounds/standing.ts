@@ -1,16 +1,16 @@
-/** Where a student stands in each skill, as a fold over their answers. The rules are those that did best in `eval/path.ts`. */
+/** Where a student stands in each skill, as a fold over their answers. */
 import { dayMs } from "#base/time-units.ts";
+import type { SkillMastery } from "#slices/skills/api.ts";
 
-/** This many correct answers in a row pass a skill. */
-export const streakToPass = 2;
-/** The days from one review of a passed skill to the next. The last gap repeats. */
+/** The days from one review of a mastered skill to the next. The last gap repeats. */
 const reviewDays = [1, 3, 7, 14, 30, 60] as const;
 
 export interface SkillAnswer {
   readonly skillId: string;
-  readonly isCorrect: boolean;
   /** Milliseconds UTC. */
   readonly at: number;
+  /** The skill's mastery after this answer. The skills slice decides what is mastered, so path and map agree. */
+  readonly after: Pick<SkillMastery, "level" | "rightInARow">;
 }
 
 export interface Standing {
@@ -18,28 +18,27 @@ export interface Standing {
   readonly streak: number;
   /** When it was last answered, or 0. */
   readonly answeredAt: number;
-  /** When it should be reviewed. Null until it's passed, and after a wrong answer. */
+  /** When it should be reviewed. Null until it's mastered, and after a wrong answer. */
   readonly reviewAt: number | null;
   /** Reviews in a row that were due and correct. */
   readonly reviews: number;
-  /** Whether it was ever passed. A slip doesn't lock the skills that build on it again. */
-  readonly wasPassed: boolean;
+  /** Whether it was ever mastered. A slip doesn't lock the skills that build on it again. */
+  readonly wasMastered: boolean;
 }
 
-export const untouched: Standing = { streak: 0, answeredAt: 0, reviewAt: null, reviews: 0, wasPassed: false };
+export const untouched: Standing = { streak: 0, answeredAt: 0, reviewAt: null, reviews: 0, wasMastered: false };
 
-/** Whether the student has passed the skill, and has made no mistake in it since. */
-export const isPassed = ({ reviewAt }: Standing): boolean => reviewAt !== null;
+/** Whether the student has mastered the skill, and has made no mistake in it since. */
+export const isMastered = ({ reviewAt }: Standing): boolean => reviewAt !== null;
 
-/** The standing after one more answer. */
-export function standingAfter(before: Standing, { isCorrect, at }: Omit<SkillAnswer, "skillId">): Standing {
-  if (!isCorrect) return { ...untouched, answeredAt: at, wasPassed: before.wasPassed };
-  const after = { ...before, streak: before.streak + 1, answeredAt: at };
+function standingAfter(before: Standing, { at, after }: SkillAnswer): Standing {
+  const answered = { ...before, streak: after.rightInARow, answeredAt: at };
+  if (after.level !== "mastered") return { ...answered, reviewAt: null, reviews: 0 };
   // Cramming doesn't lengthen the gap: only a review that was due does.
-  if (after.streak < streakToPass || (before.reviewAt !== null && at < before.reviewAt)) return after;
-  const reviews = isPassed(before) ? before.reviews + 1 : 0;
+  if (before.reviewAt !== null && at < before.reviewAt) return answered;
+  const reviews = isMastered(before) ? before.reviews + 1 : 0;
   const days = reviewDays[Math.min(reviews, reviewDays.length - 1)] ?? 1;
-  return { ...after, reviews, reviewAt: at + days * dayMs, wasPassed: true };
+  return { ...answered, reviews, reviewAt: at + days * dayMs, wasMastered: true };
 }
 
 /** The standing in each skill that has answers. `answers` are oldest first. */

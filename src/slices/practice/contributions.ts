@@ -1,0 +1,56 @@
+/** How practice takes part in mastery, progress and the tutor. */
+import { tablesOf } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { lastActive, learningEvidence, practiceOffers } from "#slices/courses/api.ts";
+import { practiceAnswered } from "./events.ts";
+import { roundPath } from "./paths.ts";
+import { skillFinder } from "./questions/catalog.ts";
+import { loadStudent } from "./questions/student.ts";
+import type { PracticeTables } from "./tables.ts";
+
+/** A second try comes right after the solution was shown, so it proves nothing. */
+export const practiceEvidence = learningEvidence({
+  kind: "practice",
+  async ofStudents(database, { courseId, studentIds }) {
+    const rows = await tablesOf<PracticeTables>(database)
+      .selectFrom("practice_answers")
+      .select(["person_id", "round_id", "position", "question_id", "item_version", "skill_id", "credit", "answered_at"])
+      .where("course_id", "=", courseId)
+      .where("person_id", "in", studentIds)
+      .where("answered_at", "is not", null)
+      .where("reason", "!=", "retry")
+      .execute();
+    return rows.map((row) => ({
+      studentId: row.person_id,
+      id: `${row.round_id}/${String(row.position).padStart(2, "0")}`,
+      taskId: row.item_version === null ? row.skill_id : row.question_id,
+      at: row.answered_at ?? 0,
+      credit: row.credit,
+      shownFrom: 0,
+    }));
+  },
+  changes: [on([practiceAnswered], ({ courseId, studentId }) => ({ courseId, studentIds: [studentId] }))],
+});
+
+export const lastPracticed = lastActive(async (database, courseId) => {
+  const rows = await tablesOf<PracticeTables>(database)
+    .selectFrom("practice_rounds")
+    .select(({ fn }) => ["person_id", fn.max("started_at").as("at")])
+    .where("course_id", "=", courseId)
+    .groupBy("person_id")
+    .execute();
+  return new Map(rows.map((row) => [row.person_id, Number(row.at)]));
+});
+
+/** "Quiz me on loops" leads to a round on the skill that is taught where the tutor found the topic. */
+export const roundsForTutor = practiceOffers(async ({ database, actor, now, slices }, { courseId, places }) => {
+  const db = tablesOf<PracticeTables>(database);
+  const { skills, questions } = await loadStudent({ db, slices, courseId, studentId: personOf(actor).personId, now });
+  if (places.length === 0) return questions.size === 0 ? null : { title: "", path: roundPath(courseId) };
+  const skill = places
+    .map(skillFinder([...skills.values()]))
+    .flatMap((skillId) => (questions.has(skillId) ? (skills.get(skillId) ?? []) : []))
+    .at(0);
+  return skill === undefined ? null : { title: skill.title, path: roundPath(courseId, { skill: skill.skillId }) };
+});

@@ -1,0 +1,36 @@
+/** The flashcards of one student in a course. */
+import { hourMs } from "#base/time-units.ts";
+import type { Catalog, Practicing } from "../questions/catalog.ts";
+import type { PracticeCardsTable } from "../tables.ts";
+import type { CardReview } from "./schedule.ts";
+
+export const sessionLength = 10;
+/** About how long one card takes. */
+export const cardMs = 12_000;
+/** A card from last night can be reviewed this evening, without waiting for the same hour. */
+const earlyMs = 4 * hourMs;
+
+export const reviewsOf = (row: Pick<PracticeCardsTable, "reviews"> | undefined): CardReview[] =>
+  JSON.parse(row?.reviews ?? "[]");
+
+/** Whether a card that has been reviewed can be reviewed again. */
+export const isDue = (row: Pick<PracticeCardsTable, "due_at">, now: number): boolean => row.due_at - earlyMs <= now;
+
+/** The student's rows, as a query. */
+export function ownCards({ db, courseId, studentId }: Practicing) {
+  return db.selectFrom("practice_cards").where("course_id", "=", courseId).where("person_id", "=", studentId);
+}
+
+/** The cards that are due, the longest first, and those that the student has never seen, in reading order. */
+export async function loadDeck(practicing: Practicing, catalog: Catalog) {
+  const cards = new Map((await catalog.cards()).map((card) => [card.id, card]));
+  const all = await ownCards(practicing).select(["card_id", "due_at"]).orderBy("due_at").orderBy("card_id").execute();
+  const rows = all.filter(({ card_id }) => cards.has(card_id));
+  const seen = new Set(rows.map(({ card_id }) => card_id));
+  return {
+    total: cards.size,
+    due: rows.filter((row) => isDue(row, practicing.now)).flatMap(({ card_id }) => cards.get(card_id) ?? []),
+    unseen: [...cards.values()].filter(({ id }) => !seen.has(id)),
+    nextDueAt: rows.find((row) => !isDue(row, practicing.now))?.due_at ?? null,
+  };
+}

@@ -1,0 +1,55 @@
+import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
+import { courseIdField } from "#slices/courses/api.ts";
+import { closedBookRefusals } from "#slices/search/api.ts";
+import { openExtract } from "../extracts/extracts.ts";
+import { practicesInCourse } from "../policy.ts";
+import { loadCatalog } from "../questions/catalog.ts";
+import { requirePractice } from "../rounds/rounds.ts";
+import { CardRating, Passage } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { loadDeck, ownCards, reviewsOf, sessionLength } from "./deck.ts";
+import { loadScheduler } from "./schedule.ts";
+
+const Flashcard = z
+  .object({
+    cardId: z.string(),
+    term: z.string(),
+    meaning: z.string().describe("Markdown."),
+    passage: Passage,
+    isNew: z.boolean(),
+    intervals: z.array(z.object({ rating: CardRating, days: z.int() })).describe("When it comes back."),
+  })
+  .meta({ id: "Flashcard" });
+
+export const getCards = operation({
+  name: "practice.getCards",
+  summary: "Gets your next flashcards in a course: those that are due, then new ones.",
+  kind: "read",
+  underView: "closed",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: z.object({
+    cards: z.array(Flashcard),
+    nextDueAt: z.int().nullable().describe("Of the cards that aren't due yet, in milliseconds UTC."),
+  }),
+  policy: practicesInCourse,
+  refusals: closedBookRefusals,
+  prepare: loadScheduler,
+  async handle(context) {
+    const { db, now, facts: schedule } = context;
+    const practicing = await requirePractice(db, context);
+    const { due, unseen, nextDueAt } = await loadDeck(practicing, await loadCatalog(practicing));
+    const cards = [];
+    for (const card of [...due, ...unseen].slice(0, sessionLength)) {
+      const { content, passage } = await openExtract(db, practicing.courseId, card);
+      const row = await ownCards(practicing).select("reviews").where("card_id", "=", card.id).executeTakeFirst();
+      const dueAt = schedule(reviewsOf(row), now);
+      const intervals = CardRating.options.map((rating) => ({
+        rating,
+        days: Math.max(1, Math.round((dueAt[rating] - now) / dayMs)),
+      }));
+      cards.push({ cardId: card.id, term: card.prompt, meaning: content, passage, isNew: !row, intervals });
+    }
+    return { cards, nextDueAt };
+  },
+});

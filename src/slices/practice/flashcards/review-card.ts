@@ -1,0 +1,49 @@
+import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { courseIdField, idField } from "#slices/courses/api.ts";
+import { closedBookRefusals } from "#slices/search/api.ts";
+import { practicesInCourse } from "../policy.ts";
+import { loadCatalog } from "../questions/catalog.ts";
+import { requirePractice } from "../rounds/rounds.ts";
+import { CardRating } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { isDue, ownCards, reviewsOf } from "./deck.ts";
+import { loadScheduler } from "./schedule.ts";
+
+/** Older reviews hardly affect the schedule. */
+const reviewsMax = 50;
+
+/** A card that isn't due stays as it is, so a review that arrives twice counts once. Ratings aren't evidence of skill. */
+export const reviewCard = operation({
+  name: "practice.reviewCard",
+  summary: "Says how well you remembered a flashcard, which decides when it comes back.",
+  kind: "command",
+  input: z.strictObject({ courseId: courseIdField, cardId: idField("the flashcard"), rating: CardRating }),
+  output: z.object({ dueAt: z.int().describe("Milliseconds UTC.") }),
+  policy: practicesInCourse,
+  refusals: closedBookRefusals,
+  prepare: loadScheduler,
+  async handle(context) {
+    const { input, facts: schedule, tx, now, skipAudit } = context;
+    const { courseId, cardId, rating } = input;
+    const practicing = await requirePractice(tx, context);
+    const [card] = await (await loadCatalog(practicing)).cards([cardId]);
+    if (card === undefined) throw new Refusal("not_found", "This flashcard is no longer in the course.");
+    skipAudit();
+    const row = await ownCards(practicing).selectAll().where("card_id", "=", cardId).executeTakeFirst();
+    if (row !== undefined && !isDue(row, now)) return { dueAt: row.due_at };
+    const earlier = reviewsOf(row);
+    const changes = {
+      reviews: JSON.stringify([...earlier, { at: now, rating }].slice(-reviewsMax)),
+      reviewed_at: now,
+      due_at: Math.max(now + dayMs, schedule(earlier, now)[rating]),
+    };
+    await tx
+      .insertInto("practice_cards")
+      .values({ course_id: courseId, person_id: practicing.studentId, card_id: cardId, ...changes })
+      .onConflict((conflict) => conflict.columns(["course_id", "person_id", "card_id"]).doUpdateSet(changes))
+      .execute();
+    return { dueAt: changes.due_at };
+  },
+});

@@ -1,0 +1,67 @@
+import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { attendedCourses, courseIdField, onlyMembers, optionalCoursePolicy } from "#slices/courses/api.ts";
+import { closedAmong } from "#slices/search/api.ts";
+import { isPersonalized } from "#slices/skills/api.ts";
+import { Week } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { stepsInCourse } from "./course-steps.ts";
+import { firstStep, isWeekDone, NextStep } from "./next-steps.ts";
+import { loadProfile, loadWeek } from "./profile.ts";
+
+/** For the school's home page, the newest courses are considered. Each course's own home page has its step too. */
+const coursesMax = 6;
+
+export const getNextStep = operation({
+  name: "practice.getNextStep",
+  summary: "Suggests the next thing to do, in one course or in all that you take, and says why.",
+  kind: "read",
+  underView: "closed",
+  input: z.strictObject({ courseId: courseIdField.optional() }),
+  output: z
+    .object({
+      step: NextStep.nullable().describe("Null if there is nothing to suggest."),
+      courseTitle: z.string(),
+      isLogged: z.boolean().describe("False until `recordSuggestion` has been told today that it was shown."),
+      offersOnboarding: z.boolean(),
+      week: Week,
+      isWeekDone: z.boolean(),
+    })
+    .meta({ id: "NextStepCard" }),
+  policy: optionalCoursePolicy(onlyMembers),
+  async handle({ input, db, actor, slices, now }) {
+    const { personId: studentId } = personOf(actor);
+    const attended = await attendedCourses(db, actor, input.courseId);
+    const courses = attended.filter(({ studies, isArchived }) => studies && !isArchived).slice(-coursesMax);
+    const closed = await closedAmong({ database: db, actor, now, slices }, courses);
+    const found = [];
+    for (const { courseId } of courses)
+      if (!closed.some((book) => book.courseId === courseId))
+        found.push(await stepsInCourse({ db, slices, courseId, studentId, now }));
+    // Courses take turns.
+    const steps = found.sort((one, other) => one.practicedAt - other.practicedAt).flatMap((each) => each.steps);
+    const personalized = await isPersonalized(db, studentId);
+    const profile = await loadProfile(db, studentId);
+    const week = await loadWeek({ db, studentId, now }, profile);
+    const step = firstStep(steps, { goal: personalized ? (profile?.goal ?? null) : null, week });
+    const logged =
+      step &&
+      (await db
+        .selectFrom("practice_suggestions")
+        .select("outcome")
+        .where("course_id", "=", step.courseId)
+        .where("person_id", "=", studentId)
+        .where("day", "=", Math.floor(now / dayMs))
+        .where("step_id", "=", step.stepId)
+        .executeTakeFirst());
+    return {
+      step,
+      courseTitle: courses.find(({ courseId }) => courseId === step?.courseId)?.title ?? "",
+      isLogged: !personalized || logged !== undefined,
+      offersOnboarding: personalized && profile === null && step !== null,
+      week,
+      isWeekDone: isWeekDone(week),
+    };
+  },
+});

@@ -1,0 +1,69 @@
+/** Which of the things that a student could do comes first. Pure. */
+import { z } from "zod";
+import { pathField } from "#slices/courses/api.ts";
+import type { Goal, Week } from "../schema.ts";
+
+export const StepReason = z
+  .enum([
+    "due_soon",
+    "pinned",
+    "placement",
+    "read_first",
+    "review",
+    "continue",
+    "new",
+    "cards_due",
+    "outline",
+    "cards_new",
+    "extra",
+  ])
+  .meta({ id: "NextStepReason", description: "Why a step is suggested." });
+export type StepReason = z.output<typeof StepReason>;
+
+export const StepOutcome = z
+  .enum(["shown", "started", "postponed"])
+  .meta({ id: "NextStepOutcome", description: "`postponed` hides the step for a day." });
+export type StepOutcome = z.output<typeof StepOutcome>;
+
+export const NextStep = z
+  .object({
+    stepId: z.string(),
+    courseId: z.string(),
+    kind: z.enum(["work", "reading", "practice", "placement", "cards"]).meta({ id: "NextStepKind" }),
+    title: z.string().describe("Of the work, material or skill. Empty for other kinds."),
+    reason: StepReason,
+    skillTitle: z.string().describe("For `read_first`: the skill that it prepares for."),
+    dueAt: z.int().nullable().describe("For `due_soon`, in milliseconds UTC."),
+    minutes: z.int().nullable().describe("About how long it takes. Null if that isn't known."),
+    path: pathField,
+  })
+  .meta({ id: "NextStep" });
+export type NextStep = z.output<typeof NextStep>;
+
+/** These come first whatever the goal, and also once the time for the week is reached. */
+const urgent: readonly StepReason[] = ["due_soon", "pinned"];
+
+const orders: Readonly<Record<Goal, readonly StepReason[]>> = {
+  keep_up: StepReason.options,
+  master: [...urgent, "placement", "review", "continue", "cards_due", "read_first", "new", "cards_new", "outline", "extra"],
+  explore: [...urgent, "placement", "read_first", "outline", "new", "cards_new", "continue", "review", "cards_due", "extra"],
+};
+
+/** Whether the student has practiced as much as they meant to. */
+export const isWeekDone = ({ minutes, goalMinutes }: Week): boolean =>
+  goalMinutes !== null && minutes >= goalMinutes;
+
+/** The step to suggest, or null. Of equal steps the earlier one wins. */
+export function firstStep(
+  steps: readonly NextStep[],
+  { goal, week }: { readonly goal: Goal | null; readonly week: Week },
+): NextStep | null {
+  const order = orders[goal ?? "keep_up"];
+  const [first] = steps
+    .filter(({ reason, kind }) => !isWeekDone(week) || urgent.includes(reason) || kind === "reading")
+    .toSorted(
+      (one, other) =>
+        order.indexOf(one.reason) - order.indexOf(other.reason) || (one.dueAt ?? 0) - (other.dueAt ?? 0),
+    );
+  return first ?? null;
+}

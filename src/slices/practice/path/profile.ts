@@ -1,0 +1,48 @@
+/** What a person said in the onboarding, and how much they have practiced this week. */
+import { dayMs, minuteMs } from "#base/time-units.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { cardMs } from "../flashcards/deck.ts";
+import { practice } from "../migrations/0001-practice.ts";
+import type { Practicing } from "../questions/catalog.ts";
+import type { Profile, Week } from "../schema.ts";
+import type { PracticeTables } from "../tables.ts";
+
+/** Null until the person has finished or skipped the onboarding. */
+export async function loadProfile(database: Database, personId: string): Promise<Profile | null> {
+  const row = await tablesOf<PracticeTables>(database)
+    .selectFrom("learner_profiles")
+    .selectAll()
+    .where("person_id", "=", personId)
+    .executeTakeFirst();
+  if (row === undefined) return null;
+  return { goal: row.goal, interests: JSON.parse(row.interests), minutesPerWeek: row.minutes_per_week };
+}
+
+/** The topics that a person said they're interested in, in their own words. */
+export async function interestsOf(database: Database, personId: string): Promise<string[]> {
+  if (!(await hasMigration(database, practice.name))) return [];
+  return (await loadProfile(database, personId))?.interests ?? [];
+}
+
+/** The last 7 days, not the calendar week: nothing drops to zero on Monday, and there is no streak to lose. */
+export async function loadWeek(
+  { db, studentId, now }: Pick<Practicing, "db" | "studentId" | "now">,
+  profile: Profile | null,
+): Promise<Week> {
+  const since = now - 7 * dayMs;
+  const answers = await db
+    .selectFrom("practice_answers")
+    .select(({ fn }) => fn.sum("duration_ms").as("ms"))
+    .where("person_id", "=", studentId)
+    .where("answered_at", ">", since)
+    .executeTakeFirstOrThrow();
+  const cards = await db
+    .selectFrom("practice_cards")
+    .select(({ fn }) => fn.countAll().as("count"))
+    .where("person_id", "=", studentId)
+    .where("reviewed_at", ">", since)
+    .executeTakeFirstOrThrow();
+  const ms = Number(answers.ms ?? 0) + Number(cards.count) * cardMs;
+  return { minutes: Math.ceil(ms / minuteMs), goalMinutes: profile?.minutesPerWeek ?? null };
+}

@@ -1,0 +1,27 @@
+import { z } from "zod";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { Profile } from "../schema.ts";
+import { operation } from "../tables.ts";
+
+/** Replaces all three. Without any, it skips the onboarding, or deletes what was said in it. */
+export const setProfile = operation({
+  name: "practice.setProfile",
+  summary: "Sets your goal, interests and time per week.",
+  kind: "command",
+  input: z.strictObject(Profile.shape),
+  output: z.object({}),
+  policy: signedIn,
+  async handle({ input, actor, tx }) {
+    const columns = {
+      goal: input.goal,
+      interests: JSON.stringify([...new Set(input.interests)]),
+      minutes_per_week: input.minutesPerWeek,
+    };
+    await tx
+      .insertInto("learner_profiles")
+      .values({ person_id: personOf(actor).personId, ...columns })
+      .onConflict((conflict) => conflict.column("person_id").doUpdateSet(columns))
+      .execute();
+    return {};
+  },
+});

@@ -1,0 +1,119 @@
+/** What one student can practice in a course right now: skills, questions and flashcards. */
+import type { Kysely } from "kysely";
+import { readPlace } from "#base/place-address.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { excerptsInBank, itemsInPools, listedItems } from "#slices/items/api.ts";
+import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
+import { type Skill, skillByQuestion } from "#slices/skills/api.ts";
+import { currentExtracts, type Extract } from "../extracts/extracts.ts";
+import { type PracticeRules, practiceRulesOf } from "../rules/rules.ts";
+import { bankQuestionsMax } from "../schema.ts";
+import type { PracticeTables } from "../tables.ts";
+import { availabilityOf, isInPractice, loadItemUses } from "./availability.ts";
+
+/** Who practices where, and when. */
+export interface Practicing {
+  readonly db: Kysely<PracticeTables>;
+  readonly slices: Contributors;
+  readonly courseId: string;
+  readonly studentId: string;
+  readonly now: number;
+}
+
+export interface Question {
+  readonly id: string;
+  /** Of an item of the bank. Null for an extract. */
+  readonly version: number | null;
+  readonly extract: Extract | null;
+}
+
+export type Catalog = Awaited<ReturnType<typeof loadCatalog>>;
+
+/** The rules of the course, and the materials that the student can open and that aren't excluded. */
+export async function loadCatalog(practicing: Practicing) {
+  const { db, courseId, studentId, now } = practicing;
+  const rules = await practiceRulesOf(db, courseId);
+  const all = await readingOfStudent(db, { courseId, studentId, now, isForGraders: false });
+  const reading = all.filter(({ id, locks }) => locks.length === 0 && !rules.excluded.has(id));
+  const open = new Set(reading.map(({ id }) => id));
+  const materials = (await listMaterialOutline(db, courseId)).filter(({ materialId }) => open.has(materialId));
+  const extracts = async (kind: Extract["kind"], ids?: readonly string[]) =>
+    (await currentExtracts(db, { courseId, materials, kind, ids })).filter(({ id }) => !rules.excluded.has(id));
+  return {
+    rules,
+    reading,
+    /** All flashcards, or those among `ids`, in reading order. */
+    cards: (ids?: readonly string[]) => extracts("card", ids),
+    /** All questions, or those among `ids`: the bank's, then those made from materials. */
+    async questions(ids?: readonly string[]): Promise<Question[]> {
+      const generated = await extracts("question", ids);
+      // Instructors generate exam questions from the same materials. If the bank has one, its rules apply.
+      const inBank = await excerptsInBank(db, courseId, generated.map(({ prompt }) => prompt));
+      return [
+        ...(await bankQuestions(practicing, rules, ids)),
+        ...generated.flatMap((extract) => (inBank.has(extract.prompt) ? [] : { id: extract.id, version: null, extract })),
+      ];
+    },
+  };
+}
+
+async function bankQuestions(
+  practicing: Practicing,
+  rules: PracticeRules,
+  ids: readonly string[] | undefined,
+): Promise<Question[]> {
+  const { db, courseId } = practicing;
+  const uses = await loadItemUses(db, practicing);
+  async function candidates(): Promise<string[]> {
+    const revealing = uses.filter(({ state }) => state === "revealed");
+    const pools = await itemsInPools(db, courseId, revealing.flatMap((use) => use.pools));
+    const drawn = [...new Set(pools)].flatMap((pool) => pool.slice(-bankQuestionsMax).map(({ itemId }) => itemId));
+    const all = new Set([...rules.allowed, ...revealing.flatMap(({ itemIds }) => itemIds), ...drawn]);
+    return [...all].sort().slice(-bankQuestionsMax);
+  }
+  const items = await listedItems(db, courseId, ids ?? (await candidates()));
+  return [...items.values()]
+    .filter((item) => isInPractice(availabilityOf(item, uses, rules).availability))
+    .map(({ itemId, version }) => ({ id: itemId, version, extract: null }));
+}
+
+/**
+ * The questions of each of the student's skills. Those of hidden and excluded skills are left out, and those that fit no
+ * skill are under the empty id.
+ */
+export async function questionsOfSkills(
+  { db, courseId }: Practicing,
+  catalog: Catalog,
+  skills: readonly Skill[],
+): Promise<Map<string, Question[]>> {
+  const matches = await skillByQuestion(db, courseId);
+  const skillAt = skillFinder(skills);
+  const bySkill = Map.groupBy(await catalog.questions(), ({ id, extract }) =>
+    extract === null ? (matches.get(id) ?? "") : skillAt(extract),
+  );
+  const shown = new Set(["", ...skills.map(({ skillId }) => skillId)]);
+  return new Map([...bySkill].filter(([id]) => shown.has(id) && !catalog.rules.excluded.has(id)));
+}
+
+/** A place in a material. `heading` has the headings above it, joined by " › ". */
+export interface MaterialPlace {
+  readonly materialId: string;
+  readonly heading: string;
+  readonly place: string;
+}
+
+/** Returns a function that gives the id of the skill that is taught at a place, or an empty one. */
+export function skillFinder(skills: readonly Skill[]): (at: MaterialPlace) => string {
+  const numberOf = (place: string) => readPlace(place)?.number ?? 0;
+  const starts = skills
+    .flatMap(({ skillId, title, sources }) => sources.map((source) => ({ skillId, title, ...source })))
+    .sort((one, other) => numberOf(one.place) - numberOf(other.place));
+  const byMaterial = Map.groupBy(starts, ({ materialId }) => materialId);
+  return ({ materialId, heading, place }) => {
+    const own = byMaterial.get(materialId) ?? [];
+    const begun = own.filter((start) => numberOf(start.place) <= numberOf(place));
+    // A page can have several headings, so its number alone doesn't tell.
+    const named = begun.findLast(({ title }) => heading.includes(title));
+    return (named ?? begun.at(-1) ?? own[0])?.skillId ?? "";
+  };
+}

@@ -1,0 +1,30 @@
+/** Brings together what a student can practice and what they know, for the policy. */
+import { isPersonalized, masteryOfStudent } from "#slices/skills/api.ts";
+import type { Learner } from "../rounds/plan-round.ts";
+import { standingsOf } from "../rounds/standing.ts";
+import { loadCatalog, type Practicing, questionsOfSkills } from "./catalog.ts";
+
+export type Student = Awaited<ReturnType<typeof loadStudent>>;
+
+/** Answers in quizzes and games count too, so no one has to practice what they have already shown. */
+export async function loadStudent(practicing: Practicing) {
+  const { db, slices, courseId, studentId, now } = practicing;
+  const catalog = await loadCatalog(practicing);
+  const mastery = await masteryOfStudent(db, { slices, courseId, studentId, now });
+  const questions = await questionsOfSkills(practicing, catalog, mastery.skills);
+  const learner: Learner = {
+    skills: mastery.skills.flatMap(({ skillId: id, prerequisiteIds }) => {
+      const questionCount = questions.get(id)?.length ?? 0;
+      return questionCount === 0 ? [] : { id, prerequisiteIds, questionCount, isPinned: catalog.rules.pinned.has(id) };
+    }),
+    standings: standingsOf(mastery.evidence.filter(({ credit }) => credit !== null)),
+    now,
+  };
+  return {
+    catalog,
+    questions,
+    learner,
+    skills: new Map(mastery.skills.map((skill) => [skill.skillId, skill])),
+    isPersonalized: await isPersonalized(db, studentId),
+  };
+}

@@ -1,0 +1,76 @@
+import { z } from "zod";
+import { minuteMs } from "#base/time-units.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { courseIdField } from "#slices/courses/api.ts";
+import { ItemResponse, isBlank, responseProblem, score } from "#slices/items/api.ts";
+import { closedBookRefusals } from "#slices/search/api.ts";
+import { practiceAnswered } from "../events.ts";
+import { practicesInCourse } from "../policy.ts";
+import { AnswerResult, positionField, roundIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { loadRound, loadVariant, requirePractice, resultOf } from "./rounds.ts";
+
+/** A longer pause was probably a break, so it doesn't count toward the time per week. */
+const durationMsMax = 3 * minuteMs;
+
+/** Only the first answer counts. A second one, such as from another device, gets the result of the first. */
+export const answerQuestion = operation({
+  name: "practice.answerQuestion",
+  summary: "Answers a question of your practice round, and gets the feedback.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    roundId: roundIdField,
+    position: positionField,
+    response: ItemResponse.nullable().default(null).describe("Null if you don't know."),
+  }),
+  output: AnswerResult,
+  policy: practicesInCourse,
+  refusals: { ...closedBookRefusals, question_withdrawn: "failed_precondition" },
+  async handle(context) {
+    const { input, tx, now, emit, skipAudit } = context;
+    const { courseId, roundId, position } = input;
+    const practicing = await requirePractice(tx, context);
+    const { round, rows, all } = await loadRound(practicing, roundId);
+    const row = rows.find((each) => each.position === position);
+    if (row === undefined) throw new Refusal("question_withdrawn", "This question is no longer in your round.");
+    const variant = await loadVariant(practicing, row);
+    skipAudit();
+    if (row.answered_at !== null) return resultOf(practicing, variant, row);
+
+    const problem = input.response && responseProblem(variant, input.response);
+    if (problem) throw invalidField("response", problem);
+    const shownAt = Math.max(round.started_at, ...all.map(({ answered_at }) => answered_at ?? 0));
+    const answer = {
+      response: isBlank(input.response) ? null : JSON.stringify(input.response),
+      credit: Math.max(0, score(variant, input.response).fraction ?? 0),
+      answered_at: now,
+      duration_ms: Math.min(durationMsMax, Math.max(0, now - shownAt)),
+    };
+    await tx
+      .updateTable("practice_answers")
+      .set(answer)
+      .where("course_id", "=", courseId)
+      .where("round_id", "=", roundId)
+      .where("position", "=", position)
+      .execute();
+
+    const isMissed = answer.credit < 1 && row.reason !== "retry";
+    // In practice, a missed question comes once more at the end. A test has its result for this skill, and moves on.
+    if (isMissed && round.kind === "practice")
+      await tx
+        .insertInto("practice_answers")
+        .values({ ...row, position: (all.at(-1)?.position ?? 0) + 1, reason: "retry", seed: row.seed ^ 1 })
+        .execute();
+    else if (isMissed)
+      await tx
+        .deleteFrom("practice_answers")
+        .where("course_id", "=", courseId)
+        .where("round_id", "=", roundId)
+        .where("skill_id", "=", row.skill_id)
+        .where("answered_at", "is", null)
+        .execute();
+    emit(practiceAnswered, { courseId, studentId: practicing.studentId, roundId });
+    return resultOf(practicing, variant, answer);
+  },
+});

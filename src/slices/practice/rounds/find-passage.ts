@@ -1,0 +1,65 @@
+import { z } from "zod";
+import { placeAddress } from "#base/place-address.ts";
+import { plainText } from "#base/plain-text.ts";
+import { statementsOf } from "#engines/prose/statements.ts";
+import { sharedCount, termsOf } from "#engines/prose/wording.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { courseIdField } from "#slices/courses/api.ts";
+import { solutionOf, type Variant } from "#slices/items/api.ts";
+import { materialSubject } from "#slices/materials/api.ts";
+import { closedBookRefusals, retrieve, type Search, stillReadable } from "#slices/search/api.ts";
+import { openExtract } from "../extracts/extracts.ts";
+import { practicesInCourse } from "../policy.ts";
+import { Passage, positionField, roundIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { loadRound, loadVariant, requirePractice } from "./rounds.ts";
+
+const passagesMax = 3;
+const searchedLengthMax = 500;
+/** A sentence that shares fewer words with the question and its answer is probably about something else. */
+const sharedTermsMin = 3;
+
+/** Separate from the feedback, which must never wait for a search. */
+export const findPassage = operation({
+  name: "practice.findPassage",
+  summary: "Finds the passage that explains a practice question that you've answered.",
+  kind: "read",
+  underView: "closed",
+  input: z.strictObject({ courseId: courseIdField, roundId: roundIdField, position: positionField }),
+  output: z.object({ passage: Passage.nullable().describe("Null if the materials have nothing close.") }),
+  policy: practicesInCourse,
+  refusals: closedBookRefusals,
+  async prepare(context) {
+    const { courseId, roundId, position } = context.input;
+    const asked = await context.read(async (db) => {
+      const practicing = await requirePractice(db, context);
+      const { rows, questions } = await loadRound(practicing, roundId);
+      const row = rows.find((each) => each.position === position && each.answered_at !== null);
+      if (row === undefined) throw new Refusal("not_found", "You haven't answered this question.");
+      const extract = questions.get(row.question_id)?.extract;
+      return extract ? openExtract(db, courseId, extract) : loadVariant(practicing, row);
+    });
+    return "passage" in asked ? asked.passage : search(context, courseId, asked);
+  },
+  handle: async ({ facts }) => ({ passage: facts }),
+});
+
+async function search(engines: Search, courseId: string, variant: Variant): Promise<Passage | null> {
+  const { response, feedback } = solutionOf(variant);
+  const correct = variant.options.filter(({ id }) => response.optionIds.includes(id)).map(({ text }) => text);
+  const question = [variant.text, ...correct, response.text, feedback]
+    .map((text) => plainText(text.slice(0, searchedLengthMax)))
+    .join(" ")
+    .slice(0, searchedLengthMax);
+  const found = await retrieve(engines, { courseId, question, kinds: [materialSubject.kind], limit: passagesMax });
+  const terms = termsOf(question);
+  const [best] = (await stillReadable(engines, found.passages))
+    .flatMap((passage) =>
+      statementsOf(passage).map(({ quote }) => ({ passage, quote, shared: sharedCount(termsOf(quote), terms) })),
+    )
+    .sort((one, other) => other.shared - one.shared);
+  if (best === undefined || best.shared < sharedTermsMin) return null;
+  const { passage, quote } = best;
+  const path = placeAddress(materialSubject.path({ courseId, id: passage.sourceId }), passage.place, quote);
+  return { title: passage.title, quote, path };
+}

@@ -1,0 +1,82 @@
+/** Loads a person's rounds, and turns their rows into questions and results. */
+import { present } from "#base/assert.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import {
+  type ItemContent,
+  type ItemResponse,
+  imagesFor,
+  itemVersions,
+  score,
+  solutionOf,
+  type Variant,
+  variantOf,
+} from "#slices/items/api.ts";
+import { requireOpenBook } from "#slices/search/api.ts";
+import { loadCatalog, type Practicing } from "../questions/catalog.ts";
+import type { AnswerResult } from "../schema.ts";
+import type { PracticeAnswersTable } from "../tables.ts";
+
+interface Call {
+  readonly actor: Actor;
+  readonly now: number;
+  readonly slices: Contributors;
+  readonly input: { readonly courseId: string };
+}
+
+/** The caller in the course. Refuses with `closed_book` while their open work pauses the tutor and search there. */
+export async function requirePractice(
+  db: Practicing["db"],
+  { actor, now, slices, input: { courseId } }: Call,
+): Promise<Practicing> {
+  await requireOpenBook({ database: db, actor, now, slices }, courseId);
+  return { db, slices, courseId, studentId: personOf(actor).personId, now };
+}
+
+/**
+ * A round of the student, with the questions that they may still see. A question that has been put into an exam since, or
+ * whose material has been hidden, is left out even if they have answered it.
+ */
+export async function loadRound(practicing: Practicing, roundId: string) {
+  const { db, courseId, studentId } = practicing;
+  const round = await db
+    .selectFrom("practice_rounds")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .where("id", "=", roundId)
+    .where("person_id", "=", studentId)
+    .executeTakeFirst();
+  if (round === undefined) throw new Refusal("not_found", "You have no practice round with this id.");
+  const all = await db
+    .selectFrom("practice_answers")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .where("round_id", "=", roundId)
+    .orderBy("position")
+    .execute();
+  const catalog = await loadCatalog(practicing);
+  const allowed = await catalog.questions(all.map(({ question_id }) => question_id));
+  const questions = new Map(allowed.map((question) => [question.id, question]));
+  return { round, all, questions, rows: all.filter(({ question_id }) => questions.has(question_id)) };
+}
+
+/** The question as this student gets it, with its key. */
+export async function loadVariant({ db }: Practicing, row: PracticeAnswersTable): Promise<Variant> {
+  if (row.item_version === null)
+    return variantOf(JSON.parse(present(row.content, "an extract is copied")) as ItemContent, row.seed);
+  const [item] = await itemVersions(db, [{ itemId: row.question_id, version: row.item_version }]);
+  return variantOf(present(item, "one was asked for").content, row.seed);
+}
+
+/** The feedback for a question that has been answered. */
+export async function resultOf(
+  { db, courseId }: Practicing,
+  variant: Variant,
+  row: Pick<PracticeAnswersTable, "response">,
+): Promise<AnswerResult> {
+  const response = row.response === null ? null : (JSON.parse(row.response) as ItemResponse);
+  const feedback = { score: score(variant, response), solution: solutionOf(variant) };
+  return { response, ...feedback, images: await imagesFor(db, courseId, feedback) };
+}

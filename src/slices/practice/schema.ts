@@ -1,0 +1,89 @@
+/** The API's types for practice, and its limits. */
+import { z } from "zod";
+import { lineField } from "#kernel/declare/line-field.ts";
+import { idField, pathField } from "#slices/courses/api.ts";
+import { ItemImage, ItemResponse, ItemScore, ItemSolution, ShownItem } from "#slices/items/api.ts";
+import { questionReasons } from "./rounds/plan-round.ts";
+
+/** Per person and course, in 24 hours. No one gets near it, but a script could fill the store. */
+export const roundsPerDayMax = 200;
+/** Of the bank's questions, practice considers this many: the newest. */
+export const bankQuestionsMax = 1_000;
+export const interestsMax = 8;
+
+export const roundIdField = idField("the round");
+export const positionField = z.int().min(0).max(100).describe("Of the question in the round, from 0.");
+
+export const RoundKind = z.enum(["practice", "placement", "test_out"]).meta({
+  id: "PracticeRoundKind",
+  description: "`placement` samples the whole course, and `test_out` tests one skill.",
+});
+export type RoundKind = z.output<typeof RoundKind>;
+
+export const Passage = z
+  .object({
+    title: z.string().describe("Of the material."),
+    quote: z.string().describe("Plain text."),
+    path: pathField,
+  })
+  .meta({ id: "PracticePassage", description: "A place in the course's materials." });
+export type Passage = z.output<typeof Passage>;
+
+export const AnswerResult = z
+  .object({
+    response: ItemResponse.nullable().describe("Null if you didn't know."),
+    score: ItemScore,
+    solution: ItemSolution,
+    images: z.array(ItemImage).describe("Of the feedback."),
+  })
+  .meta({ id: "PracticeResult" });
+export type AnswerResult = z.output<typeof AnswerResult>;
+
+export const RoundQuestion = z
+  .object({
+    position: z.int(),
+    skillTitle: z.string().describe("Empty if it belongs to no skill."),
+    reason: z.enum(questionReasons).meta({ id: "PracticeReason", description: "Why it's asked." }),
+    item: ShownItem,
+    images: z.array(ItemImage),
+    result: AnswerResult.nullable().describe("Null until it's answered."),
+  })
+  .meta({ id: "PracticeQuestion" });
+
+export const CardRating = z.enum(["again", "hard", "good", "easy"]).meta({
+  id: "FlashcardRating",
+  description: "How well you remembered it. `again` if you didn't.",
+});
+export type CardRating = z.output<typeof CardRating>;
+
+export const Goal = z.enum(["keep_up", "master", "explore"]).meta({
+  id: "LearningGoal",
+  description: "Decides what is suggested first: a balance, practice, or new things to read.",
+});
+export type Goal = z.output<typeof Goal>;
+
+export const Profile = z
+  .object({
+    goal: Goal.nullable().default(null),
+    interests: z.array(lineField(40, "A topic.")).max(interestsMax).default([]),
+    minutesPerWeek: z.int().min(5).max(1_200).nullable().default(null).describe("For practice and flashcards."),
+  })
+  .meta({ id: "LearnerProfile" });
+export type Profile = z.output<typeof Profile>;
+
+export const Week = z
+  .object({ minutes: z.int(), goalMinutes: z.int().nullable() })
+  .meta({ id: "PracticeWeek", description: "Practice and flashcards of the last 7 days, in all courses." });
+export type Week = z.output<typeof Week>;
+
+export const RuleKind = z.enum(["skill", "material", "question", "extract"]).meta({
+  id: "PracticeRuleKind",
+  description: "`question` is one of the bank. `extract` is a question or flashcard made from a material.",
+});
+export type RuleKind = z.output<typeof RuleKind>;
+
+export const Rule = z.enum(["pinned", "allowed", "excluded"]).meta({
+  id: "PracticeRule",
+  description: "Only skills can be `pinned`, and only questions of the bank need to be `allowed`.",
+});
+export type Rule = z.output<typeof Rule>;

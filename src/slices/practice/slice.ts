@@ -1,0 +1,51 @@
+/** Practice rounds, flashcards and the personal path. */
+
+import type { Slice } from "#kernel/declare/slice.ts";
+import { copyChoice } from "#slices/courses/api.ts";
+import { lastPracticed, practiceEvidence, roundsForTutor } from "./contributions.ts";
+import { practiceLife } from "./course-life.ts";
+import { onSkillsDerived, readMaterials } from "./extracts/read-materials.ts";
+import { getCards } from "./flashcards/get-cards.ts";
+import { reviewCard } from "./flashcards/review-card.ts";
+import { getOverview } from "./get-overview.ts";
+import { practice } from "./migrations/0001-practice.ts";
+import { getNextStep } from "./path/get-next-step.ts";
+import { getProfile } from "./path/get-profile.ts";
+import { recordSuggestion } from "./path/record-suggestion.ts";
+import { setProfile } from "./path/set-profile.ts";
+import { practicePerson } from "./person-life.ts";
+import { answerQuestion } from "./rounds/answer-question.ts";
+import { findPassage } from "./rounds/find-passage.ts";
+import { getRound } from "./rounds/get-round.ts";
+import { startRound } from "./rounds/start-round.ts";
+import { listSubjects } from "./rules/list-subjects.ts";
+import { setRule } from "./rules/set-rule.ts";
+import { practiceTables } from "./tables.ts";
+
+export const practiceSlice = {
+  name: "practice",
+  grpcService: "PracticeService",
+  summary: "Practice rounds, flashcards and the personal path.",
+  operations: [
+    getOverview,
+    startRound,
+    getRound,
+    answerQuestion,
+    findPassage,
+    getCards,
+    reviewCard,
+    getProfile,
+    setProfile,
+    getNextStep,
+    recordSuggestion,
+    listSubjects,
+    setRule,
+  ],
+  migrations: [practice],
+  tables: practiceTables,
+  course: practiceLife,
+  person: practicePerson,
+  jobs: [readMaterials],
+  subscribers: [onSkillsDerived],
+  contributes: [practiceEvidence, lastPracticed, roundsForTutor, copyChoice({ name: "practice", isDefault: true })],
+} as const satisfies Slice;

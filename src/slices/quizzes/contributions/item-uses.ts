@@ -1,0 +1,35 @@
+/** Tells practice which questions the quizzes keep secret, and which they have revealed. */
+import { tablesOf } from "#engines/store/port.ts";
+import { itemUses, type UseState } from "#slices/items/api.ts";
+import { loadVisibility } from "#slices/materials/api.ts";
+import { type ClassRules, loadClassRules } from "../accommodations/rules.ts";
+import { isExam } from "../attempts/open-work.ts";
+import { quizzesIn, sectionsOf } from "../quiz/quizzes.ts";
+import { partsShownFrom } from "../quiz/review.ts";
+import { fixedIdsOf } from "../quiz/sections.ts";
+import type { QuizzesTable, QuizzesTables } from "../tables.ts";
+
+export const itemsInQuizzes = itemUses(async (database, { courseId, now }) => {
+  const quizzes = await quizzesIn(database, [courseId]);
+  if (quizzes.length === 0) return [];
+  const isVisible = await loadVisibility(database, quizzes);
+  const rules = await loadClassRules(tablesOf<QuizzesTables>(database), [courseId]);
+  return quizzes.map((quiz) => {
+    const sections = sectionsOf(quiz);
+    return {
+      title: quiz.title,
+      itemIds: fixedIdsOf(sections),
+      pools: sections.flatMap(({ slots }) => slots.flatMap(({ draw }) => draw?.pool ?? [])),
+      ...(isVisible(quiz) ? stateOf(quiz, rules, now) : { state: "reserved" }),
+    };
+  });
+});
+
+/** Exams stay secret for good, because instructors use their questions again. */
+function stateOf(quiz: QuizzesTable, rules: ClassRules, now: number): UseState {
+  if (isExam(quiz)) return { state: "reserved" };
+  const { closes_at: closesAt } = quiz;
+  const isOver = closesAt !== null && Math.max(...rules.closingDates(quiz)) <= now;
+  if (isOver && Math.max(...partsShownFrom(quiz, rules)) <= now) return { state: "revealed", askedAt: closesAt };
+  return { state: quiz.graded === 1 ? "reserved" : "open" };
+}
