@@ -5,8 +5,11 @@
 import { type Random, seededRandom } from "#base/random.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { type PlannedSkill, planRound, roundLength } from "#slices/practice/rounds/plan-round.ts";
-import { type Standing, standingAfter, untouched } from "#slices/practice/rounds/standing.ts";
-import type { Report } from "./figures.ts";
+import { type SkillAnswer, standingsOf } from "#slices/practice/rounds/standing.ts";
+import { foldMastery } from "#slices/skills/mastery/fold.ts";
+import { difficultiesOf } from "#slices/skills/model/difficulty.ts";
+import { shippedWeights } from "#slices/skills/model/weights.ts";
+import { type Report, table } from "./figures.ts";
 
 const skillCount = 40;
 const exercisesPerDay = 20;
@@ -73,13 +76,19 @@ const gradual: World = (prerequisites, chance) => {
   };
 };
 
+const shippedModel = { weights: shippedWeights, difficulties: difficultiesOf(new Map()) };
+
+/** Mastery comes from the weights that ship with Lyceum, as in a new school. */
 const personalPath: Policy = function* (skills, now) {
-  const standings = new Map<string, Standing>();
-  for (;;)
-    for (const { skillId } of planRound({ skills, standings, now: now() })) {
-      const isCorrect = yield Number(skillId);
-      standings.set(skillId, standingAfter(standings.get(skillId) ?? untouched, { isCorrect, at: now() }));
+  const evidence: { skillId: string; at: number; credit: number }[] = [];
+  for (;;) {
+    const answers: SkillAnswer[] = [];
+    foldMastery(shippedModel, evidence, (piece, after) => answers.push({ ...piece, after }));
+    for (const { skillId } of planRound({ skills, standings: standingsOf(answers), now: now() })) {
+      const credit = Number(yield Number(skillId));
+      evidence.push({ skillId, credit, at: now() });
     }
+  }
 };
 
 /** The same number of exercises for each skill, and then from the start again. */
@@ -140,13 +149,10 @@ export function simulateClass(students: number): Record<string, Record<string, n
 /** For `npm run eval -- --path`. */
 export function evaluatePath(students = 200): Report {
   const json = simulateClass(students);
-  const rows = Object.entries(json).map(([world, means]) => [world, ...Object.values(means)].join(" | "));
-  const text = [
-    `Exercises until a student has mastered ${masteredShare * skillCount} of ${skillCount} skills (mean of ${students} students)`,
-    "",
-    "| world | personal path | outline, 10 each | outline, 5 each | outline, 2 each |",
-    "|---|---|---|---|---|",
-    ...rows.map((row) => `| ${row} |`),
-  ];
-  return { json, text: text.join("\n") };
+  const rows = Object.entries(json).map(([world, means]) => ({
+    world,
+    ...Object.fromEntries(Object.entries(means).map(([policy, count]) => [policy, String(count)])),
+  }));
+  const title = `Exercises to master ${masteredShare * skillCount} of ${skillCount} skills (mean of ${students} students)`;
+  return { json, text: `${title}\n\n${table(rows)}` };
 }

@@ -16,6 +16,7 @@ import { materialsSlice } from "#slices/materials/slice.ts";
 import { modelsSlice } from "#slices/models/slice.ts";
 import { noticesSlice } from "#slices/notices/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
+import { practiceSlice } from "#slices/practice/slice.ts";
 import { predictionsSlice } from "#slices/predictions/slice.ts";
 import { progressSlice } from "#slices/progress/slice.ts";
 import { proposalsSlice } from "#slices/proposals/slice.ts";
@@ -50,6 +51,7 @@ const owners = [
   gamesSlice,
   predictionsSlice,
   skillsSlice,
+  practiceSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

@@ -17,6 +17,7 @@ import {
 import { bankInputs } from "./matrix-bank.ts";
 import { deckInputs } from "./matrix-decks.ts";
 import { gameInputs } from "./matrix-games.ts";
+import { practiceInputs } from "./matrix-practice.ts";
 import { generationInputs } from "./matrix-generation.ts";
 import { itemFileInputs } from "./matrix-item-files.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
@@ -649,6 +650,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     },
     quizzes: await quizInputs(kernel, school, courseId),
     games: await gameInputs(kernel, school, courseId),
+    practice: await practiceInputs(kernel, school, { courseId, materialId }),
   } satisfies Record<string, Record<string, JsonObject>>;
 
   const inputs: Record<string, () => JsonObject> = {};

@@ -45,6 +45,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   games: ["identity", "courses", "items", "quizzes"],
   predictions: ["identity", "courses"],
   skills: ["identity", "courses", "materials", "search", "items", "predictions"],
+  practice: ["courses", "materials", "search", "items", "skills"],
   access: ["identity", "courses"],
 };
 

@@ -66,6 +66,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "course_assignments.place": "its place in the contents",
   "assignments.title": "course content",
   "skills.title": "course content",
+  "practice_extracts.place": "its place in a material",
   "games.title": "course content",
   "quizzes.title": "course content",
   "quizzes.instructions": "course content",

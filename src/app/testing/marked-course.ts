@@ -8,6 +8,7 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import { makeMarkedGames } from "./marked-games.ts";
+import { makeMarkedPractice } from "./marked-practice.ts";
 import { makeMarkedQuizzes } from "./marked-quizzes.ts";
 
 /** The people whose results are searched. The first three are in the course and create its contents. */
@@ -347,5 +348,6 @@ export async function makeMarkedCourse(
   for (const assignmentId of [hiddenAssignmentId, hiddenQuizId])
     await must("teacher", "materials.placeAssignment", { courseId, assignmentId, moduleId: draftModuleId });
   await makeMarkedGames(school, { courseId, later, mark, staff });
+  await makeMarkedPractice(school, { courseId, mark, staff });
   return { courseId, markers };
 }

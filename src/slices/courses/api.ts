@@ -93,6 +93,7 @@ export {
   closedBooks,
 } from "./contributions/open-work.ts";
 export { courseParts } from "./contributions/parts.ts";
+export { type PracticeOffer, type PracticeWish, practiceOffers } from "./contributions/practice.ts";
 export {
   courseReading,
   MaterialLock,

@@ -1,9 +1,12 @@
 /** What other slices may use from items. Everything else in this folder is private. */
 
 export { imagesByIds, imagesFor } from "./bank/images.ts";
-export { currentItems, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
+export { currentItems, excerptsInBank, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
 export { itemsInPools, type PoolItems, poolHasAny } from "./bank/pools.ts";
 export { fitTogether, leadingItems } from "./bank/total-size.ts";
+export { excerptOf } from "./bank/rows.ts";
+export { type ItemUse, itemUses, type UseState } from "./bank/uses.ts";
+export { contentOf as contentOfQuestion } from "./generation/writing/content-of.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";
@@ -17,4 +20,4 @@ export { score } from "./item/score.ts";
 export { show } from "./item/show.ts";
 export { solutionOf } from "./item/solution.ts";
 export { chanceOf, type Variant, variantOf } from "./item/variant.ts";
-export { ItemImage, ItemPool, itemIdField, StoredItem } from "./schema.ts";
+export { ItemImage, ItemPool, itemIdField, type ListedItem, StoredItem } from "./schema.ts";

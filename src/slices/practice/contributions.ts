@@ -3,9 +3,9 @@ import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { lastActive, learningEvidence, practiceOffers } from "#slices/courses/api.ts";
+import { skillOfPassage } from "#slices/skills/api.ts";
 import { practiceAnswered } from "./events.ts";
 import { roundPath } from "./paths.ts";
-import { skillFinder } from "./questions/catalog.ts";
 import { loadStudent } from "./questions/student.ts";
 import type { PracticeTables } from "./tables.ts";
 
@@ -15,7 +15,7 @@ export const practiceEvidence = learningEvidence({
   async ofStudents(database, { courseId, studentIds }) {
     const rows = await tablesOf<PracticeTables>(database)
       .selectFrom("practice_answers")
-      .select(["person_id", "round_id", "position", "question_id", "item_version", "skill_id", "credit", "answered_at"])
+      .select(["person_id", "round_id", "position", "question_id", "skill_id", "credit", "answered_at"])
       .where("course_id", "=", courseId)
       .where("person_id", "in", studentIds)
       .where("answered_at", "is not", null)
@@ -24,7 +24,8 @@ export const practiceEvidence = learningEvidence({
     return rows.map((row) => ({
       studentId: row.person_id,
       id: `${row.round_id}/${String(row.position).padStart(2, "0")}`,
-      taskId: row.item_version === null ? row.skill_id : row.question_id,
+      taskId: row.question_id,
+      skillId: row.skill_id,
       at: row.answered_at ?? 0,
       credit: row.credit,
       shownFrom: 0,
@@ -49,8 +50,7 @@ export const roundsForTutor = practiceOffers(async ({ database, actor, now, slic
   const { skills, questions } = await loadStudent({ db, slices, courseId, studentId: personOf(actor).personId, now });
   if (places.length === 0) return questions.size === 0 ? null : { title: "", path: roundPath(courseId) };
   const skill = places
-    .map(skillFinder([...skills.values()]))
-    .flatMap((skillId) => (questions.has(skillId) ? (skills.get(skillId) ?? []) : []))
-    .at(0);
+    .flatMap((place) => skillOfPassage([...skills.values()], place) ?? [])
+    .find(({ skillId }) => questions.has(skillId));
   return skill === undefined ? null : { title: skill.title, path: roundPath(courseId, { skill: skill.skillId }) };
 });

@@ -12,6 +12,7 @@ import { attemptOperations } from "./attempts/operations.ts";
 import { quizParts } from "./contributions/course-parts.ts";
 import { gradableQuestions } from "./contributions/gradable.ts";
 import { quizColumns } from "./contributions/grades.ts";
+import { itemsInQuizzes } from "./contributions/item-uses.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
 import { datedQuizzes, indexedQuizzes, quizzesInContents } from "./contributions/places.ts";
 import { quizActs, quizThing } from "./contributions/things.ts";
@@ -82,6 +83,7 @@ export const quizzesSlice = {
     dueQuizzes,
     lastAttempts,
     attemptedQuizzes,
+    itemsInQuizzes,
     quizColumns,
     gradableQuestions,
     copyChoice({

@@ -16,6 +16,7 @@ export {
   type MasteryLevel,
   masteryLevels,
   notStarted,
+  rightInARowToMaster,
   type SkillMastery,
   weakBelow,
 } from "./mastery/fold.ts";

@@ -5,7 +5,7 @@ import type { Viewing } from "./subject.ts";
 export interface PracticeWish {
   readonly courseId: string;
   /** Where the materials cover the topic, best first. Empty if the student named none. */
-  readonly places: readonly { readonly materialId: string; readonly heading: string; readonly place: string }[];
+  readonly places: readonly { readonly materialId: string; readonly heading: string }[];
 }
 
 export interface PracticeOffer {

@@ -63,6 +63,23 @@ export async function listedItems(
   return new Map(rows.map((row) => [row.id, listedItemOf(row)]));
 }
 
+/** Those of these excerpts that a question of the course has. See `excerptOf`. */
+export async function excerptsInBank(
+  database: Database,
+  courseId: string,
+  excerpts: readonly string[],
+): Promise<Set<string>> {
+  if (excerpts.length === 0) return new Set();
+  const rows = await tablesOf<ItemsTables>(database)
+    .selectFrom("items")
+    .select("excerpt")
+    .distinct()
+    .where("course_id", "=", courseId)
+    .where("excerpt", "in", excerpts)
+    .execute();
+  return new Set(rows.map(({ excerpt }) => excerpt));
+}
+
 /** Versions that are known to exist, in the order asked. */
 export async function itemVersions(database: Database, refs: readonly VersionRef[]): Promise<StoredItem[]> {
   if (refs.length === 0) return [];

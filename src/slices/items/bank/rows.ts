@@ -20,13 +20,25 @@ export const tidyTags = (tags: readonly string[]): string[] =>
 
 const lineOf = (text: string) => cleanLine(text.replaceAll(/\p{Cc}/gu, " ")).toWellFormed();
 
-/** The columns that follow from what the author wrote. */
-export function columnsOf({ content, title, category, tags, difficulty, points }: NewItem) {
+function plainQuestion(content: ItemContent): string {
   // Plain underscores would be read as Markdown.
   const blanked = content.gaps.reduce((text, { id }) => text.replace(`[[${id}]]`, "‗"), content.text);
-  const text = lineOf(plainText(blanked.slice(0, searchedLengthMax)).replaceAll("‗", "___"));
-  const excerpt =
-    text.length > excerptLengthMax ? `${lineOf(text.slice(0, excerptLengthMax))}…` : text || "Untitled";
+  return lineOf(plainText(blanked.slice(0, searchedLengthMax)).replaceAll("‗", "___"));
+}
+
+/** The start of a question as plain text, for lists. */
+export function excerptOf(content: ItemContent): string {
+  return shortened(plainQuestion(content));
+}
+
+function shortened(text: string): string {
+  return text.length > excerptLengthMax ? `${lineOf(text.slice(0, excerptLengthMax))}…` : text || "Untitled";
+}
+
+/** The columns that follow from what the author wrote. */
+export function columnsOf({ content, title, category, tags, difficulty, points }: NewItem) {
+  const text = plainQuestion(content);
+  const excerpt = shortened(text);
   const parts = [
     ...content.prompts,
     ...[content, ...content.gaps].flatMap((key) => [...key.options, ...key.answers]),

@@ -2,12 +2,12 @@
 import type { Kysely } from "kysely";
 import { placeAddress } from "#base/place-address.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
-import type { MaterialPlace } from "../questions/catalog.ts";
 import type { Passage } from "../schema.ts";
 import type { PracticeExtractsTable, PracticeTables } from "../tables.ts";
 
 /** An extract without its content and quote, which lists don't need. */
-export interface Extract extends MaterialPlace, Pick<PracticeExtractsTable, "id" | "kind" | "prompt"> {
+export interface Extract extends Pick<PracticeExtractsTable, "id" | "kind" | "prompt" | "heading" | "place"> {
+  readonly materialId: string;
   readonly materialTitle: string;
 }
 

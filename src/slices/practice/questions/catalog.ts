@@ -1,10 +1,9 @@
 /** What one student can practice in a course right now: skills, questions and flashcards. */
 import type { Kysely } from "kysely";
-import { readPlace } from "#base/place-address.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { excerptsInBank, itemsInPools, listedItems } from "#slices/items/api.ts";
 import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
-import { type Skill, skillByQuestion } from "#slices/skills/api.ts";
+import { type Skill, skillByQuestion, skillOfPassage } from "#slices/skills/api.ts";
 import { currentExtracts, type Extract } from "../extracts/extracts.ts";
 import { type PracticeRules, practiceRulesOf } from "../rules/rules.ts";
 import { bankQuestionsMax } from "../schema.ts";
@@ -87,33 +86,9 @@ export async function questionsOfSkills(
   skills: readonly Skill[],
 ): Promise<Map<string, Question[]>> {
   const matches = await skillByQuestion(db, courseId);
-  const skillAt = skillFinder(skills);
   const bySkill = Map.groupBy(await catalog.questions(), ({ id, extract }) =>
-    extract === null ? (matches.get(id) ?? "") : skillAt(extract),
+    extract === null ? (matches.get(id) ?? "") : (skillOfPassage(skills, extract)?.skillId ?? ""),
   );
   const shown = new Set(["", ...skills.map(({ skillId }) => skillId)]);
   return new Map([...bySkill].filter(([id]) => shown.has(id) && !catalog.rules.excluded.has(id)));
-}
-
-/** A place in a material. `heading` has the headings above it, joined by " › ". */
-export interface MaterialPlace {
-  readonly materialId: string;
-  readonly heading: string;
-  readonly place: string;
-}
-
-/** Returns a function that gives the id of the skill that is taught at a place, or an empty one. */
-export function skillFinder(skills: readonly Skill[]): (at: MaterialPlace) => string {
-  const numberOf = (place: string) => readPlace(place)?.number ?? 0;
-  const starts = skills
-    .flatMap(({ skillId, title, sources }) => sources.map((source) => ({ skillId, title, ...source })))
-    .sort((one, other) => numberOf(one.place) - numberOf(other.place));
-  const byMaterial = Map.groupBy(starts, ({ materialId }) => materialId);
-  return ({ materialId, heading, place }) => {
-    const own = byMaterial.get(materialId) ?? [];
-    const begun = own.filter((start) => numberOf(start.place) <= numberOf(place));
-    // A page can have several headings, so its number alone doesn't tell.
-    const named = begun.findLast(({ title }) => heading.includes(title));
-    return (named ?? begun.at(-1) ?? own[0])?.skillId ?? "";
-  };
 }

@@ -77,7 +77,7 @@ function workOf(quiz: QuizzesTable, endsAt: number | null): AttemptedWork {
 }
 
 /** A quiz doesn't store the preset that it was created with, so its settings decide. */
-function isExam(
+export function isExam(
   quiz: Pick<QuizzesTable, "graded" | "time_limit_minutes" | "password" | "review_grade">,
 ): boolean {
   const isGuarded =

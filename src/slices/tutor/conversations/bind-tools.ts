@@ -4,7 +4,7 @@ import { placeAddress } from "#base/place-address.ts";
 import { requireArea } from "#kernel/access/token-limits.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
-import { type InCourse, outlineOf } from "#slices/courses/api.ts";
+import { type InCourse, outlineOf, practiceOffers } from "#slices/courses/api.ts";
 import { materialSubject, openMaterials } from "#slices/materials/api.ts";
 import { readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
 import { courseAnswerKind, type OutlineEntry, type Tools } from "../pipeline/tools.ts";
@@ -76,6 +76,11 @@ export function bindTools(
         const first = [...open].sort(([a], [b]) => ids.indexOf(a) - ids.indexOf(b)).slice(0, topicsMax);
         note(first.map(([sourceId, { edition = "" }]) => ({ kind, sourceId, version: edition })));
         return first.map(([, { title }]) => title);
+      }),
+    offerRound: (places) =>
+      readAs(context, async (reading) => {
+        const [offer] = await practiceOffers.ready(reading.database, reading.slices);
+        return offer?.(reading, { courseId, places }) ?? null;
       }),
     async schoolFacts(topic) {
       requireArea(actor, topic === "grade" ? "grades" : topic === "instructor" ? "courses" : "assignments");

@@ -4,6 +4,7 @@ import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import type { TextEmbedder } from "#engines/classifier/classifier.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
+import type { PracticeOffer, PracticeWish } from "#slices/courses/api.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Citation, Link, Verdict } from "./pieces.ts";
 import { type Ability, defaultSwitches, type StageSwitches } from "./stage-names.ts";
@@ -54,6 +55,8 @@ export interface Tools {
   topics(): Promise<readonly string[]>;
   /** Refuses if the asker's access token doesn't cover the topic. */
   schoolFacts(topic: SchoolTopic): Promise<SchoolFacts>;
+  /** A round of practice on these places of the materials, or on the whole course if there are none. */
+  offerRound?(places: PracticeWish["places"]): Promise<PracticeOffer | null>;
   /** For comparing and classifying messages. If it's off or busy, words are compared. */
   readonly embedder: TextEmbedder;
   /** Without a chat model, the tutor quotes. */

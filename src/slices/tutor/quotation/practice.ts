@@ -1,4 +1,4 @@
-/** Lets students test themselves: they recall what a term means, and then look it up with one click. */
+/** Lets students test themselves: in a round of practice, or by recalling what a term means and then looking it up. */
 import { plainText } from "#base/plain-text.ts";
 import { definedTermsIn } from "#engines/prose/defined-terms.ts";
 import type { Passage } from "#slices/search/api.ts";
@@ -10,8 +10,10 @@ import { explaining } from "./summary.ts";
 
 const termsMax = 4;
 const passagesMax = 30;
+/** Later passages only mention the topic. */
+const placesMax = 3;
 
-/** Offers the terms that the course introduces on a topic. Without one, it asks for a topic. */
+/** Offers a round. If there are no questions, it offers the terms that the course introduces on the topic. */
 export async function* offerPractice(
   message: Message,
   tools: Tools,
@@ -19,7 +21,16 @@ export async function* offerPractice(
 ): Pieces<Verdict> {
   const { gate, question } = yield* findEvidence(message, tools, options);
   const found = gate === "answer" ? (await tools.retrieve(question, passagesMax)).passages : [];
-  const terms = [...new Set((await tools.stillReadable(found)).flatMap(markedTerms))].slice(0, termsMax);
+  const readable = await tools.stillReadable(found);
+  const places = readable.slice(0, placesMax).map(({ sourceId, heading }) => ({ materialId: sourceId, heading }));
+  const isOffTopic = message.topic !== "" && places.length === 0;
+  const round = isOffTopic ? null : await tools.offerRound?.(places);
+  if (round) {
+    const verdict = yield* reply("small_talk", "Here's a short round, with feedback after each answer. It isn't graded.");
+    yield { link: { label: round.title === "" ? "Start practice" : `Practice “${round.title}”`, path: round.path } };
+    return verdict;
+  }
+  const terms = [...new Set(readable.flatMap(markedTerms))].slice(0, termsMax);
   const verdict = yield* terms.length === 0
     ? reply(
         "small_talk",

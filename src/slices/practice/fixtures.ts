@@ -1,0 +1,26 @@
+/** Materials with questions and flashcards, for tests. */
+import type { TestKernel } from "#kernel/testing.ts";
+import { listMaterialOutline } from "#slices/materials/api.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { PracticeTables } from "./tables.ts";
+
+/** Gives a material a flashcard without waiting for the job that reads it. Returns the card's id. */
+export async function buildCard(kernel: TestKernel, courseId: string, materialId: string): Promise<string> {
+  const key = { course_id: courseId, material_id: materialId };
+  const text = { prompt: "Cell", content: "The unit of life.", quote: "A cell is the unit of life." };
+  await kernel.store.write(async ({ database }) => {
+    const db = tablesOf<PracticeTables>(database);
+    const materials = await listMaterialOutline(db, courseId);
+    const revision = materials.find((each) => each.materialId === materialId)?.revision ?? 1;
+    await db
+      .insertInto("practice_sources")
+      .values({ ...key, revision, reading_minutes: 1 })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
+    await db
+      .insertInto("practice_extracts")
+      .values({ ...key, ...text, id: "cell", kind: "card", position: 0, heading: "", place: "" })
+      .execute();
+  });
+  return "cell";
+}
