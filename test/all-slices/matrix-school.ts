@@ -17,9 +17,9 @@ import {
 import { bankInputs } from "./matrix-bank.ts";
 import { deckInputs } from "./matrix-decks.ts";
 import { gameInputs } from "./matrix-games.ts";
-import { practiceInputs } from "./matrix-practice.ts";
 import { generationInputs } from "./matrix-generation.ts";
 import { itemFileInputs } from "./matrix-item-files.ts";
+import { practiceInputs } from "./matrix-practice.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
 

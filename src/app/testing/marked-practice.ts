@@ -13,7 +13,14 @@ export async function makeMarkedPractice(
     feedback: mark("practice", "not answered", "explanation", staff),
   };
   const { itemId = "" } = await must("teacher", "items.createItem", { courseId, content });
-  await must("teacher", "practice.setRule", { courseId, kind: "question", subjectIds: [itemId], rule: "allowed" });
+  await must("teacher", "practice.setRule", {
+    courseId,
+    kind: "question",
+    subjectIds: [itemId],
+    rule: "allowed",
+  });
   await must("student", "practice.startRound", { courseId });
-  await must("student", "practice.setProfile", { interests: [mark("practice", "profile", "interest", ["student"])] });
+  await must("student", "practice.setProfile", {
+    interests: [mark("practice", "profile", "interest", ["student"])],
+  });
 }

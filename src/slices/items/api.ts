@@ -3,8 +3,8 @@
 export { imagesByIds, imagesFor } from "./bank/images.ts";
 export { currentItems, excerptsInBank, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
 export { itemsInPools, type PoolItems, poolHasAny } from "./bank/pools.ts";
-export { fitTogether, leadingItems } from "./bank/total-size.ts";
 export { excerptOf } from "./bank/rows.ts";
+export { fitTogether, leadingItems } from "./bank/total-size.ts";
 export { type ItemUse, itemUses, type UseState } from "./bank/uses.ts";
 export { contentOf as contentOfQuestion } from "./generation/writing/content-of.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";

@@ -45,12 +45,22 @@ export const lastPracticed = lastActive(async (database, courseId) => {
 });
 
 /** "Quiz me on loops" leads to a round on the skill that is taught where the tutor found the topic. */
-export const roundsForTutor = practiceOffers(async ({ database, actor, now, slices }, { courseId, places }) => {
-  const db = tablesOf<PracticeTables>(database);
-  const { skills, questions } = await loadStudent({ db, slices, courseId, studentId: personOf(actor).personId, now });
-  if (places.length === 0) return questions.size === 0 ? null : { title: "", path: roundPath(courseId) };
-  const skill = places
-    .flatMap((place) => skillOfPassage([...skills.values()], place) ?? [])
-    .find(({ skillId }) => questions.has(skillId));
-  return skill === undefined ? null : { title: skill.title, path: roundPath(courseId, { skill: skill.skillId }) };
-});
+export const roundsForTutor = practiceOffers(
+  async ({ database, actor, now, slices }, { courseId, places }) => {
+    const db = tablesOf<PracticeTables>(database);
+    const { skills, questions } = await loadStudent({
+      db,
+      slices,
+      courseId,
+      studentId: personOf(actor).personId,
+      now,
+    });
+    if (places.length === 0) return questions.size === 0 ? null : { title: "", path: roundPath(courseId) };
+    const skill = places
+      .flatMap((place) => skillOfPassage([...skills.values()], place) ?? [])
+      .find(({ skillId }) => questions.has(skillId));
+    return skill === undefined
+      ? null
+      : { title: skill.title, path: roundPath(courseId, { skill: skill.skillId }) };
+  },
+);

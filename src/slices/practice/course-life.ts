@@ -19,7 +19,12 @@ const rules = coursePartFor<PracticeTables>()({
   choice: "practice",
   rowsEach: 1,
   read: ({ db, courseId }) =>
-    db.selectFrom("practice_rules").selectAll().where("course_id", "=", courseId).orderBy("subject_id").execute(),
+    db
+      .selectFrom("practice_rules")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .orderBy("subject_id")
+      .execute(),
   idOf: () => null,
   async write({ tx, courseId, newIdIfCopied }, rows) {
     // A pin is about how one class is doing.
@@ -37,7 +42,8 @@ const rules = coursePartFor<PracticeTables>()({
 export const practiceLife = courseLifeFor<PracticeTables>()({
   parts: [rules],
   async purge({ tx }, courseId) {
-    for (const [table, key] of Object.entries(keys)) if (await dropSome(tx, courseId, table, key)) return true;
+    for (const [table, key] of Object.entries(keys))
+      if (await dropSome(tx, courseId, table, key)) return true;
     const source = await tx
       .selectFrom("practice_sources")
       .select("material_id")

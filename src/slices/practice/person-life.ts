@@ -18,7 +18,11 @@ export const practicePerson = personLifeFor<PracticeTables>()({
       leaveOut: ["content", "seed"],
     },
     practice_cards: { key: ["course_id", "person_id", "card_id"], theirs, shown: "Flashcard reviews" },
-    practice_suggestions: { key: ["course_id", "person_id", "day", "step_id"], theirs, shown: "Suggested next steps" },
+    practice_suggestions: {
+      key: ["course_id", "person_id", "day", "step_id"],
+      theirs,
+      shown: "Suggested next steps",
+    },
     learner_profiles: { key: ["person_id"], theirs, shown: "Learning goals and interests" },
   },
 });

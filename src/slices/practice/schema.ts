@@ -66,7 +66,13 @@ export const Profile = z
   .object({
     goal: Goal.nullable().default(null),
     interests: z.array(lineField(40, "A topic.")).max(interestsMax).default([]),
-    minutesPerWeek: z.int().min(5).max(1_200).nullable().default(null).describe("For practice and flashcards."),
+    minutesPerWeek: z
+      .int()
+      .min(5)
+      .max(1_200)
+      .nullable()
+      .default(null)
+      .describe("For practice and flashcards."),
   })
   .meta({ id: "LearnerProfile" });
 export type Profile = z.output<typeof Profile>;

@@ -47,5 +47,10 @@ export const practiceSlice = {
   person: practicePerson,
   jobs: [readMaterials],
   subscribers: [onSkillsDerived],
-  contributes: [practiceEvidence, lastPracticed, roundsForTutor, copyChoice({ name: "practice", isDefault: true })],
+  contributes: [
+    practiceEvidence,
+    lastPracticed,
+    roundsForTutor,
+    copyChoice({ name: "practice", isDefault: true }),
+  ],
 } as const satisfies Slice;

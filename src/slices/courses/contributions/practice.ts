@@ -18,5 +18,8 @@ export interface PracticeOffer {
 /** Offers a round, or null if there are no questions on the topic. */
 export const practiceOffers =
   contributionPoint<
-    (viewing: Viewing & { readonly slices: Contributors }, wish: PracticeWish) => Promise<PracticeOffer | null>
+    (
+      viewing: Viewing & { readonly slices: Contributors },
+      wish: PracticeWish,
+    ) => Promise<PracticeOffer | null>
   >();

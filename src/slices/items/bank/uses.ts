@@ -21,5 +21,8 @@ export type ItemUse = UseState & {
 /** Lists all uses in a course, drafts included. */
 export const itemUses =
   contributionPoint<
-    (database: Database, question: { readonly courseId: string; readonly now: number }) => Promise<readonly ItemUse[]>
+    (
+      database: Database,
+      question: { readonly courseId: string; readonly now: number },
+    ) => Promise<readonly ItemUse[]>
   >();

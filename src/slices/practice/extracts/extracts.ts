@@ -45,7 +45,11 @@ export async function currentExtracts(
 
 /** The materials that have been read, by id. */
 export async function sourcesIn(db: Kysely<PracticeTables>, courseId: string) {
-  const rows = await db.selectFrom("practice_sources").selectAll().where("course_id", "=", courseId).execute();
+  const rows = await db
+    .selectFrom("practice_sources")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .execute();
   return new Map(rows.map((row) => [row.material_id, row]));
 }
 

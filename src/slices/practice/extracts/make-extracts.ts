@@ -20,7 +20,10 @@ const idOf = (kind: NewExtract["kind"], text: string) =>
   hash("sha256", `${kind}:${text.toLowerCase()}`).slice(0, 32);
 
 /** A card for each term that the author marked or named, with the first sentence that explains it. */
-export async function makeCards(passages: readonly IndexedPassage[], countMax: number): Promise<NewExtract[]> {
+export async function makeCards(
+  passages: readonly IndexedPassage[],
+  countMax: number,
+): Promise<NewExtract[]> {
   const cards = new Map<string, NewExtract>();
   for (const passage of passages) {
     await setImmediate();

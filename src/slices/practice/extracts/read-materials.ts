@@ -32,7 +32,11 @@ export const readMaterials = job({
     for (const [at, { materialId, revision }] of materials.entries()) {
       if (sources.get(materialId)?.revision === revision) continue;
       progress(at / materials.length, `${at} of ${materials.length} materials`);
-      const passages = await passagesOfSources(run, { courseId, kind: materialSubject.kind, sourceIds: [materialId] });
+      const passages = await passagesOfSources(run, {
+        courseId,
+        kind: materialSubject.kind,
+        sourceIds: [materialId],
+      });
       // A recording can still get captions without a new revision.
       if (passages.length === 0) continue;
       const extracts = [
@@ -43,7 +47,9 @@ export const readMaterials = job({
       const key = { course_id: courseId, material_id: materialId };
       await write(async ({ tx }) => {
         // The material can have changed meanwhile, or have been deleted with its course.
-        const current = (await listMaterialOutline(tx, courseId)).find((each) => each.materialId === materialId);
+        const current = (await listMaterialOutline(tx, courseId)).find(
+          (each) => each.materialId === materialId,
+        );
         if (current?.revision !== revision) return;
         await dropSource(tx, courseId, materialId);
         const source = { ...key, revision, reading_minutes: Math.ceil(words / wordsPerMinute) };
@@ -57,9 +63,17 @@ export const readMaterials = job({
 });
 
 /** Deletes what was made from one material. */
-export async function dropSource(tx: Kysely<PracticeTables>, courseId: string, materialId: string): Promise<void> {
+export async function dropSource(
+  tx: Kysely<PracticeTables>,
+  courseId: string,
+  materialId: string,
+): Promise<void> {
   for (const table of ["practice_extracts", "practice_sources"] as const)
-    await tx.deleteFrom(table).where("course_id", "=", courseId).where("material_id", "=", materialId).execute();
+    await tx
+      .deleteFrom(table)
+      .where("course_id", "=", courseId)
+      .where("material_id", "=", materialId)
+      .execute();
 }
 
 /** Skills are derived once the materials have been read: after a change, a copy or an upgrade. */

@@ -14,7 +14,8 @@ export const reviewsOf = (row: Pick<PracticeCardsTable, "reviews"> | undefined):
   JSON.parse(row?.reviews ?? "[]");
 
 /** Whether a card that has been reviewed can be reviewed again. */
-export const isDue = (row: Pick<PracticeCardsTable, "due_at">, now: number): boolean => row.due_at - earlyMs <= now;
+export const isDue = (row: Pick<PracticeCardsTable, "due_at">, now: number): boolean =>
+  row.due_at - earlyMs <= now;
 
 /** The student's rows, as a query. */
 export function ownCards({ db, courseId, studentId }: Practicing) {
@@ -24,7 +25,11 @@ export function ownCards({ db, courseId, studentId }: Practicing) {
 /** The cards that are due, the longest first, and those that the student has never seen, in reading order. */
 export async function loadDeck(practicing: Practicing, catalog: Catalog) {
   const cards = new Map((await catalog.cards()).map((card) => [card.id, card]));
-  const all = await ownCards(practicing).select(["card_id", "due_at"]).orderBy("due_at").orderBy("card_id").execute();
+  const all = await ownCards(practicing)
+    .select(["card_id", "due_at"])
+    .orderBy("due_at")
+    .orderBy("card_id")
+    .execute();
   const rows = all.filter(({ card_id }) => cards.has(card_id));
   const seen = new Set(rows.map(({ card_id }) => card_id));
   return {

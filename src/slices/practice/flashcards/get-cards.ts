@@ -42,7 +42,10 @@ export const getCards = operation({
     const cards = [];
     for (const card of [...due, ...unseen].slice(0, sessionLength)) {
       const { content, passage } = await openExtract(db, practicing.courseId, card);
-      const row = await ownCards(practicing).select("reviews").where("card_id", "=", card.id).executeTakeFirst();
+      const row = await ownCards(practicing)
+        .select("reviews")
+        .where("card_id", "=", card.id)
+        .executeTakeFirst();
       const dueAt = schedule(reviewsOf(row), now);
       const intervals = CardRating.options.map((rating) => ({
         rating,

@@ -24,11 +24,16 @@ export function loadScheduler(): Promise<Scheduler> {
 async function createScheduler(): Promise<Scheduler> {
   const { DefaultScheduler, Rating } = await import("ts-fsrs");
   // The page repeats a forgotten card in the same session, so there are no steps of minutes.
-  const fsrs = await DefaultScheduler({ enableShortTerm: false, enableFuzz: false, maximumInterval: intervalDaysMax });
+  const fsrs = await DefaultScheduler({
+    enableShortTerm: false,
+    enableFuzz: false,
+    maximumInterval: intervalDaysMax,
+  });
   const grades = { again: Rating.Again, hard: Rating.Hard, good: Rating.Good, easy: Rating.Easy } as const;
   return (reviews, now) => {
     let card = fsrs.newCard({ now: new Date(reviews[0]?.at ?? now) });
-    const after = ({ at, rating }: CardReview) => fsrs.review({ card, grade: grades[rating], now: new Date(at) }).card;
+    const after = ({ at, rating }: CardReview) =>
+      fsrs.review({ card, grade: grades[rating], now: new Date(at) }).card;
     for (const review of reviews) card = after(review);
     const dates = CardRating.options.map((rating) => [rating, after({ at: now, rating }).dueAt.getTime()]);
     return Object.fromEntries(dates) as Record<CardRating, number>;

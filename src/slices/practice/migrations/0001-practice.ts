@@ -40,7 +40,10 @@ export const practice: Migration = {
       .addColumn("skill_id", "text")
       .addColumn("started_at", "integer", (column) => column.notNull())
       .addPrimaryKeyConstraint("practice_rounds_key", ["course_id", "id"]),
-    schema.createIndex("practice_rounds_by_person").on("practice_rounds").columns(["person_id", "course_id", "started_at"]),
+    schema
+      .createIndex("practice_rounds_by_person")
+      .on("practice_rounds")
+      .columns(["person_id", "course_id", "started_at"]),
     schema
       .createTable("practice_answers")
       .addColumn("course_id", "text", (column) => column.notNull())
@@ -58,7 +61,10 @@ export const practice: Migration = {
       .addColumn("answered_at", "integer")
       .addColumn("duration_ms", "integer", (column) => column.notNull())
       .addPrimaryKeyConstraint("practice_answers_key", ["course_id", "round_id", "position"]),
-    schema.createIndex("practice_answers_by_person").on("practice_answers").columns(["person_id", "course_id", "answered_at"]),
+    schema
+      .createIndex("practice_answers_by_person")
+      .on("practice_answers")
+      .columns(["person_id", "course_id", "answered_at"]),
     schema
       .createTable("practice_cards")
       .addColumn("course_id", "text", (column) => column.notNull())

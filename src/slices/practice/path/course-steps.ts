@@ -36,7 +36,11 @@ export async function stepsInCourse(
   const blank = { courseId: practicing.courseId, title: "", skillTitle: "", dueAt: null, minutes: null };
   return {
     steps: all
-      .map(({ subjectId, ...step }) => ({ ...blank, ...step, stepId: [step.kind, subjectId ?? []].flat().join(":") }))
+      .map(({ subjectId, ...step }) => ({
+        ...blank,
+        ...step,
+        stepId: [step.kind, subjectId ?? []].flat().join(":"),
+      }))
       .filter(({ stepId }) => !postponed.has(stepId)),
     practicedAt: student.isPersonalized ? (recent[0]?.answered_at ?? 0) : 0,
   };
@@ -61,21 +65,35 @@ async function workSteps({ db, slices, courseId, studentId, now }: Practicing): 
       .filter(({ state }) => state === "to_do" || state === "draft")
       .filter(({ dueAt }) => dueAt !== null && dueAt > now && dueAt <= now + dueSoonMs)
       .map(({ id, title, dueAt }): Step => {
-        return { kind: "work", reason: "due_soon", subjectId: id, title, dueAt, path: about.path({ courseId, id }) };
+        return {
+          kind: "work",
+          reason: "due_soon",
+          subjectId: id,
+          title,
+          dueAt,
+          path: about.path({ courseId, id }),
+        };
       }),
   );
 }
 
 /** The unread material of the round's first skill, and then all that is unread, in the order of the outline. */
-async function readingSteps({ db, courseId }: Practicing, student: Student, slots: readonly Slot[]): Promise<Step[]> {
+async function readingSteps(
+  { db, courseId }: Practicing,
+  student: Student,
+  slots: readonly Slot[],
+): Promise<Step[]> {
   const { modules, sections } = await outlineOf(db, courseId, { drafts: false });
-  const moduleIds = [...modules, ...sections.flatMap((section) => section.modules)].map(({ moduleId }) => moduleId);
+  const moduleIds = [...modules, ...sections.flatMap((section) => section.modules)].map(
+    ({ moduleId }) => moduleId,
+  );
   const moduleOrder = ({ position }: OwnReading) => moduleIds.indexOf(position.moduleId);
   const unread = student.catalog.reading
     .filter(({ state, isCounted }) => isCounted && state !== "read")
     .sort((one, other) => moduleOrder(one) - moduleOrder(other) || one.position.order - other.position.order);
   const sources = await sourcesIn(db, courseId);
-  const first = student.isPersonalized && slots[0]?.reason === "new" ? student.skills.get(slots[0].skillId) : undefined;
+  const first =
+    student.isPersonalized && slots[0]?.reason === "new" ? student.skills.get(slots[0].skillId) : undefined;
   return unread.map(({ id, title }): Step => {
     const prepares = first?.sources.some(({ materialId }) => materialId === id) === true;
     return {
@@ -103,7 +121,10 @@ function roundSteps({ courseId }: Practicing, student: Student, slots: readonly 
   };
   if (!student.isPersonalized || !offersPlacement(student.learner)) return [round];
   const minutes = minutesFor(planPlacement(student.learner.skills).length, questionMs);
-  return [round, { kind: "placement", reason: "placement", minutes, path: roundPath(courseId, { kind: "placement" }) }];
+  return [
+    round,
+    { kind: "placement", reason: "placement", minutes, path: roundPath(courseId, { kind: "placement" }) },
+  ];
 }
 
 async function cardSteps(practicing: Practicing, { catalog, isPersonalized }: Student): Promise<Step[]> {
@@ -112,5 +133,7 @@ async function cardSteps(practicing: Practicing, { catalog, isPersonalized }: St
   const count = Math.min(sessionLength, due.length + unseen.length);
   if (count === 0) return [];
   const reason = due.length > 0 ? "cards_due" : "cards_new";
-  return [{ kind: "cards", reason, minutes: minutesFor(count, cardMs), path: cardsPath(practicing.courseId) }];
+  return [
+    { kind: "cards", reason, minutes: minutesFor(count, cardMs), path: cardsPath(practicing.courseId) },
+  ];
 }

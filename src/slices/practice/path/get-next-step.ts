@@ -40,7 +40,9 @@ export const getNextStep = operation({
       if (!closed.some((book) => book.courseId === courseId))
         found.push(await stepsInCourse({ db, slices, courseId, studentId, now }));
     // Courses take turns.
-    const steps = found.sort((one, other) => one.practicedAt - other.practicedAt).flatMap((each) => each.steps);
+    const steps = found
+      .sort((one, other) => one.practicedAt - other.practicedAt)
+      .flatMap((each) => each.steps);
     const personalized = await isPersonalized(db, studentId);
     const profile = await loadProfile(db, studentId);
     const week = await loadWeek({ db, studentId, now }, profile);

@@ -37,7 +37,7 @@ export const NextStep = z
     minutes: z.int().nullable().describe("About how long it takes. Null if that isn't known."),
     path: pathField,
   })
-  .meta({ id: "NextStep" });
+  .meta({ id: "SuggestedStep" });
 export type NextStep = z.output<typeof NextStep>;
 
 /** These come first whatever the goal, and also once the time for the week is reached. */
@@ -45,8 +45,30 @@ const urgent: readonly StepReason[] = ["due_soon", "pinned"];
 
 const orders: Readonly<Record<Goal, readonly StepReason[]>> = {
   keep_up: StepReason.options,
-  master: [...urgent, "placement", "review", "continue", "cards_due", "read_first", "new", "cards_new", "outline", "extra"],
-  explore: [...urgent, "placement", "read_first", "outline", "new", "cards_new", "continue", "review", "cards_due", "extra"],
+  master: [
+    ...urgent,
+    "placement",
+    "review",
+    "continue",
+    "cards_due",
+    "read_first",
+    "new",
+    "cards_new",
+    "outline",
+    "extra",
+  ],
+  explore: [
+    ...urgent,
+    "placement",
+    "read_first",
+    "outline",
+    "new",
+    "cards_new",
+    "continue",
+    "review",
+    "cards_due",
+    "extra",
+  ],
 };
 
 /** Whether the student has practiced as much as they meant to. */

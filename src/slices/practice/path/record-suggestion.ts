@@ -22,7 +22,7 @@ export const recordSuggestion = operation({
       .regex(/^[a-z]{1,20}(?::[\w-]{1,64})?$/, "Use the id from getNextStep.")
       .describe("From `getNextStep`."),
     reason: StepReason,
-    outcome: StepOutcome.describe("`shown` also takes back `postponed`."),
+    outcome: StepOutcome.describe("`shown` also undoes `postponed`."),
   }),
   output: z.object({}),
   policy: practicesInCourse,
@@ -57,7 +57,9 @@ export const recordSuggestion = operation({
     await tx
       .insertInto("practice_suggestions")
       .values({ course_id: courseId, person_id: personId, day, step_id: stepId, ...changes })
-      .onConflict((conflict) => conflict.columns(["course_id", "person_id", "day", "step_id"]).doUpdateSet(changes))
+      .onConflict((conflict) =>
+        conflict.columns(["course_id", "person_id", "day", "step_id"]).doUpdateSet(changes),
+      )
       .execute();
     return {};
   },

@@ -5,11 +5,13 @@ import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { type ItemUse, isGradedByHand, itemUses, type ListedItem, poolHasAny } from "#slices/items/api.ts";
 import type { PracticeRules } from "../rules/rules.ts";
 
-export const Availability = z.enum(["revealed", "allowed", "unused", "in_use", "excluded", "reserved", "manual"]).meta({
-  id: "PracticeAvailability",
-  description:
-    "In practice: `revealed` (students have been shown its answer) and `allowed` (by an instructor). Not until it's allowed: `unused`, `in_use` (in something ungraded that is still open) and `excluded`. Never: `reserved` (by an exam, a draft or graded work) and `manual` (graded by hand).",
-});
+export const Availability = z
+  .enum(["revealed", "allowed", "unused", "in_use", "excluded", "reserved", "manual"])
+  .meta({
+    id: "PracticeAvailability",
+    description:
+      "In practice: `revealed` (students have been shown its answer) and `allowed` (by an instructor). Not until it's allowed: `unused`, `in_use` (in something ungraded that is still open) and `excluded`. Never: `reserved` (by an exam, a draft or graded work) and `manual` (graded by hand).",
+  });
 export type Availability = z.output<typeof Availability>;
 
 /** Whether students can get the question. */
@@ -19,7 +21,11 @@ export const isInPractice = (availability: Availability): boolean =>
 /** The quizzes and games of a course, with the questions that they ask or can draw. */
 export async function loadItemUses(
   database: Database,
-  { slices, courseId, now }: { readonly slices: Contributors; readonly courseId: string; readonly now: number },
+  {
+    slices,
+    courseId,
+    now,
+  }: { readonly slices: Contributors; readonly courseId: string; readonly now: number },
 ): Promise<ItemUse[]> {
   return gather(await itemUses.ready(database, slices), (usesIn) => usesIn(database, { courseId, now }));
 }
@@ -33,7 +39,10 @@ export function availabilityOf(
   uses: readonly ItemUse[],
   { allowed, excluded }: Pick<PracticeRules, "allowed" | "excluded">,
 ): { readonly availability: Availability; readonly decidedBy: string } {
-  const decided = (availability: Availability, use?: ItemUse) => ({ availability, decidedBy: use?.title ?? "" });
+  const decided = (availability: Availability, use?: ItemUse) => ({
+    availability,
+    decidedBy: use?.title ?? "",
+  });
   if (isGradedByHand(item.type)) return decided("manual");
   const own = uses.filter(
     ({ itemIds, pools }) => itemIds.includes(item.itemId) || pools.some((pool) => poolHasAny(pool, [item])),

@@ -35,9 +35,13 @@ export async function loadCatalog(practicing: Practicing) {
   const all = await readingOfStudent(db, { courseId, studentId, now, isForGraders: false });
   const reading = all.filter(({ id, locks }) => locks.length === 0 && !rules.excluded.has(id));
   const open = new Set(reading.map(({ id }) => id));
-  const materials = (await listMaterialOutline(db, courseId)).filter(({ materialId }) => open.has(materialId));
+  const materials = (await listMaterialOutline(db, courseId)).filter(({ materialId }) =>
+    open.has(materialId),
+  );
   const extracts = async (kind: Extract["kind"], ids?: readonly string[]) =>
-    (await currentExtracts(db, { courseId, materials, kind, ids })).filter(({ id }) => !rules.excluded.has(id));
+    (await currentExtracts(db, { courseId, materials, kind, ids })).filter(
+      ({ id }) => !rules.excluded.has(id),
+    );
   return {
     rules,
     reading,
@@ -47,10 +51,16 @@ export async function loadCatalog(practicing: Practicing) {
     async questions(ids?: readonly string[]): Promise<Question[]> {
       const generated = await extracts("question", ids);
       // Instructors generate exam questions from the same materials. If the bank has one, its rules apply.
-      const inBank = await excerptsInBank(db, courseId, generated.map(({ prompt }) => prompt));
+      const inBank = await excerptsInBank(
+        db,
+        courseId,
+        generated.map(({ prompt }) => prompt),
+      );
       return [
         ...(await bankQuestions(practicing, rules, ids)),
-        ...generated.flatMap((extract) => (inBank.has(extract.prompt) ? [] : { id: extract.id, version: null, extract })),
+        ...generated.flatMap((extract) =>
+          inBank.has(extract.prompt) ? [] : { id: extract.id, version: null, extract },
+        ),
       ];
     },
   };
@@ -65,8 +75,14 @@ async function bankQuestions(
   const uses = await loadItemUses(db, practicing);
   async function candidates(): Promise<string[]> {
     const revealing = uses.filter(({ state }) => state === "revealed");
-    const pools = await itemsInPools(db, courseId, revealing.flatMap((use) => use.pools));
-    const drawn = [...new Set(pools)].flatMap((pool) => pool.slice(-bankQuestionsMax).map(({ itemId }) => itemId));
+    const pools = await itemsInPools(
+      db,
+      courseId,
+      revealing.flatMap((use) => use.pools),
+    );
+    const drawn = [...new Set(pools)].flatMap((pool) =>
+      pool.slice(-bankQuestionsMax).map(({ itemId }) => itemId),
+    );
     const all = new Set([...rules.allowed, ...revealing.flatMap(({ itemIds }) => itemIds), ...drawn]);
     return [...all].sort().slice(-bankQuestionsMax);
   }

@@ -15,7 +15,9 @@ export async function loadStudent(practicing: Practicing) {
   const learner: Learner = {
     skills: mastery.skills.flatMap(({ skillId: id, prerequisiteIds }) => {
       const questionCount = questions.get(id)?.length ?? 0;
-      return questionCount === 0 ? [] : { id, prerequisiteIds, questionCount, isPinned: catalog.rules.pinned.has(id) };
+      return questionCount === 0
+        ? []
+        : { id, prerequisiteIds, questionCount, isPinned: catalog.rules.pinned.has(id) };
     }),
     standings: standingsOf(mastery.evidence.filter(({ credit }) => credit !== null)),
     now,

@@ -33,7 +33,8 @@ export const answerQuestion = operation({
     const practicing = await requirePractice(tx, context);
     const { round, rows, all } = await loadRound(practicing, roundId);
     const row = rows.find((each) => each.position === position);
-    if (row === undefined) throw new Refusal("question_withdrawn", "This question is no longer in your round.");
+    if (row === undefined)
+      throw new Refusal("question_withdrawn", "This question is no longer in your round.");
     const variant = await loadVariant(practicing, row);
     skipAudit();
     if (row.answered_at !== null) return resultOf(practicing, variant, row);

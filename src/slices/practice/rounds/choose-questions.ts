@@ -46,7 +46,9 @@ export function slotsFor(student: Student, recent: Recent, { kind, skillId }: Ro
     return skill === undefined ? [] : (kind === "test_out" ? planTestOut : planSkillRound)(skill);
   }
   const last = recent.find(({ reason }) => reason === "outline");
-  const slots = isPersonalized ? planRound(learner) : planOutlineRound(learner.skills, last?.skill_id ?? null);
+  const slots = isPersonalized
+    ? planRound(learner)
+    : planOutlineRound(learner.skills, last?.skill_id ?? null);
   // Questions that fit no skill fill a short round. Each is also asked once, since no skill would ever bring it up.
   const loose = questions.get("") ?? [];
   const seen = new Set(recent.map(({ question_id }) => question_id));
@@ -57,10 +59,15 @@ export function slotsFor(student: Student, recent: Recent, { kind, skillId }: Ro
 /** A different question for each slot. Among those that are new to the student, the instructors' own come first. */
 export function chooseQuestions(
   slots: readonly Slot[],
-  { questions, recent, seed }: { readonly questions: Student["questions"]; readonly recent: Recent; readonly seed: number },
+  {
+    questions,
+    recent,
+    seed,
+  }: { readonly questions: Student["questions"]; readonly recent: Recent; readonly seed: number },
 ): (Slot & { readonly question: Question })[] {
   const seenAt = new Map(recent.toReversed().map((row) => [row.question_id, row.answered_at ?? 0]));
-  const rankOf = ({ id, extract }: Question) => seenAt.get(id) ?? Number(extract !== null) + chanceOf(seed, id);
+  const rankOf = ({ id, extract }: Question) =>
+    seenAt.get(id) ?? Number(extract !== null) + chanceOf(seed, id);
   const queues = new Map(
     [...new Set(slots.map(({ skillId }) => skillId))].map((skillId) => [
       skillId,

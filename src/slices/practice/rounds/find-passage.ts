@@ -51,11 +51,20 @@ async function search(engines: Search, courseId: string, variant: Variant): Prom
     .map((text) => plainText(text.slice(0, searchedLengthMax)))
     .join(" ")
     .slice(0, searchedLengthMax);
-  const found = await retrieve(engines, { courseId, question, kinds: [materialSubject.kind], limit: passagesMax });
+  const found = await retrieve(engines, {
+    courseId,
+    question,
+    kinds: [materialSubject.kind],
+    limit: passagesMax,
+  });
   const terms = termsOf(question);
   const [best] = (await stillReadable(engines, found.passages))
     .flatMap((passage) =>
-      statementsOf(passage).map(({ quote }) => ({ passage, quote, shared: sharedCount(termsOf(quote), terms) })),
+      statementsOf(passage).map(({ quote }) => ({
+        passage,
+        quote,
+        shared: sharedCount(termsOf(quote), terms),
+      })),
     )
     .sort((one, other) => other.shared - one.shared);
   if (best === undefined || best.shared < sharedTermsMin) return null;

@@ -10,7 +10,13 @@ import { operation, type PracticeAnswersTable } from "../tables.ts";
 import { loadRound, loadVariant, requirePractice, resultOf } from "./rounds.ts";
 
 const RoundSkill = z
-  .object({ skillId: z.string(), title: z.string(), asked: z.int(), correct: z.int(), isMastered: z.boolean() })
+  .object({
+    skillId: z.string(),
+    title: z.string(),
+    asked: z.int(),
+    correct: z.int(),
+    isMastered: z.boolean(),
+  })
   .meta({ id: "PracticeRoundSkill", description: "Second tries don't count." });
 
 export const getRound = operation({
@@ -33,7 +39,9 @@ export const getRound = operation({
     const practicing = await requirePractice(context.db, context);
     const { db, courseId } = practicing;
     const { round, rows } = await loadRound(practicing, context.input.roundId);
-    const titles = new Map((await skillsOfStudent(db, practicing)).map(({ skillId, title }) => [skillId, title]));
+    const titles = new Map(
+      (await skillsOfStudent(db, practicing)).map(({ skillId, title }) => [skillId, title]),
+    );
     const questions = [];
     for (const row of rows) {
       const variant = await loadVariant(practicing, row);

@@ -64,7 +64,8 @@ export function planRound(learner: Learner): Slot[] {
   const longestWaiting = (some: readonly PlannedSkill[]) =>
     some.toSorted(
       (one, other) =>
-        Number(other.isPinned) - Number(one.isPinned) || standing(one).answeredAt - standing(other).answeredAt,
+        Number(other.isPinned) - Number(one.isPinned) ||
+        standing(one).answeredAt - standing(other).answeredAt,
     );
   const reviewAt = (skill: PlannedSkill) => standing(skill).reviewAt ?? Infinity;
   const active = longestWaiting(activeSkills(learner));
@@ -75,7 +76,9 @@ export function planRound(learner: Learner): Slot[] {
   });
   const reviews = skills
     .filter((skill) => reviewAt(skill) <= now)
-    .toSorted((one, other) => Number(other.isPinned) - Number(one.isPinned) || reviewAt(one) - reviewAt(other))
+    .toSorted(
+      (one, other) => Number(other.isPinned) - Number(one.isPinned) || reviewAt(one) - reviewAt(other),
+    )
     .flatMap((skill) => repeated(skill, 1, skill.isPinned ? "pinned" : "review"));
   // Reviews take a fifth of a round, and more only if there is nothing else to learn.
   const kept = roundLength - Math.min(1, reviews.length);

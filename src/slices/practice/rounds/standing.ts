@@ -26,7 +26,13 @@ export interface Standing {
   readonly wasMastered: boolean;
 }
 
-export const untouched: Standing = { streak: 0, answeredAt: 0, reviewAt: null, reviews: 0, wasMastered: false };
+export const untouched: Standing = {
+  streak: 0,
+  answeredAt: 0,
+  reviewAt: null,
+  reviews: 0,
+  wasMastered: false,
+};
 
 /** Whether the student has mastered the skill, and has made no mistake in it since. */
 export const isMastered = ({ reviewAt }: Standing): boolean => reviewAt !== null;

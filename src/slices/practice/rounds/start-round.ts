@@ -34,7 +34,9 @@ export const startRound = operation({
     if (call.input.kind === "test_out" && call.input.skillId === undefined)
       throw invalidField("skillId", "Choose the skill to test out of.");
     const newSeed = () => Buffer.from(random(4)).readUInt32BE() >>> 1;
-    return read(async (db) => newQuestions(await requirePractice(db, { ...call, slices }), call.input, newSeed));
+    return read(async (db) =>
+      newQuestions(await requirePractice(db, { ...call, slices }), call.input, newSeed),
+    );
   },
   async handle({ input, facts: { studentId, questions }, tx, now, newId, skipAudit }) {
     const own = { course_id: input.courseId, person_id: studentId };
@@ -46,7 +48,10 @@ export const startRound = operation({
       .where("started_at", ">", now - dayMs)
       .executeTakeFirstOrThrow();
     if (Number(today.count) >= roundsPerDayMax)
-      throw new Refusal("too_many_rounds", `You've started ${roundsPerDayMax} rounds in one day. Continue tomorrow.`);
+      throw new Refusal(
+        "too_many_rounds",
+        `You've started ${roundsPerDayMax} rounds in one day. Continue tomorrow.`,
+      );
     const roundId = newId();
     const skillId = input.kind === "placement" ? null : (input.skillId ?? null);
     await tx
@@ -55,7 +60,9 @@ export const startRound = operation({
       .execute();
     await tx
       .insertInto("practice_answers")
-      .values(questions.map((each, position) => ({ ...own, ...each, round_id: roundId, position, duration_ms: 0 })))
+      .values(
+        questions.map((each, position) => ({ ...own, ...each, round_id: roundId, position, duration_ms: 0 })),
+      )
       .execute();
     skipAudit();
     return { roundId };

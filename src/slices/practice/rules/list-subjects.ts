@@ -27,7 +27,10 @@ const Input = z.strictObject({
   courseId: courseIdField,
   list: z
     .enum(["skills", "materials", "bank", "generated", "cards"])
-    .meta({ id: "PracticeList", description: "`generated` are the questions that were made from materials." }),
+    .meta({
+      id: "PracticeList",
+      description: "`generated` are the questions that were made from materials.",
+    }),
   ...pageFields,
 });
 
@@ -52,7 +55,10 @@ export const listSubjects = operation({
   },
 });
 
-async function listed(db: Kysely<PracticeTables>, { courseId, list }: z.output<typeof Input>): Promise<Listed[]> {
+async function listed(
+  db: Kysely<PracticeTables>,
+  { courseId, list }: z.output<typeof Input>,
+): Promise<Listed[]> {
   if (list === "skills")
     return (await courseSkills(db, courseId)).map(({ skillId, title, moduleTitle }) => ({
       subjectId: skillId,
@@ -62,14 +68,26 @@ async function listed(db: Kysely<PracticeTables>, { courseId, list }: z.output<t
   const materials = await listMaterialOutline(db, courseId);
   if (list === "materials")
     return materials.map(({ materialId, title }) => ({ subjectId: materialId, title, detail: "" }));
-  const extracts = await currentExtracts(db, { courseId, materials, kind: list === "cards" ? "card" : "question" });
-  return extracts.map(({ id, prompt, materialTitle }) => ({ subjectId: id, title: prompt, detail: materialTitle }));
+  const extracts = await currentExtracts(db, {
+    courseId,
+    materials,
+    kind: list === "cards" ? "card" : "question",
+  });
+  return extracts.map(({ id, prompt, materialTitle }) => ({
+    subjectId: id,
+    title: prompt,
+    detail: materialTitle,
+  }));
 }
 
 async function bankPage(
   db: Kysely<PracticeTables>,
   input: z.output<typeof Input>,
-  { slices, now, rules }: { readonly slices: Contributors; readonly now: number; readonly rules: PracticeRules },
+  {
+    slices,
+    now,
+    rules,
+  }: { readonly slices: Contributors; readonly now: number; readonly rules: PracticeRules },
 ) {
   const { courseId } = input;
   const page = pageOfList(await itemsInPool(db, courseId, { category: [], tags: [] }), input);

@@ -37,7 +37,8 @@ export const setRule = operation({
         .where("course_id", "=", courseId)
         .where("subject_id", "in", subjectIds)
         .execute();
-    else for (const id of subjectIds) await storeRule(tx, { course_id: courseId, subject_id: id, kind, rule });
+    else
+      for (const id of subjectIds) await storeRule(tx, { course_id: courseId, subject_id: id, kind, rule });
     return {};
   },
 });
@@ -50,7 +51,8 @@ async function knownIds(
 ): Promise<Iterable<string>> {
   if (kind === "question") return (await listedItems(db, courseId, ids)).keys();
   if (kind === "skill") return (await courseSkills(db, courseId)).map(({ skillId }) => skillId);
-  if (kind === "material") return (await listMaterialOutline(db, courseId)).map(({ materialId }) => materialId);
+  if (kind === "material")
+    return (await listMaterialOutline(db, courseId)).map(({ materialId }) => materialId);
   const rows = await db
     .selectFrom("practice_extracts")
     .select("id")

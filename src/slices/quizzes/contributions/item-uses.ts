@@ -30,6 +30,7 @@ function stateOf(quiz: QuizzesTable, rules: ClassRules, now: number): UseState {
   if (isExam(quiz)) return { state: "reserved" };
   const { closes_at: closesAt } = quiz;
   const isOver = closesAt !== null && Math.max(...rules.closingDates(quiz)) <= now;
-  if (isOver && Math.max(...partsShownFrom(quiz, rules)) <= now) return { state: "revealed", askedAt: closesAt };
+  if (isOver && Math.max(...partsShownFrom(quiz, rules)) <= now)
+    return { state: "revealed", askedAt: closesAt };
   return { state: quiz.graded === 1 ? "reserved" : "open" };
 }

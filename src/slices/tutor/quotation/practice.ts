@@ -22,12 +22,19 @@ export async function* offerPractice(
   const { gate, question } = yield* findEvidence(message, tools, options);
   const found = gate === "answer" ? (await tools.retrieve(question, passagesMax)).passages : [];
   const readable = await tools.stillReadable(found);
-  const places = readable.slice(0, placesMax).map(({ sourceId, heading }) => ({ materialId: sourceId, heading }));
+  const places = readable
+    .slice(0, placesMax)
+    .map(({ sourceId, heading }) => ({ materialId: sourceId, heading }));
   const isOffTopic = message.topic !== "" && places.length === 0;
   const round = isOffTopic ? null : await tools.offerRound?.(places);
   if (round) {
-    const verdict = yield* reply("small_talk", "Here's a short round, with feedback after each answer. It isn't graded.");
-    yield { link: { label: round.title === "" ? "Start practice" : `Practice “${round.title}”`, path: round.path } };
+    const verdict = yield* reply(
+      "small_talk",
+      "Here's a short round, with feedback after each answer. It isn't graded.",
+    );
+    yield {
+      link: { label: round.title === "" ? "Start practice" : `Practice “${round.title}”`, path: round.path },
+    };
     return verdict;
   }
   const terms = [...new Set(readable.flatMap(markedTerms))].slice(0, termsMax);
