@@ -51,3 +51,13 @@ export async function jobAbout(
     .executeTakeFirst();
   return row === undefined ? null : progressOf(row);
 }
+
+/** The job with this id, or null if it's done or its row is gone. */
+export async function jobProgress(database: Database, id: string): Promise<JobProgress | null> {
+  const row = await tablesOf<EventLogTables>(database)
+    .selectFrom("jobs")
+    .selectAll()
+    .where("id", "=", id)
+    .executeTakeFirst();
+  return row === undefined || row.state === "done" ? null : progressOf(row);
+}

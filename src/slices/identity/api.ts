@@ -58,6 +58,20 @@ export async function namesOf(database: Database, ids: Iterable<string>): Promis
   return (id) => people.get(id)?.name ?? "";
 }
 
+/** The ids of the school's active admins, at most 100. */
+export async function activeAdminIds(database: Database): Promise<string[]> {
+  const rows = await tablesOf<IdentityTables>(database)
+    .selectFrom("person_roles")
+    .innerJoin("people", "people.id", "person_roles.person_id")
+    .select("people.id as id")
+    .where("person_roles.role", "=", "admin")
+    .where("people.active", "=", 1)
+    .orderBy("people.id")
+    .limit(100)
+    .execute();
+  return rows.map(({ id }) => id);
+}
+
 /** The person with this email address in any spelling, even if it belonged to a merged account, or null. */
 export async function personByEmail(database: Database, email: string): Promise<Person | null> {
   const db = tablesOf<IdentityTables>(database);

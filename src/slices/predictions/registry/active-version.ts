@@ -15,12 +15,20 @@ export interface ActiveVersion<Parameters> {
 /** Versions never change, so each model's last one is parsed only once. */
 const parsed = new WeakMap<object, { readonly id: string; readonly parameters: JsonObject | null }>();
 
+/** Whether a version was trained with the features and the format of this release. */
+export function fitsModel(
+  model: Pick<TrainableModel, "format" | "featureNames">,
+  row: Pick<PredictionVersionsTable, "format" | "feature_names">,
+): boolean {
+  return row.format === model.format && row.feature_names === JSON.stringify(model.featureNames);
+}
+
 /** Null if the version comes from a release with other features or another format. */
 export function usableParameters<Parameters extends JsonObject>(
   model: TrainableModel<Parameters>,
   row: Pick<PredictionVersionsTable, "format" | "feature_names" | "parameters">,
 ): Parameters | null {
-  if (row.format !== model.format || row.feature_names !== JSON.stringify(model.featureNames)) return null;
+  if (!fitsModel(model, row)) return null;
   return model.parametersSchema.safeParse(JSON.parse(row.parameters)).data ?? null;
 }
 
@@ -37,10 +45,12 @@ export async function activeVersion<Parameters extends JsonObject>(
     .where("status", "=", "active");
   const id = (await active.select("id").executeTakeFirst())?.id;
   if (id === undefined) return shipped;
-  if (parsed.get(model)?.id !== id) {
+  let known = parsed.get(model);
+  if (known?.id !== id) {
     const row = await active.select(["format", "feature_names", "parameters"]).executeTakeFirstOrThrow();
-    parsed.set(model, { id, parameters: usableParameters(model, row) });
+    known = { id, parameters: usableParameters(model, row) };
+    parsed.set(model, known);
   }
-  const parameters = parsed.get(model)?.parameters ?? null;
+  const { parameters } = known;
   return parameters === null ? shipped : { versionId: id, parameters: parameters as Parameters };
 }

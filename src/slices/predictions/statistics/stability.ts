@@ -2,11 +2,11 @@
 import { binIndex, quantileEdges } from "./scores.ts";
 
 /** A histogram with the deciles of the reference values as its edges. */
-export interface Distribution {
+export type Distribution = {
   readonly edges: number[];
   /** One more than edges. They add up to 1. */
   readonly shares: number[];
-}
+};
 
 export function distribution(values: ArrayLike<number>): Distribution {
   const edges = quantileEdges(values, 10);
