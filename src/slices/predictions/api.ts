@@ -1,5 +1,6 @@
-/** What other slices may use from predictions. Everything else in this folder is private. */
+/** What other slices and the composition root may use from predictions. Everything else in this folder is private. */
 export { modelActivated } from "./events.ts";
+export { predictionMetrics } from "./metrics.ts";
 export { type ActiveVersion, activeVersion } from "./registry/active-version.ts";
 export { dotProduct, fitLogisticRegression, logit, sigmoid } from "./statistics/logistic-regression.ts";
 export { auc, type Calibration, calibration, logLoss } from "./statistics/scores.ts";

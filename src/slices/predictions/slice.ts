@@ -1,15 +1,45 @@
 /** Everything that belongs to the predictions slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
+import { cleanUp } from "./clean-up.ts";
+import { listDeliveries } from "./deliveries/list-deliveries.ts";
+import { streamEvents } from "./deliveries/stream-events.ts";
+import { trackRuns } from "./deliveries/track-runs.ts";
+import { downloadFeatures } from "./exports/download-features.ts";
+import { exportFeatures } from "./exports/export-features.ts";
+import { exportJob } from "./exports/export-job.ts";
+import { getResearchConsent } from "./exports/get-research-consent.ts";
+import { listFeatureExports } from "./exports/list-feature-exports.ts";
+import { setResearchConsent } from "./exports/set-research-consent.ts";
 import { predictions } from "./migrations/0001-predictions.ts";
 import { predictionsPerson } from "./person-life.ts";
+import { approveVersion } from "./registry/approve-version.ts";
+import { listPredictionModels } from "./registry/list-prediction-models.ts";
+import { rejectVersion } from "./registry/reject-version.ts";
+import { rollBackModel } from "./registry/roll-back-model.ts";
 import { predictionsTables } from "./tables.ts";
+import { checkDaily, checkJob } from "./training/check-job.ts";
+import { trainModel } from "./training/train-model.ts";
 
 export const predictionsSlice = {
   name: "predictions",
   grpcService: "PredictionsService",
   summary: "The models that forecast learning: their training, versions and quality, and data for research.",
-  operations: [],
+  operations: [
+    listPredictionModels,
+    trainModel,
+    approveVersion,
+    rejectVersion,
+    rollBackModel,
+    listDeliveries,
+    getResearchConsent,
+    setResearchConsent,
+    exportFeatures,
+    listFeatureExports,
+    downloadFeatures,
+  ],
   migrations: [predictions],
   tables: predictionsTables,
+  jobs: [checkJob, exportJob],
+  schedules: [checkDaily, streamEvents, trackRuns, cleanUp],
   person: predictionsPerson,
 } as const satisfies Slice;

@@ -1,0 +1,13 @@
+/** The rules for exported files. */
+import { dayMs } from "#base/time-units.ts";
+import type { FeatureExportsTable } from "../tables.ts";
+
+/** A file that no row holds is kept for this long. */
+export const downloadableMs = dayMs;
+/** For the whole school, within the time that files are kept. */
+export const exportsPerDayMax = 20;
+
+export function stateOfExport(row: FeatureExportsTable, now: number): FeatureExportsTable["state"] | "expired" {
+  const isOpen = row.state === "ready" || row.state === "working";
+  return isOpen && now >= row.created_at + downloadableMs ? "expired" : row.state;
+}

@@ -1,0 +1,19 @@
+import { z } from "zod";
+import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { requireTables } from "../registry/versions.ts";
+import { operation } from "../tables.ts";
+import { findConsent } from "./consent.ts";
+
+/** No one has consented until they say so. */
+export const getResearchConsent = operation({
+  name: "predictions.getResearchConsent",
+  summary: "Says whether you allow research on your learning data.",
+  kind: "read",
+  input: z.strictObject({}),
+  output: z.object({ isGiven: z.boolean() }),
+  policy: signedIn,
+  async handle({ db, actor }) {
+    await requireTables(db);
+    return { isGiven: (await findConsent(db, personOf(actor).personId)) !== undefined };
+  },
+});
