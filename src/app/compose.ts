@@ -24,6 +24,7 @@ import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
 import { type Kernel, openKernel } from "#kernel/kernel.ts";
 import { admit, sealedAuthorityIn } from "#slices/cluster/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
+import { predictionMetrics } from "#slices/predictions/api.ts";
 import { backUp } from "./backup/back-up.ts";
 import { lastBackupAt } from "./backup/last-backup.ts";
 import { aboutAlone } from "./cluster/about.ts";
@@ -39,6 +40,7 @@ import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
 import { openOwnBus, openSharedBus } from "./open-bus.ts";
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
+import { openDestinations } from "./open-destinations.ts";
 import { openDoors } from "./open-doors.ts";
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
@@ -165,6 +167,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     opened.push(() => modelHost.close());
     const mailer = openMailer(config);
     opened.push(() => mailer.close());
+    const destinations = openDestinations(config);
+    opened.push(() => destinations.kafka?.close());
     const textIndex = openTextIndex({ folder: paths.textIndex, clock });
     opened.push(() => textIndex.close());
     const embedder = openSchoolEmbedder(config, {
@@ -184,6 +188,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       blobs,
       inspector: createFileInspector(),
       mailer,
+      ...destinations,
       textIndex,
       embedder,
       slices: parts.slices ?? slices,
@@ -272,12 +277,15 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           isGrpcLazy: membership === null,
           async figures() {
             const jobs = (await unlessUnavailable(store.read(countOpenJobs)))?.value;
+            const predictions = await unlessUnavailable(
+ store.read((database) => predictionMetrics(database, kernel.services.slices)));
             return {
               ...(jobs && {
                 jobs_waiting: jobs.waiting,
                 jobs_running: jobs.running,
                 jobs_parked: jobs.parked,
               }),
+              ...predictions?.value,
               ...helpers?.figures(),
               ...(cluster === null ? {} : await clusterFigures(kernel, await diskSpaceOf(paths.data))),
               ...(certificate === null

@@ -67,6 +67,8 @@ export interface KernelParts {
   readonly blobs: BlobStore;
   readonly inspector: FileInspector;
   readonly mailer: Mailer;
+  readonly kafka?: Services["kafka"] | undefined;
+  readonly mlflow?: Services["mlflow"] | undefined;
   readonly textIndex: TextIndex;
   /** Without one, search only knows words. */
   readonly embedder?: Embedder | undefined;
@@ -175,6 +177,8 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     limiter,
     inspector,
     mailer,
+    kafka: parts.kafka ?? null,
+    mlflow: parts.mlflow ?? null,
     textIndex,
     embedder: parts.embedder ?? noEmbedder,
     publicUrl,

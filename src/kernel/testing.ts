@@ -78,6 +78,8 @@ export interface TestKernelOptions {
   readonly bus?: Bus;
   /** An embedding model, which the caller closes. Default: none. */
   readonly embedder?: KernelParts["embedder"];
+  readonly kafka?: KernelParts["kafka"];
+  readonly mlflow?: KernelParts["mlflow"];
   /** Where models are downloaded from. Default: nowhere. */
   readonly modelHub?: string;
   /** Default: `http://school.test`. */
@@ -109,6 +111,8 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     mailer,
     textIndex,
     embedder: options.embedder,
+    kafka: options.kafka,
+    mlflow: options.mlflow,
     slices: options.slices,
     authenticator: options.authenticator?.(tokens) ?? actorAuthenticator,
     tokens,

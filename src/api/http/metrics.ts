@@ -69,7 +69,7 @@ export function createMetrics(): Metrics {
       lines.push(...figure("lyceum_process_resident_memory_bytes", "Memory of the process.", memory.rss));
       lines.push(...figure("lyceum_process_heap_bytes", "JavaScript heap in use.", memory.heapUsed));
       lines.push(...figure("lyceum_process_uptime_seconds", "Seconds since the start.", process.uptime()));
-      for (const [name, value] of Object.entries(more)) lines.push(...figure(`lyceum_${name}`, null, value));
+      lines.push(...moreLines(more));
       return `${lines.join("\n")}\n# EOF\n`;
     },
   };
@@ -108,11 +108,24 @@ function storeLines(store: Store): string[] {
   ];
 }
 
-/** A metric. In this format, names that end in `_total` are counters. */
+/** A name can end in labels, such as `{model="a"}`. The format wants the samples of a metric together. */
+function moreLines(more: Readonly<Record<string, number>>): string[] {
+  const metrics = Map.groupBy(Object.entries(more), ([sample]) => sample.replace(/\{.*/, ""));
+  return [...metrics].flatMap(([name, samples]) => [
+    ...heading(`lyceum_${name}`, null),
+    ...samples.map(([sample, value]) => `lyceum_${sample} ${value}`),
+  ]);
+}
+
 function figure(name: string, help: string | null, value: number): string[] {
+  return [...heading(name, help), `${name} ${value}`];
+}
+
+/** In this format, names that end in `_total` are counters. */
+function heading(name: string, help: string | null): string[] {
   const isCounter = name.endsWith("_total");
   const family = isCounter ? name.slice(0, -"_total".length) : name;
   const head = [`# TYPE ${family} ${isCounter ? "counter" : "gauge"}`];
   if (help !== null) head.push(`# HELP ${family} ${help}`);
-  return [...head, `${name} ${value}`];
+  return head;
 }

@@ -7,6 +7,8 @@
 import { isIP } from "node:net";
 import { parseStorageAddress } from "#engines/blobs/bucket/address.ts";
 import { chatUrl, embeddingsUrl, isPrivateUrl, looksHosted, serverUrl } from "#engines/chat/addresses.ts";
+import { parseKafkaUrl } from "#engines/kafka/address.ts";
+import { isMlflowUrl } from "#engines/mlflow/client.ts";
 import { defaultHub } from "#engines/model-files/hub.ts";
 
 export type Source = "flag" | "environment" | "file" | "data folder" | "installed service" | "default";
@@ -352,6 +354,23 @@ export const settings = {
     takes: "a whole number from 1 to 64",
     fallback: null,
     parse: wholeNumber(1, 64),
+  }),
+  kafkaUrl: setting<string | null>({
+    name: "kafka-url",
+    summary: "A Kafka topic that gets the school's event log. Must be the same on every node.",
+    takes:
+      "kafka://host:9092/topic, or kafkas://user:password@host1:9093,host2:9093/topic for TLS and SASL, with the options mechanism, ca, cert and key",
+    fallback: null,
+    parse: (text) => (parseKafkaUrl(text) === null ? null : text),
+    secret: true,
+  }),
+  mlflowUrl: setting<string | null>({
+    name: "mlflow-url",
+    summary: "An MLflow server that gets the training runs of prediction models. Must be the same on every node.",
+    takes: "an address that starts with http:// or https://, optionally with user:password@ or :token@ before the host",
+    fallback: null,
+    parse: (text) => (isMlflowUrl(text) ? text : null),
+    secret: true,
   }),
   logLevel: setting<LogLevel>({
     name: "log-level",

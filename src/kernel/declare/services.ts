@@ -5,7 +5,9 @@ import type { BlobStat, BlobStore } from "#engines/blobs/port.ts";
 import type { Models } from "#engines/chat/models.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { FileInspector } from "#engines/inspector/port.ts";
+import type { KafkaProducer } from "#engines/kafka/producer.ts";
 import type { Mailer } from "#engines/mail/port.ts";
+import type { MlflowClient } from "#engines/mlflow/client.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { LastUse } from "../access/last-use.ts";
@@ -71,6 +73,9 @@ export interface Services {
   ) => Promise<z.output<Output>>;
   readonly inspector: FileInspector;
   readonly mailer: Mailer;
+  /** Null unless the settings of this node name one. */
+  readonly kafka: KafkaProducer | null;
+  readonly mlflow: MlflowClient | null;
   /** This node's search index. It's derived from the store and can be a moment behind. */
   readonly textIndex: TextIndex;
   /** This node's embedding model. */

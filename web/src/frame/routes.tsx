@@ -16,6 +16,7 @@ import { materialsRoutes } from "../materials/routes.ts";
 import { modelsRoutes } from "../models/routes.ts";
 import { noticesRoutes } from "../notices/routes.ts";
 import { observersRoutes } from "../observers/routes.ts";
+import { predictionsRoutes } from "../predictions/routes.ts";
 import { progressRoutes } from "../progress/routes.ts";
 import { proposalsRoutes } from "../proposals/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
@@ -48,6 +49,7 @@ const routes = [
   ...itemFileRoutes,
   ...materialsRoutes,
   ...modelsRoutes,
+...predictionsRoutes,
   ...noticesRoutes,
   ...observersRoutes,
   ...progressRoutes,

@@ -1,6 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { readEvents } from "#kernel/events/event-log.ts";
+import { eventRetentionMs, readEvents } from "#kernel/events/event-log.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { seesPredictions } from "../policy.ts";
 import { requireTables } from "../registry/versions.ts";
@@ -13,7 +13,7 @@ const Delivery = z
     destination: z.enum(["kafka", "mlflow"]).meta({ id: "DeliveryDestination" }),
     address: z.string(),
     waitingCount: z.int().meta({ description: "Runs that aren't sent yet, or about how many events." }),
-    waitingSince: instantField.nullable().meta({ description: "The time of the oldest event that isn't sent." }),
+    keptUntil: instantField.nullable().meta({ description: "When the oldest event that isn't sent will be deleted." }),
     deliveredAt: instantField.nullable(),
     problem: z.string().nullable().meta({ description: "Why the last attempt failed." }),
     failingSince: instantField.nullable(),
@@ -57,11 +57,11 @@ export async function deliveryStates(db: Kysely<PredictionsTables>): Promise<z.o
 
 async function waitingEvents(db: Kysely<PredictionsTables>, after: number) {
   const [next] = await readEvents(db, { after, limit: 1 });
-  if (next === undefined) return { waitingCount: 0, waitingSince: null };
-  return { waitingCount: (await eventLogEnd(db)) - next.position + 1, waitingSince: next.at };
+  if (next === undefined) return { waitingCount: 0, keptUntil: null };
+  return { waitingCount: (await eventLogEnd(db)) - next.position + 1, keptUntil: next.at + eventRetentionMs };
 }
 
 async function waitingRuns(db: Kysely<PredictionsTables>, address: string) {
   const versions = await untrackedVersions(db, address).select("id").execute();
-  return { waitingCount: versions.length, waitingSince: null };
+  return { waitingCount: versions.length, keptUntil: null };
 }
