@@ -16,6 +16,7 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
 import { deckInputs } from "./matrix-decks.ts";
+import { predictionInputs } from "./matrix-predictions.ts";
 import { gameInputs } from "./matrix-games.ts";
 import { generationInputs } from "./matrix-generation.ts";
 import { itemFileInputs } from "./matrix-item-files.ts";
@@ -561,19 +562,6 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       beginCall: { person: student.id, course: courseId, day: "2030-01-01", answers: 1, cost: 0 },
       settleCall: { person: student.id, course: courseId, day: "2030-01-01", answers: 0, cost: 1 },
     },
-    predictions: {
-      listPredictionModels: {},
-      trainModel: { model: "none" },
-      approveVersion: { versionId: courseId },
-      rejectVersion: { versionId: courseId },
-      rollBackModel: { model: "none" },
-      listDeliveries: {},
-      getResearchConsent: {},
-      setResearchConsent: { isGiven: true },
-      exportFeatures: { model: "none", kind: "research", purpose: "A study" },
-      listFeatureExports: {},
-      downloadFeatures: { exportId: courseId },
-    },
     search: {
       search: { text: "cell" },
       rebuildIndex: {},
@@ -655,6 +643,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       exportTrainingSet: {},
       listCourseAnswers: { courseId },
     },
+    predictions: await predictionInputs(kernel, school.admin.id),
     decks: await deckInputs(kernel, instructor, courseId),
     items: {
       ...(await generationInputs(kernel, instructor.token, { courseId, materialId })),

@@ -184,6 +184,7 @@ export async function pagesOf(
       path: `/access?kind=material&id=${contents.items[0]?.materialId}&person=${personId}`,
     },
     { name: "access-empty", who: "rowan", path: "/access" },
+    { name: "predictions", who: "rowan", path: "/predictions" },
     { name: "models", who: "rowan", path: "/models" },
     { name: "cluster", who: "rowan", path: "/cluster" },
     { name: "not-found", who: "mira", path: "/nowhere" },

@@ -5,6 +5,7 @@ import { countDrafts, forgetDraftsAtSignOut } from "../drafts.ts";
 import { useMe } from "../frame/me.ts";
 import { ConsentSection } from "../models/set-consent.tsx";
 import { ObserversSection } from "../observers/get-observers.tsx";
+import { ResearchConsentSection } from "../predictions/set-research-consent.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
 import { Select } from "../ui/forms/choices.tsx";
@@ -24,6 +25,7 @@ import { UploadsSection } from "./uploads/list-uploads.tsx";
 
 export function AccountPage() {
   const text = useText();
+  const isStudent = useMe().person.roles.includes("student");
   return (
     <>
       <PageHead title={text("account.title")} actions={<SignOut />} />
@@ -36,6 +38,7 @@ export function AccountPage() {
       <ObserversSection />
       <AccessTokensSection />
       <ConsentSection />
+      {isStudent && <ResearchConsentSection />}
       <OwnDataSection />
     </>
   );

@@ -101,7 +101,7 @@ function ExportDialog({ models, consentCount, onClose }: ExportDialogProps) {
       submitLabel={text("predictions.exports.new")}
       draft="export-features"
       onClose={onClose}
-      onSubmit={async (fields, key) => void (await run({ model, kind, purpose: fields.text("purpose") }, key))}
+      onSubmit={async (fields, key) => void (await run({ model, kind, purpose: fields.purpose ?? "" }, key))}
     >
       <Select
         label={text("predictions.exports.model")}

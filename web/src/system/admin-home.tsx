@@ -11,7 +11,7 @@ const failedJobsMax = 50;
 const tones = { good: "good", off: undefined, bad: "danger" } as const;
 
 interface Check {
-  readonly name: "nodes" | "disk" | "backup" | "mail" | "jobs" | "model";
+  readonly name: "nodes" | "disk" | "backup" | "mail" | "jobs" | "model" | "predictions" | "deliveries";
   readonly href: string;
   readonly state: keyof typeof tones;
   readonly detail: string;
@@ -73,6 +73,8 @@ function useChecks(): Check[] {
   const backedUpAt = useRead("system.getBackup", {}).data?.createdAt;
   const failed = useRead("system.listJobs", { state: "parked", limit: failedJobsMax }).data;
   const test = useRead("models.getTest", {}).data;
+  const models = useRead("predictions.listPredictionModels", {}).data?.models ?? [];
+  const deliveries = useRead("predictions.listDeliveries", {}).data?.deliveries ?? [];
   const checks: Check[] = [];
   const add = (name: Check["name"], href: string, state: Check["state"], detail: string) =>
     checks.push({ name, href, state, detail });
@@ -117,5 +119,9 @@ function useChecks(): Check[] {
   if (test?.model === null) add("model", "/models", "off", text("admin.noModel"));
   else if (test !== undefined)
     add("model", "/models", verdict(test.failure !== null), test.failure?.message ?? test.model);
+  const better = models.filter(({ comparison }) => comparison?.verdict === "better");
+  if (better.length > 0) add("predictions", "/predictions", "bad", text("admin.predictions", { count: better.length }));
+  const addresses = deliveries.flatMap(({ address, problem }) => (problem === null ? [] : [address])).join(", ");
+  if (addresses !== "") add("deliveries", "/predictions#connections", "bad", text("admin.deliveries", { addresses }));
   return checks;
 }
