@@ -278,7 +278,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           async figures() {
             const jobs = (await unlessUnavailable(store.read(countOpenJobs)))?.value;
             const predictions = await unlessUnavailable(
- store.read((database) => predictionMetrics(database, kernel.services.slices)));
+              store.read((database) => predictionMetrics(database, kernel.services.slices)),
+            );
             return {
               ...(jobs && {
                 jobs_waiting: jobs.waiting,

@@ -16,11 +16,11 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
 import { deckInputs } from "./matrix-decks.ts";
-import { predictionInputs } from "./matrix-predictions.ts";
 import { gameInputs } from "./matrix-games.ts";
 import { generationInputs } from "./matrix-generation.ts";
 import { itemFileInputs } from "./matrix-item-files.ts";
 import { practiceInputs } from "./matrix-practice.ts";
+import { predictionInputs } from "./matrix-predictions.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
 

@@ -1,6 +1,6 @@
 /**
  * `npm run prove` runs the long proofs, one after the other. Each is a file in this folder that exports `prove` and
- * throws if a promise is broken. The samples need only npm.
+ * throws if a promise is broken. The samples need only npm. Proofs in `servers/` need other programs.
  *
  *   npm run prove                      everything in full (500 kills each; about an hour)
  *   npm run prove -- --sample          a few of each, for CI
@@ -8,7 +8,8 @@
  *   npm run prove -- --except cluster  all others
  *   npm run prove -- --count 50 --seed 7
  */
-import { readdirSync } from "node:fs";
+import { globSync } from "node:fs";
+import { basename } from "node:path";
 import { parseArgs } from "node:util";
 
 /** The options of every proof. */
@@ -37,16 +38,17 @@ const { values, positionals } = parseArgs({
 });
 const count = Number(values.count ?? (values.sample ? 8 : 500));
 const seed = Number(values.seed ?? Date.now() % 1_000_000);
-const names = readdirSync(import.meta.dirname)
-  .filter((file) => file.endsWith(".ts") && file !== "run.ts" && !file.endsWith(".test.ts"))
-  .map((file) => file.slice(0, -3))
-  .filter((name) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)))
-  .filter((name) => values.except === undefined || !name.startsWith(values.except));
+const proofs = globSync(["*.ts", "servers/*.ts"], { cwd: import.meta.dirname })
+  .filter((file) => file !== "run.ts" && !file.endsWith(".test.ts"))
+  .sort()
+  .map((file) => ({ file, name: basename(file, ".ts") }))
+  .filter(({ name }) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)))
+  .filter(({ name }) => values.except === undefined || !name.startsWith(values.except));
 
 let failed = 0;
 let held = 0;
-for (const name of names) {
-  const proof = (await import(`./${name}.ts`)) as Partial<Proof>;
+for (const { file, name } of proofs) {
+  const proof = (await import(`./${file}`)) as Partial<Proof>;
   if (proof.prove === undefined) continue;
   if (values.sample && positionals.length === 0 && proof.hasSample === false) continue;
   const start = performance.now();

@@ -366,8 +366,10 @@ export const settings = {
   }),
   mlflowUrl: setting<string | null>({
     name: "mlflow-url",
-    summary: "An MLflow server that gets the training runs of prediction models. Must be the same on every node.",
-    takes: "an address that starts with http:// or https://, optionally with user:password@ or :token@ before the host",
+    summary:
+      "An MLflow server that gets the training runs of prediction models. Must be the same on every node.",
+    takes:
+      "an address that starts with http:// or https://, optionally with user:password@ or :token@ before the host",
     fallback: null,
     parse: (text) => (isMlflowUrl(text) ? text : null),
     secret: true,

@@ -9,12 +9,15 @@ test("a Kafka address has brokers, a topic, and optionally TLS and SASL", () => 
     tls: null,
     sasl: null,
   });
-  assert.deepEqual(parseKafkaUrl("kafkas://ada:p%40ss@a:9093,[::1]:9094/school?mechanism=scram-sha-512&ca=/etc/ca.pem"), {
-    brokers: ["a:9093", "[::1]:9094"],
-    topic: "school",
-    tls: { ca: "/etc/ca.pem" },
-    sasl: { mechanism: "SCRAM-SHA-512", username: "ada", password: "p@ss" },
-  });
+  assert.deepEqual(
+    parseKafkaUrl("kafkas://ada:p%40ss@a:9093,[::1]:9094/school?mechanism=scram-sha-512&ca=/etc/ca.pem"),
+    {
+      brokers: ["a:9093", "[::1]:9094"],
+      topic: "school",
+      tls: { ca: "/etc/ca.pem" },
+      sasl: { mechanism: "SCRAM-SHA-512", username: "ada", password: "p@ss" },
+    },
+  );
 });
 
 test("an address with an option that wouldn't work is refused", () => {

@@ -83,7 +83,8 @@ export function createMlflowClient(url: string): MlflowClient {
       });
       if (artifact_uri.startsWith("mlflow-artifacts:")) {
         const folder = `mlflow-artifacts/artifacts${new URL(artifact_uri).pathname}`;
-        for (const [name, text] of Object.entries(run.artifacts)) await request("PUT", `${folder}/${name}`, text);
+        for (const [name, text] of Object.entries(run.artifacts))
+          await request("PUT", `${folder}/${name}`, text);
       }
       await post("runs/update", { run_id, status: "FINISHED", end_time: run.at });
     },

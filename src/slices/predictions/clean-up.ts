@@ -19,7 +19,10 @@ export const cleanUp = schedule({
           .where("address", "is not", null)
           .execute();
       }
-      const old = tx.selectFrom("feature_exports").select("id").where("created_at", "<", now - auditRetentionMs);
+      const old = tx
+        .selectFrom("feature_exports")
+        .select("id")
+        .where("created_at", "<", now - auditRetentionMs);
       const { numDeletedRows } = await tx
         .deleteFrom("feature_exports")
         .where("id", "in", old.limit(rowsAtOnce))

@@ -51,7 +51,10 @@ export function buildPassingModel() {
     migrations: [],
     tables: {},
     person: holdsNobody,
-    contributes: [trainableModel(model), trainingOptOuts(async (_db, ids) => ids.filter((id) => optedOut.has(id)))],
+    contributes: [
+      trainableModel(model),
+      trainingOptOuts(async (_db, ids) => ids.filter((id) => optedOut.has(id))),
+    ],
   };
 
   function addExamples({ studentIds: ids, at, each = 30, courseId = "course-1", shift = 0 }: Cohort) {
@@ -59,7 +62,14 @@ export function buildPassingModel() {
       for (let count = 0; count < each; count++) {
         const effort = 4 * uniform() - 2 + shift;
         const outcome = uniform() < sigmoid(2 * effort - 0.5) ? 1 : 0;
-        examples.push({ personId, courseId, at, features: [effort, 1], outcome, groups: { Course: courseId } });
+        examples.push({
+          personId,
+          courseId,
+          at,
+          features: [effort, 1],
+          outcome,
+          groups: { Course: courseId },
+        });
       }
     }
   }

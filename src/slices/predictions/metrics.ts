@@ -9,7 +9,10 @@ import type { PredictionsTables } from "./tables.ts";
 import { trainableModels } from "./trainable-model.ts";
 
 /** Values by name and labels. What hasn't been measured is left out. */
-export async function predictionMetrics(database: Database, slices: Contributors): Promise<Record<string, number>> {
+export async function predictionMetrics(
+  database: Database,
+  slices: Contributors,
+): Promise<Record<string, number>> {
   if (!(await hasMigration(database, predictions.name))) return {};
   const db = tablesOf<PredictionsTables>(database);
   const metrics: Record<string, number> = {};

@@ -56,7 +56,8 @@ export const ModelComparison = z
   .object({
     testedOn: z.enum(["students", "latest", "shadow"]).meta({
       id: "ModelTestKind",
-      description: "Held-out students, the held-out latest examples, or what has happened since the training.",
+      description:
+        "Held-out students, the held-out latest examples, or what has happened since the training.",
     }),
     verdict: z.enum(["better", "similar", "worse"]).meta({ id: "ModelVerdict" }),
     candidate: ForecastQuality,
@@ -74,7 +75,10 @@ export const ModelDrift = z
     haveInputsShifted: z.boolean(),
     isMiscalibrated: z.boolean(),
   })
-  .meta({ id: "ModelDrift", description: "The last 30 days, compared with the training or the time before." });
+  .meta({
+    id: "ModelDrift",
+    description: "The last 30 days, compared with the training or the time before.",
+  });
 export type ModelDrift = z.output<typeof ModelDrift>;
 
 export const versionStatusField = z

@@ -27,7 +27,11 @@ export async function openPredictions(
     clock.advance(afterMs);
     await kernel.kernel.settle();
     await kernel.kernel.settle();
-    const { models } = await kernel.must<{ models: [PredictionModel] }>(admin, "predictions.listPredictionModels", {});
+    const { models } = await kernel.must<{ models: [PredictionModel] }>(
+      admin,
+      "predictions.listPredictionModels",
+      {},
+    );
     return models[0];
   }
 

@@ -49,7 +49,7 @@ const routes = [
   ...itemFileRoutes,
   ...materialsRoutes,
   ...modelsRoutes,
-...predictionsRoutes,
+  ...predictionsRoutes,
   ...noticesRoutes,
   ...observersRoutes,
   ...progressRoutes,

@@ -13,7 +13,13 @@ import "./messages.ts";
 
 const tones = { better: "good", similar: undefined, worse: "danger" } as const;
 
-export function CandidateCard({ model, isRecommended }: { readonly model: Model; readonly isRecommended: boolean }) {
+export function CandidateCard({
+  model,
+  isRecommended,
+}: {
+  readonly model: Model;
+  readonly isRecommended: boolean;
+}) {
   const text = useText();
   const [dialog, setDialog] = useState<"approve" | "reject" | null>(null);
   const approve = useCommand("predictions.approveVersion");
@@ -31,7 +37,8 @@ export function CandidateCard({ model, isRecommended }: { readonly model: Model;
         <Badge tone={tones[verdict]}>{text(`predictions.verdict.${verdict}`)}</Badge>
       </div>
       <p className="soft prose">
-        {text("predictions.candidate.lead")} {text(`predictions.testedOn.${testedOn}`, basisOf(model, candidate))}
+        {text("predictions.candidate.lead")}{" "}
+        {text(`predictions.testedOn.${testedOn}`, basisOf(model, candidate))}
       </p>
       <Table
         caption={`${title}: ${text("predictions.candidate.title", { number })}`}
@@ -43,8 +50,16 @@ export function CandidateCard({ model, isRecommended }: { readonly model: Model;
         columns={[
           { title: text("predictions.column.version"), isLead: true, cell: ({ name }) => name },
           { title: text("predictions.column.auc"), align: "end", cell: ({ auc }) => decimalText(auc) },
-          { title: text("predictions.column.gap"), align: "end", cell: (row) => pointsText(row.calibrationError) },
-          { title: text("predictions.column.logLoss"), align: "end", cell: ({ logLoss }) => decimalText(logLoss) },
+          {
+            title: text("predictions.column.gap"),
+            align: "end",
+            cell: (row) => pointsText(row.calibrationError),
+          },
+          {
+            title: text("predictions.column.logLoss"),
+            align: "end",
+            cell: ({ logLoss }) => decimalText(logLoss),
+          },
         ]}
       />
       <div className="row">

@@ -23,7 +23,11 @@ export function CalibrationChart({ series }: { readonly series: readonly Series[
   });
   return (
     <figure className="calibration">
-      <svg viewBox="0 0 320 254" role="img" aria-label={[text("predictions.chart.title"), ...descriptions].join(" ")}>
+      <svg
+        viewBox="0 0 320 254"
+        role="img"
+        aria-label={[text("predictions.chart.title"), ...descriptions].join(" ")}
+      >
         {ticks.map((tick) => (
           <g key={tick}>
             <path className="calibration-grid" d={`M${x(0)} ${y(tick)}H${x(1)}M${x(tick)} ${y(0)}V${y(1)}`} />
@@ -44,7 +48,9 @@ export function CalibrationChart({ series }: { readonly series: readonly Series[
         <path className="calibration-ideal" d={`M${x(0)} ${y(0)}L${x(1)} ${y(1)}`} />
         {series.map(({ name, bins }, index) => (
           <g key={name} data-series={index}>
-            <polyline points={bins.map(({ forecast, observed }) => `${x(forecast)},${y(observed)}`).join(" ")} />
+            <polyline
+              points={bins.map(({ forecast, observed }) => `${x(forecast)},${y(observed)}`).join(" ")}
+            />
             {bins.map(({ forecast, observed }) => (
               <circle key={forecast} cx={x(forecast)} cy={y(observed)} r={3.5} />
             ))}

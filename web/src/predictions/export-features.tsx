@@ -35,11 +35,17 @@ export function ExportsSection({ models }: { readonly models: readonly Model[] }
             {exports.length > 0 && (
               <ul className="list">
                 {exports.map((each) => (
-                  <ExportLine key={each.exportId} of={each} title={models.find(({ model }) => model === each.model)?.title ?? each.model} />
+                  <ExportLine
+                    key={each.exportId}
+                    of={each}
+                    title={models.find(({ model }) => model === each.model)?.title ?? each.model}
+                  />
                 ))}
               </ul>
             )}
-            {isOpen && <ExportDialog models={models} consentCount={consentCount} onClose={() => setOpen(false)} />}
+            {isOpen && (
+              <ExportDialog models={models} consentCount={consentCount} onClose={() => setOpen(false)} />
+            )}
           </>
         )}
       </Loaded>
@@ -56,13 +62,15 @@ function ExportLine({ of: made, title }: { readonly of: FeatureExport; readonly 
     text(`predictions.exports.kind.${made.kind}`),
     made.createdBy,
     dateTimeText(made.createdAt),
-    rowCount > 0 && text("predictions.exports.size", { rows: countText(rowCount), students: countText(made.studentCount) }),
+    rowCount > 0 &&
+      text("predictions.exports.size", { rows: countText(rowCount), students: countText(made.studentCount) }),
     made.isSample && text("predictions.exports.sample"),
     suppressedCount > 0 && text("predictions.exports.suppressed", { rows: countText(suppressedCount) }),
   ];
   const download = () =>
     read("predictions.downloadFeatures", { exportId }).then(
-      ({ url, fileName }) => Object.assign(document.createElement("a"), { href: url, download: fileName }).click(),
+      ({ url, fileName }) =>
+        Object.assign(document.createElement("a"), { href: url, download: fileName }).click(),
       setError,
     );
   return (

@@ -10,7 +10,9 @@ export type Quality = NonNullable<Model["quality"]>;
 export const countText = (count: number) => count.toLocaleString(locale);
 
 export function decimalText(value: number | null, digits = 3): string {
-  return value?.toLocaleString(locale, { minimumFractionDigits: digits, maximumFractionDigits: digits }) ?? "–";
+  return (
+    value?.toLocaleString(locale, { minimumFractionDigits: digits, maximumFractionDigits: digits }) ?? "–"
+  );
 }
 
 /** A difference between two probabilities, in percentage points. */

@@ -61,12 +61,15 @@ function DeliveryFacts(delivery: Delivery) {
         <>
           <p>
             {text("predictions.deliveries.failingSince", { when: dateTimeText(failingSince) })}{" "}
-            {keptUntil !== null && text("predictions.deliveries.keptUntil", { when: dateTimeText(keptUntil) })}
+            {keptUntil !== null &&
+              text("predictions.deliveries.keptUntil", { when: dateTimeText(keptUntil) })}
           </p>
           <p className="mono soft">{delivery.problem}</p>
         </>
       )}
-      {gapFoundAt !== null && <p>{text("predictions.deliveries.gap", { when: dateTimeText(gapFoundAt, true) })}</p>}
+      {gapFoundAt !== null && (
+        <p>{text("predictions.deliveries.gap", { when: dateTimeText(gapFoundAt, true) })}</p>
+      )}
     </>
   );
 }

@@ -56,7 +56,9 @@ function ModelCard({ model }: { readonly model: Model }) {
   const text = useText();
   const train = useCommand("predictions.trainModel");
   const { quality, comparison, obstacle, job, versions } = model;
-  const name = versionName(versions.find(({ versionId }) => versionId === model.activeVersionId)?.number ?? null);
+  const name = versionName(
+    versions.find(({ versionId }) => versionId === model.activeVersionId)?.number ?? null,
+  );
   const shadow = versions.find(({ status }) => status === "shadow");
   const refused = versions.find(({ status, isCompatible }) => status === "active" && !isCompatible);
   const minimums = { examplesMin: countText(model.examplesMin), studentsMin: model.studentsMin };
@@ -69,7 +71,9 @@ function ModelCard({ model }: { readonly model: Model }) {
         </div>
         <QualityText model={model} />
         {obstacle !== null && (
-          <p role="status">{text(`predictions.obstacle.${obstacle}`, { ...basisOf(model, model), ...minimums })}</p>
+          <p role="status">
+            {text(`predictions.obstacle.${obstacle}`, { ...basisOf(model, model), ...minimums })}
+          </p>
         )}
         {refused !== undefined && (
           <Notice tone="warm" title={text("predictions.incompatible", { number: refused.number })}>
@@ -77,7 +81,9 @@ function ModelCard({ model }: { readonly model: Model }) {
           </Notice>
         )}
         <DriftNotice drift={model.drift} />
-        {job !== null && <JobProgress job={job} label={text("predictions.training", { title: model.title })} />}
+        {job !== null && (
+          <JobProgress job={job} label={text("predictions.training", { title: model.title })} />
+        )}
         <ErrorNotice error={train.error} />
         <div className="row">
           <Button
@@ -93,7 +99,9 @@ function ModelCard({ model }: { readonly model: Model }) {
         <CalibrationChart
           series={[
             { name, bins: quality.bins },
-            ...(comparison && shadow ? [{ name: versionName(shadow.number), bins: comparison.candidate.bins }] : []),
+            ...(comparison && shadow
+              ? [{ name: versionName(shadow.number), bins: comparison.candidate.bins }]
+              : []),
           ]}
         />
       )}
@@ -128,7 +136,8 @@ function DriftNotice({ drift }: Pick<Model, "drift">) {
       <p>
         {drift.haveInputsShifted &&
           text("predictions.drift.inputs", { feature: drift.feature, psi: decimalText(drift.psi, 2) })}{" "}
-        {drift.isMiscalibrated && text("predictions.drift.calibration", { points: pointsText(drift.calibrationError) })}{" "}
+        {drift.isMiscalibrated &&
+          text("predictions.drift.calibration", { points: pointsText(drift.calibrationError) })}{" "}
         {text("predictions.drift.next")}
       </p>
     </Notice>

@@ -3,7 +3,16 @@ import type { ReactNode } from "react";
 import { Badge, DateTime } from "../ui/pieces.tsx";
 import { Table } from "../ui/table.tsx";
 import { useText } from "../ui/text.ts";
-import { basisOf, countText, decimalText, type Model, pointsText, shareText, type Version, versionName } from "./figures.ts";
+import {
+  basisOf,
+  countText,
+  decimalText,
+  type Model,
+  pointsText,
+  shareText,
+  type Version,
+  versionName,
+} from "./figures.ts";
 import "./messages.ts";
 
 export function GroupFigures({ model: { title, quality, studentsMin } }: { readonly model: Model }) {
@@ -21,10 +30,22 @@ export function GroupFigures({ model: { title, quality, studentsMin } }: { reado
           keyOf={({ name }) => name}
           columns={[
             { title: text("predictions.column.group"), isLead: true, cell: ({ name }) => name },
-            { title: text("predictions.column.students"), align: "end", cell: (row) => countText(row.studentCount) },
+            {
+              title: text("predictions.column.students"),
+              align: "end",
+              cell: (row) => countText(row.studentCount),
+            },
             { title: text("predictions.column.auc"), align: "end", cell: ({ auc }) => decimalText(auc) },
-            { title: text("predictions.column.gap"), align: "end", cell: (row) => pointsText(row.calibrationError) },
-            { title: text("predictions.column.recall"), align: "end", cell: ({ recall }) => shareText(recall) },
+            {
+              title: text("predictions.column.gap"),
+              align: "end",
+              cell: (row) => pointsText(row.calibrationError),
+            },
+            {
+              title: text("predictions.column.recall"),
+              align: "end",
+              cell: ({ recall }) => shareText(recall),
+            },
           ]}
         />
       </div>
@@ -58,12 +79,20 @@ export function VersionHistory({ model }: { readonly model: Model }) {
         rows={versions}
         keyOf={({ versionId }) => versionId}
         columns={[
-          { title: text("predictions.column.version"), isLead: true, cell: ({ number }) => versionName(number) },
+          {
+            title: text("predictions.column.version"),
+            isLead: true,
+            cell: ({ number }) => versionName(number),
+          },
           { title: text("predictions.column.status"), cell: status },
           { title: text("predictions.column.trained"), cell: trained },
           { title: text("predictions.column.data"), cell: data },
           { title: text("predictions.column.auc"), align: "end", cell: ({ auc }) => decimalText(auc) },
-          { title: text("predictions.column.gap"), align: "end", cell: (row) => pointsText(row.calibrationError) },
+          {
+            title: text("predictions.column.gap"),
+            align: "end",
+            cell: (row) => pointsText(row.calibrationError),
+          },
         ]}
       />
     </details>

@@ -34,12 +34,20 @@ export function RollBackButton({ model }: { readonly model: Model }) {
         confirmLabel={text("predictions.rollBack")}
         cancelLabel={text("cancel")}
         onConfirm={async (key) => {
-          await run({ model: model.model, ...(chosen !== null && chosen !== shipped && { versionId: chosen }) }, key);
+          await run(
+            { model: model.model, ...(chosen !== null && chosen !== shipped && { versionId: chosen }) },
+            key,
+          );
           toast(text("predictions.rolledBack"));
         }}
       >
         <div className="stack">
-          <Select label={text("predictions.rollBackTo")} options={options} value={chosen ?? previous.value} onChange={setChosen} />
+          <Select
+            label={text("predictions.rollBackTo")}
+            options={options}
+            value={chosen ?? previous.value}
+            onChange={setChosen}
+          />
           <p>{text("predictions.rollBackText")}</p>
         </div>
       </ConfirmDialog>

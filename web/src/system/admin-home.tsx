@@ -120,8 +120,12 @@ function useChecks(): Check[] {
   else if (test !== undefined)
     add("model", "/models", verdict(test.failure !== null), test.failure?.message ?? test.model);
   const better = models.filter(({ comparison }) => comparison?.verdict === "better");
-  if (better.length > 0) add("predictions", "/predictions", "bad", text("admin.predictions", { count: better.length }));
-  const addresses = deliveries.flatMap(({ address, problem }) => (problem === null ? [] : [address])).join(", ");
-  if (addresses !== "") add("deliveries", "/predictions#connections", "bad", text("admin.deliveries", { addresses }));
+  if (better.length > 0)
+    add("predictions", "/predictions", "bad", text("admin.predictions", { count: better.length }));
+  const addresses = deliveries
+    .flatMap(({ address, problem }) => (problem === null ? [] : [address]))
+    .join(", ");
+  if (addresses !== "")
+    add("deliveries", "/predictions#connections", "bad", text("admin.deliveries", { addresses }));
   return checks;
 }

@@ -9,6 +9,8 @@ const sources = {
   "nats-server": "apt install nats-server, or brew install nats-server",
   "valkey-server": "conda install -c conda-forge valkey-server, or brew install valkey",
   haproxy: "apt install haproxy, or brew install haproxy",
+  mlflow: "pip install mlflow",
+  "kafka-server-start.sh": "download Kafka from kafka.apache.org",
 } as const;
 
 export type ProgramName = keyof typeof sources;

@@ -28,21 +28,29 @@ eachEngine("deliveries", (engine) => {
       list.push(...items);
     }
     const clients = {
-      kafka: { address: "kafka.test/events", send: (some: readonly KafkaMessage[]) => receive(server.messages, some), close: async () => {} },
+      kafka: {
+        address: "kafka.test/events",
+        send: (some: readonly KafkaMessage[]) => receive(server.messages, some),
+        close: async () => {},
+      },
       mlflow: { address: "http://mlflow.test", logRun: (run: TrackedRun) => receive(server.runs, [run]) },
     };
     const school = await openPredictions(t, engine, { slices, [destination]: clients[destination] });
     async function delivery(afterMs = 0): Promise<Delivery> {
       await school.status(afterMs);
-      return (await school.kernel.must<{ deliveries: [Delivery] }>(school.admin, "predictions.listDeliveries", {})).deliveries[0];
+      return (
+        await school.kernel.must<{ deliveries: [Delivery] }>(school.admin, "predictions.listDeliveries", {})
+      ).deliveries[0];
     }
     return { ...school, server, delivery };
   }
 
   test("events wait for a Kafka that is down for a day, and a longer outage is reported as a gap", async (t) => {
     const { server, clock, attempt, delivery } = await open(t, "kafka");
-    const choose = (isGiven: boolean) => attempt("predictions.setResearchConsent", { isGiven }, personToken("ada", "student"));
-    const received = () => server.messages.map(({ key, value }) => `${key} ${JSON.parse(value).data.isGiven}`);
+    const choose = (isGiven: boolean) =>
+      attempt("predictions.setResearchConsent", { isGiven }, personToken("ada", "student"));
+    const received = () =>
+      server.messages.map(({ key, value }) => `${key} ${JSON.parse(value).data.isGiven}`);
     await choose(true);
     await delivery();
     server.isDown = true;
@@ -51,7 +59,10 @@ eachEngine("deliveries", (engine) => {
     const since = clock.now();
     await delivery();
     const down = await delivery(dayMs);
-    assert.deepEqual([down.waitingCount, down.problem, down.failingSince], [2, "connect ECONNREFUSED", since]);
+    assert.deepEqual(
+      [down.waitingCount, down.problem, down.failingSince],
+      [2, "connect ECONNREFUSED", since],
+    );
     server.isDown = false;
     const back = await delivery();
     assert.deepEqual([back.waitingCount, back.problem, back.gapFoundAt], [0, null, null]);
@@ -78,7 +89,10 @@ eachEngine("deliveries", (engine) => {
     await delivery();
     assert.deepEqual(
       server.runs.map(({ id, tags }) => [id, tags["lyceum.status"]]),
-      [[versionId, "shadow"], [versionId, "active"]],
+      [
+        [versionId, "shadow"],
+        [versionId, "active"],
+      ],
     );
   });
 });

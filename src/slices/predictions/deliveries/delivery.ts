@@ -15,7 +15,11 @@ const leaseMs = 2 * minuteMs;
 const problemLengthMax = 300;
 
 export function findDelivery(db: Kysely<PredictionsTables>, destination: Destination) {
-  return db.selectFrom("outbound_deliveries").selectAll().where("destination", "=", destination).executeTakeFirst();
+  return db
+    .selectFrom("outbound_deliveries")
+    .selectAll()
+    .where("destination", "=", destination)
+    .executeTakeFirst();
 }
 
 /**

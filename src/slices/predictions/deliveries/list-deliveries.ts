@@ -13,7 +13,9 @@ const Delivery = z
     destination: z.enum(["kafka", "mlflow"]).meta({ id: "DeliveryDestination" }),
     address: z.string(),
     waitingCount: z.int().meta({ description: "Runs that aren't sent yet, or about how many events." }),
-    keptUntil: instantField.nullable().meta({ description: "When the oldest event that isn't sent will be deleted." }),
+    keptUntil: instantField
+      .nullable()
+      .meta({ description: "When the oldest event that isn't sent will be deleted." }),
     deliveredAt: instantField.nullable(),
     problem: z.string().nullable().meta({ description: "Why the last attempt failed." }),
     failingSince: instantField.nullable(),

@@ -6,7 +6,11 @@ import { downloadableMs } from "./exports.ts";
 
 /** Those who had consented by this time, and still do. */
 export async function consentingAt(db: Kysely<PredictionsTables>, at: number): Promise<Set<string>> {
-  const rows = await db.selectFrom("research_consents").select("person_id").where("given_at", "<=", at).execute();
+  const rows = await db
+    .selectFrom("research_consents")
+    .select("person_id")
+    .where("given_at", "<=", at)
+    .execute();
   return new Set(rows.map((row) => row.person_id));
 }
 
@@ -25,7 +29,9 @@ export async function withdrawConsent({ tx, now }: Step<PredictionsTables>, pers
     .where("kind", "=", "research")
     .where("created_at", ">=", consent.given_at)
     .where((row) =>
-      row("state", "=", "working").or(row("state", "=", "ready").and("created_at", ">", now - downloadableMs)),
+      row("state", "=", "working").or(
+        row("state", "=", "ready").and("created_at", ">", now - downloadableMs),
+      ),
     )
     .execute();
 }

@@ -20,13 +20,19 @@ export const downloadFeatures = operation({
   summary: "Downloads the Parquet file of an export that you made.",
   kind: "read",
   returns: "blob",
-  input: z.strictObject({ exportId: z.string().min(1).max(64).meta({ description: "The id of the export." }) }),
+  input: z.strictObject({
+    exportId: z.string().min(1).max(64).meta({ description: "The id of the export." }),
+  }),
   output: FileReference,
   policy: seesPredictions,
   refusals: { no_file: "failed_precondition" },
   async handle({ db, input, actor, now }) {
     await requireTables(db);
-    const row = await db.selectFrom("feature_exports").selectAll().where("id", "=", input.exportId).executeTakeFirst();
+    const row = await db
+      .selectFrom("feature_exports")
+      .selectAll()
+      .where("id", "=", input.exportId)
+      .executeTakeFirst();
     if (row === undefined || !isPerson(actor, row.created_by))
       throw new Refusal("not_found", "You have no export with this id.");
     const state = stateOfExport(row, now);

@@ -24,9 +24,16 @@ export const exportFeatures = operation({
   refusals: { too_many_exports: "failed_precondition" },
   async handle({ input, tx, slices, actor, now, newId, enqueue }) {
     await requireModel(tx, slices, input.model);
-    const recent = await tx.selectFrom("feature_exports").select("id").where("created_at", ">", now - downloadableMs).execute();
+    const recent = await tx
+      .selectFrom("feature_exports")
+      .select("id")
+      .where("created_at", ">", now - downloadableMs)
+      .execute();
     if (recent.length >= exportsPerDayMax)
-      throw new Refusal("too_many_exports", `The school can make ${exportsPerDayMax} exports a day. Try again tomorrow.`);
+      throw new Refusal(
+        "too_many_exports",
+        `The school can make ${exportsPerDayMax} exports a day. Try again tomorrow.`,
+      );
     const exportId = newId();
     await tx
       .insertInto("feature_exports")

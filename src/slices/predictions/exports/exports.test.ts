@@ -25,7 +25,11 @@ eachEngine("exports of features", (engine) => {
       attempt("predictions.setResearchConsent", { isGiven }, personToken(id, "student"));
     for (const id of [...students.slice(0, 11), ...seminar]) await consent(id, true);
     const start = (kind: string) =>
-      kernel.must<{ exportId: string }>(admin, "predictions.exportFeatures", { model: "passing", kind, purpose: "A study" });
+      kernel.must<{ exportId: string }>(admin, "predictions.exportFeatures", {
+        model: "passing",
+        kind,
+        purpose: "A study",
+      });
     async function download(input: { exportId: string }) {
       await kernel.kernel.settle();
       const { sha256 } = await kernel.must<FileReference>(admin, "predictions.downloadFeatures", input);
@@ -50,15 +54,25 @@ eachEngine("exports of features", (engine) => {
     const training = await download(await start("training"));
     assert.equal(training.students.size, 13);
     assert(![...research.students].some((student) => training.students.has(student)));
-    const { exports } = await kernel.must<{ exports: { suppressedCount: number }[] }>(admin, "predictions.listFeatureExports", {});
-    assert.deepEqual(exports.map(({ suppressedCount }) => suppressedCount), [6, 6]);
+    const { exports } = await kernel.must<{ exports: { suppressedCount: number }[] }>(
+      admin,
+      "predictions.listFeatureExports",
+      {},
+    );
+    assert.deepEqual(
+      exports.map(({ suppressedCount }) => suppressedCount),
+      [6, 6],
+    );
   });
 
   test("withdrawing consent stops finished and unfinished exports, and files expire", async (t) => {
     const { kernel, clock, consent, start, download, attempt } = await open(t);
     const finished = await start("research");
     await download(finished);
-    assert.equal(await attempt("predictions.downloadFeatures", finished, personToken("other", "admin")), "not_found");
+    assert.equal(
+      await attempt("predictions.downloadFeatures", finished, personToken("other", "admin")),
+      "not_found",
+    );
     clock.advance(1);
     await consent("student-13", true);
     await consent("student-13", false);
@@ -67,7 +81,8 @@ eachEngine("exports of features", (engine) => {
     const unfinished = await start("research");
     await consent("student-1", false);
     await kernel.kernel.settle();
-    for (const each of [finished, unfinished]) assert.equal(await attempt("predictions.downloadFeatures", each), "no_file");
+    for (const each of [finished, unfinished])
+      assert.equal(await attempt("predictions.downloadFeatures", each), "no_file");
     const next = await start("research");
     assert.equal((await download(next)).students.size, 10);
     clock.advance(dayMs);

@@ -7,7 +7,10 @@ export const downloadableMs = dayMs;
 /** For the whole school, within the time that files are kept. */
 export const exportsPerDayMax = 20;
 
-export function stateOfExport(row: FeatureExportsTable, now: number): FeatureExportsTable["state"] | "expired" {
+export function stateOfExport(
+  row: FeatureExportsTable,
+  now: number,
+): FeatureExportsTable["state"] | "expired" {
   const isOpen = row.state === "ready" || row.state === "working";
   return isOpen && now >= row.created_at + downloadableMs ? "expired" : row.state;
 }

@@ -27,7 +27,9 @@ const FeatureExport = z
     rowCount: z.int(),
     studentCount: z.int(),
     suppressedCount: z.int().meta({ description: "Rows that were left out to protect small groups." }),
-    isSample: z.boolean().meta({ description: "Whether there were so many rows that students were sampled." }),
+    isSample: z
+      .boolean()
+      .meta({ description: "Whether there were so many rows that students were sampled." }),
     job: jobField,
   })
   .meta({ id: "FeatureExport" });
@@ -42,8 +44,16 @@ export const listFeatureExports = operation({
   policy: seesPredictions,
   async handle({ db, actor, now }) {
     await requireTables(db);
-    const rows = await db.selectFrom("feature_exports").selectAll().orderBy("id", "desc").limit(listedMax).execute();
-    const nameOf = await namesOf(db, rows.map((row) => row.created_by));
+    const rows = await db
+      .selectFrom("feature_exports")
+      .selectAll()
+      .orderBy("id", "desc")
+      .limit(listedMax)
+      .execute();
+    const nameOf = await namesOf(
+      db,
+      rows.map((row) => row.created_by),
+    );
     const { count } = await db
       .selectFrom("research_consents")
       .select((each) => each.fn.countAll().as("count"))

@@ -20,7 +20,10 @@ export async function parquetFile(
     kvMetadata: Object.entries(metadata).map(([key, value]) => ({ key, value })),
   });
   for (let start = 0; start < rows.length; start += rowGroupSize) {
-    await file.write({ columnData: columns(rows.slice(start, start + rowGroupSize), featureNames), rowGroupSize });
+    await file.write({
+      columnData: columns(rows.slice(start, start + rowGroupSize), featureNames),
+      rowGroupSize,
+    });
     await setImmediate();
   }
   await file.finish();

@@ -59,7 +59,9 @@ async function largeGroups(examples: readonly Example[], groupOf: (example: Exam
     const group = groupOf(example);
     members.set(group, (members.get(group) ?? new Set<string>()).add(example.personId));
   });
-  return new Set([...members].filter(([, students]) => students.size >= groupSizeMin).map(([group]) => group));
+  return new Set(
+    [...members].filter(([, students]) => students.size >= groupSizeMin).map(([group]) => group),
+  );
 }
 
 function mondayBefore(at: number): number {

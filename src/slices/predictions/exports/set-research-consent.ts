@@ -18,7 +18,8 @@ export const setResearchConsent = operation({
     await requireTables(tx);
     const { personId } = personOf(actor);
     if (input.isGiven === ((await findConsent(tx, personId)) !== undefined)) return input;
-    if (input.isGiven) await tx.insertInto("research_consents").values({ person_id: personId, given_at: now }).execute();
+    if (input.isGiven)
+      await tx.insertInto("research_consents").values({ person_id: personId, given_at: now }).execute();
     else await withdrawConsent(context, personId);
     emit(consentChanged, { personId, isGiven: input.isGiven });
     return input;

@@ -36,8 +36,15 @@ export const predictions: Migration = {
       .addColumn("shadow", "text")
       .addColumn("distributions", "text", (column) => column.notNull())
       .addColumn("parameters", "text", (column) => column.notNull()),
-    schema.createIndex("prediction_versions_by_status").on("prediction_versions").columns(["model", "status"]),
-    schema.createIndex("prediction_versions_number").unique().on("prediction_versions").columns(["model", "number"]),
+    schema
+      .createIndex("prediction_versions_by_status")
+      .on("prediction_versions")
+      .columns(["model", "status"]),
+    schema
+      .createIndex("prediction_versions_number")
+      .unique()
+      .on("prediction_versions")
+      .columns(["model", "number"]),
     schema
       .createTable("outbound_deliveries")
       .addColumn("destination", "text", (column) => column.notNull().primaryKey())

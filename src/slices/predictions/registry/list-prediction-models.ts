@@ -9,7 +9,8 @@ import { requireTables } from "./versions.ts";
 /** The figures are from the daily check. */
 export const listPredictionModels = operation({
   name: "predictions.listPredictionModels",
-  summary: "Lists the models that forecast learning, with their versions and how good they are at this school.",
+  summary:
+    "Lists the models that forecast learning, with their versions and how good they are at this school.",
   kind: "read",
   input: z.strictObject({}),
   output: z.object({ models: z.array(PredictionModel) }),

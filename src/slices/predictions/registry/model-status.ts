@@ -41,12 +41,17 @@ export const PredictionModel = z
     title: z.string(),
     description: z.string(),
     exampleNoun: z.string(),
-    activeVersionId: z.string().nullable().meta({ description: "Null while the shipped parameters are used." }),
+    activeVersionId: z
+      .string()
+      .nullable()
+      .meta({ description: "Null while the shipped parameters are used." }),
     quality: ForecastQuality.nullable().meta({
       description: "Of the version in use, on examples that it wasn't trained on. Null if there are too few.",
     }),
     drift: ModelDrift.nullable(),
-    comparison: ModelComparison.nullable().meta({ description: "For the version in shadow, if there is one." }),
+    comparison: ModelComparison.nullable().meta({
+      description: "For the version in shadow, if there is one.",
+    }),
     checkedAt: instantField.nullable(),
     exampleCount: z.int(),
     examplesMin: z.int(),
@@ -59,8 +64,15 @@ export const PredictionModel = z
   .meta({ id: "PredictionModel" });
 export type PredictionModel = z.output<typeof PredictionModel>;
 
-export async function modelStatus(db: Kysely<PredictionsTables>, model: TrainableModel): Promise<PredictionModel> {
-  const check = await db.selectFrom("prediction_models").selectAll().where("model", "=", model.name).executeTakeFirst();
+export async function modelStatus(
+  db: Kysely<PredictionsTables>,
+  model: TrainableModel,
+): Promise<PredictionModel> {
+  const check = await db
+    .selectFrom("prediction_models")
+    .selectAll()
+    .where("model", "=", model.name)
+    .executeTakeFirst();
   const rows = await db
     .selectFrom("prediction_versions")
     .select(["id", "number", "status", "format", "feature_names", "reason", "trained_at", "data_hash"])
@@ -73,7 +85,10 @@ export async function modelStatus(db: Kysely<PredictionsTables>, model: Trainabl
     row === undefined ? null : JSON.parse(row.shadow ?? row.held_out);
   // After a switch, the last check is about another version.
   const measured = check?.measured_version_id === activeVersionId ? check : undefined;
-  const nameOf = await namesOf(db, rows.flatMap((row) => row.decided_by ?? []));
+  const nameOf = await namesOf(
+    db,
+    rows.flatMap((row) => row.decided_by ?? []),
+  );
   const job = check === undefined ? null : await jobProgress(db, check.job_id);
   return {
     model: model.name,

@@ -13,7 +13,9 @@ export const rollBackModel = operation({
   kind: "command",
   input: z.strictObject({
     model: modelField,
-    versionId: versionIdField.optional().meta({ description: "Leave out for the version that comes with Lyceum." }),
+    versionId: versionIdField
+      .optional()
+      .meta({ description: "Leave out for the version that comes with Lyceum." }),
   }),
   output: z.object({}),
   policy: decidesOnVersions,
@@ -21,7 +23,8 @@ export const rollBackModel = operation({
   async handle(context) {
     const { input, tx, slices } = context;
     const model = await requireModel(tx, slices, input.model);
-    const version = input.versionId === undefined ? null : await requireVersion(context, input.versionId, "retired");
+    const version =
+      input.versionId === undefined ? null : await requireVersion(context, input.versionId, "retired");
     if (version !== null && version.model !== model.name)
       throw new Refusal("not_found", "This model has no such version.");
     await activate(context, model, version);

@@ -46,7 +46,11 @@ export async function requireVersion(
   status: VersionStatus,
 ): Promise<PredictionVersionsTable> {
   await requireTables(tx);
-  const row = await tx.selectFrom("prediction_versions").selectAll().where("id", "=", versionId).executeTakeFirst();
+  const row = await tx
+    .selectFrom("prediction_versions")
+    .selectAll()
+    .where("id", "=", versionId)
+    .executeTakeFirst();
   if (row === undefined) throw new Refusal("not_found", "There is no such version.");
   if (row.status !== status)
     throw new Refusal("version_changed", `Version ${row.number} is ${statusTexts[row.status]}.`);

@@ -32,7 +32,14 @@ export const checkJob = job({
       { signal, onPage: (count) => progress(0.1, `${count.toLocaleString("en")} ${model.exampleNoun} read`) },
     );
     const registry = await read((db) => registryState(db, model));
-    const check = await checkModel({ model, examples, registry, now, isRequested: input.isRequested, progress });
+    const check = await checkModel({
+      model,
+      examples,
+      registry,
+      now,
+      isRequested: input.isRequested,
+      progress,
+    });
     const { name, title, format, featureNames } = model;
     return { check, model: { name, title, format, featureNames: [...featureNames] }, schoolUrl: publicUrl() };
   },
@@ -57,7 +64,11 @@ async function registryState(db: Kysely<PredictionsTables>, model: TrainableMode
     .orderBy("number", "desc")
     .limit(1)
     .executeTakeFirst();
-  return { active: await withStatus("active"), candidate: await withStatus("shadow"), latest: latest ?? null };
+  return {
+    active: await withStatus("active"),
+    candidate: await withStatus("shadow"),
+    latest: latest ?? null,
+  };
 }
 
 /** Starts a check in place of one that isn't finished, so that a model never has two. */
@@ -66,7 +77,11 @@ export async function queueCheck(
   model: string,
   { isRequested }: { readonly isRequested: boolean },
 ): Promise<void> {
-  const last = await tx.selectFrom("prediction_models").select("job_id").where("model", "=", model).executeTakeFirst();
+  const last = await tx
+    .selectFrom("prediction_models")
+    .select("job_id")
+    .where("model", "=", model)
+    .executeTakeFirst();
   if (last !== undefined) await withdrawJob(tx, last.job_id, now);
   const queued = { job_id: await enqueue(checkJob, { model, isRequested }), queued_at: now };
   await tx

@@ -102,7 +102,10 @@ async function runShadow(check: Check): Promise<CheckResult["shadow"]> {
   if (candidate === null) return null;
   const since = check.examples.filter(({ at }) => at > candidate.trainedAt);
   if (since.length < measuredExamplesMin) return null;
-  const comparison = await compareWithActive(check, candidate.parameters, { test: since, testedOn: "shadow" });
+  const comparison = await compareWithActive(check, candidate.parameters, {
+    test: since,
+    testedOn: "shadow",
+  });
   return { versionId: candidate.id, comparison };
 }
 
@@ -115,7 +118,10 @@ async function compareWithActive(
   return { ...compared, testedOn, baselineNumber: active?.number ?? null };
 }
 
-function reasonToTrain({ registry, now, isRequested }: Check, drift: ModelDrift | null): TrainingReason | null {
+function reasonToTrain(
+  { registry, now, isRequested }: Check,
+  drift: ModelDrift | null,
+): TrainingReason | null {
   if (isRequested) return "requested";
   const age = now - (registry.latest?.trainedAt ?? -Infinity);
   if (age >= trainingIntervalMs) return "monthly";

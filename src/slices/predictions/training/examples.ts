@@ -3,7 +3,12 @@ import { createHash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
 import { gather } from "#kernel/contributions/point.ts";
 import { examplesMax } from "../schema.ts";
-import { type Example, type ExampleSource, type TrainableModel, trainingOptOuts } from "../trainable-model.ts";
+import {
+  type Example,
+  type ExampleSource,
+  type TrainableModel,
+  trainingOptOuts,
+} from "../trainable-model.ts";
 
 export interface LoadedExamples {
   readonly examples: readonly Example[];

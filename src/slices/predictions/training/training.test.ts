@@ -45,6 +45,8 @@ test("too many examples are sampled by whole students, and nothing from the futu
     { asOf: 2, slices: [], read: (work) => work(undefined as never) },
     { signal: new AbortController().signal, onPage: () => {} },
   );
-  assert(loaded.isSample && loaded.examples.length <= examplesMax && loaded.examples.length > examplesMax / 2);
+  assert(
+    loaded.isSample && loaded.examples.length <= examplesMax && loaded.examples.length > examplesMax / 2,
+  );
   assert.equal(loaded.examples.length, 1_000 * studentCount(loaded.examples));
 });

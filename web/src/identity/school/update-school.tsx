@@ -26,7 +26,7 @@ import { KeysSection } from "./rotate-keys.tsx";
 /** The other admin pages. */
 const machinery = [
   { to: "/models", title: "school.models", hint: "school.modelsHint" },
-  { to: "/predictions", title: "page.predictions", hint: "school.predictionsHint" },
+  { to: "/predictions", title: "school.predictions", hint: "school.predictionsHint" },
   { to: "/tutor-rules", title: "school.tutor", hint: "school.tutorHint" },
   { to: "/terms", title: "terms.title", hint: "storage.termsHint" },
   { to: "/storage", title: "storage.title", hint: "storage.linkHint" },

@@ -1,0 +1,52 @@
+/** An admin switches a prediction model and rolls it back, and a student withdraws from research. */
+import assert from "node:assert/strict";
+import { after, afterEach, before, test } from "node:test";
+import { say } from "../app-text.ts";
+import { type Demo, openDemo } from "../demo.ts";
+import { openSettled } from "../settled.ts";
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+test("an admin approves the version in shadow, and rolls it back", async () => {
+  const page = await demo.tabOf("rowan");
+  await openSettled(page, "/predictions");
+  const model = page.getByRole("region", { name: "Skill mastery", exact: true });
+  const inUse = (name: string) => model.getByText(say("predictions.inUse", { name })).waitFor();
+  const confirm = async (name: string) => {
+    await model.getByRole("button", { name }).click();
+    await page.getByRole("alertdialog").getByRole("button", { name, exact: true }).click();
+  };
+  await inUse(say("predictions.shipped"));
+  await confirm(say("predictions.approve", { number: 1 }));
+  await inUse(say("predictions.version", { number: 1 }));
+  await confirm(say("predictions.rollBack"));
+  await inUse(say("predictions.shipped"));
+});
+
+test("an export for research can be downloaded until a student in it withdraws", async () => {
+  const student = await demo.tabOf("mira");
+  await openSettled(student, "/account");
+  const consent = student.getByText(say("predictions.consent.label"));
+  await consent.click();
+  await student.getByText(say("predictions.consent.given")).waitFor();
+
+  const page = await demo.tabOf("rowan");
+  await openSettled(page, "/predictions");
+  const name = say("predictions.exports.new");
+  await page.getByRole("button", { name }).click();
+  await page.getByLabel(say("predictions.exports.purpose")).fill("A study of practice");
+  await page.getByRole("dialog").getByRole("button", { name }).click();
+  const line = page.getByRole("listitem").filter({ hasText: "A study of practice" });
+  const download = page.waitForEvent("download");
+  await line.getByRole("button", { name: say("predictions.exports.download") }).click();
+  assert.match((await download).suggestedFilename(), /-research-.*\.parquet$/);
+  assert.equal(await (await download).failure(), null);
+
+  await consent.click();
+  await line.getByText(say("predictions.exports.state.withdrawn")).waitFor();
+});
