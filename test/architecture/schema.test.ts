@@ -18,6 +18,7 @@ const slices = [...product, talksSlice];
 const soundsPersonal =
   /(^|_)(name|email|address|agent|device|phone|birth|note|body|feedback|title|instructions|place|join_code)(_|$)/;
 const notPersonal: Readonly<Record<string, string>> = {
+  "outbound_deliveries.address": "of a server",
   "school.name": "the school's own name",
   "sessions.is_new_device": "yes or no",
   "sign_in_challenges.device_id": "an id, gone after ten minutes",

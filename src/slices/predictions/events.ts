@@ -7,5 +7,5 @@ export const modelTrained = eventType<{ model: string; versionId: string }>("pre
 export const modelActivated = eventType<{ model: string; versionId: string | null }>(
   "prediction_model.activated",
 );
-/** For those who keep copies of research data, such as a consumer of the Kafka topic. */
+/** For systems that keep copies of research data, such as a consumer of the Kafka topic. */
 export const consentChanged = eventType<{ personId: string; isGiven: boolean }>("research_consent.changed");

@@ -52,7 +52,7 @@ export interface TrainableModel<Parameters extends JsonObject = JsonObject> {
   readonly holdOut: "students" | "latest";
   /** The forecast from which the product acts, for the recall of each group. Default: 0.5. */
   readonly threshold?: number;
-  /** Yields all examples in pages, always in the same order. The registry leaves out those who opted out. */
+  /** Yields all examples in pages, always in the same order. The registry leaves out people who opted out. */
   examples(source: ExampleSource): AsyncIterable<readonly Example[]>;
   /**
    * The same examples must give the same parameters, at most 500 kB as JSON. It runs on the main thread, so await

@@ -1,6 +1,6 @@
 /**
  * The event log in a real Kafka, over TLS with SASL: a wrong password, a broker that is killed, and a node that
- * restarts meanwhile. Needs Java, OpenSSL, and Kafka's `bin` folder on PATH or its home in KAFKA_HOME.
+ * restarts in the meantime. Needs Java, OpenSSL, and Kafka's `bin` folder on PATH or its home in KAFKA_HOME.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -39,7 +39,7 @@ export const streamEvents = schedule({
 
 /**
  * CloudEvents 1.0 in structured mode, keyed by person. An event about a group's work is sent once for each member, so
- * that it has its place in each one's order.
+ * that it has its place in the order of each.
  */
 export function messagesFor({ position, type, data, at }: LoggedEvent, source: string): KafkaMessage[] {
   const people = personFields

@@ -4,7 +4,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { PredictionsTables } from "../tables.ts";
 import { downloadableMs } from "./exports.ts";
 
-/** Those who had consented by this time, and still do. */
+/** The people who had consented by this time, and still do. */
 export async function consentingAt(db: Kysely<PredictionsTables>, at: number): Promise<Set<string>> {
   const rows = await db
     .selectFrom("research_consents")

@@ -13,7 +13,7 @@ import { freePorts } from "#base/free-ports.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { everyNode, type SharedBus } from "#engines/bus/port.ts";
 import { checkBusContract, inbox } from "#engines/bus/testing/contract.ts";
-import type { ProofOptions } from "./run.ts";
+import type { ProofOptions } from "../run.ts";
 
 export const hasSample = false;
 
