@@ -12,6 +12,10 @@ export class FairQueue<Item> {
     this.#sizeMax = sizeMax;
   }
 
+  get size(): number {
+    return this.#size;
+  }
+
   /** Adds an item. Returns the one that has no room, which can be this one, or null. A caller gets half of the room. */
   push(caller: string, item: Item): Item | null {
     const own = this.#lines.get(caller) ?? [];

@@ -52,6 +52,7 @@ import {
   whoIs,
   whoUploads,
 } from "./run/call.ts";
+import { CallQueue } from "./run/call-queue.ts";
 import { createFairShare } from "./run/fair-share.ts";
 import type { HeavyReader } from "./run/read.ts";
 import type { GivenFile, StillGiven, TicketedRead } from "./run/read-tickets.ts";
@@ -112,6 +113,7 @@ export interface Kernel {
   /** Tells open pages what has changed. */
   readonly live: Live;
   readonly rooms: Rooms;
+  readonly callQueue: Pick<CallQueue, "figures">;
   /** An id that sorts after all earlier ids of this node. */
   newId(now: number): string;
   /** Answers a request. Throws `Refusal`, `Unavailable`, or anything else for a bug. */
@@ -216,11 +218,12 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
       ? null
       : createReadiness({ store, cluster, leadership, reports: nodeReports, clock });
   await readiness?.arrived(arriveMsMax);
+  const callQueue = new CallQueue(parts);
   const localWork = isMain ? nodeWork({ parts, services, leadership }) : null;
   const background: readonly Background[] =
     localWork !== null
       ? [
-          await clusterWork({ parts, services, leadership, restoredCopy }),
+          await clusterWork({ parts, services, leadership, restoredCopy, callQueue }),
           localWork,
           ...(reports === null ? [] : [reports]),
         ]
@@ -228,7 +231,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
 
   const streams = createOpenStreams(clock);
   const sight = cluster === null ? null : { view: () => cluster.view(), reports: nodeReports };
-  const live = createLive({ ...parts, restoredCopy, sight }, registry);
+  const live = createLive({ ...parts, restoredCopy, sight }, registry, callQueue);
   const bus = parts.bus ?? createMemoryBus();
   const rooms = createRooms({ ...parts, restoredCopy, bus, leadership, canOwn: isMain });
 
@@ -239,6 +242,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     services,
     live,
     rooms,
+    callQueue,
     call: (request) => call(kernel, callParts, request),
     stream: (request) => runStream(kernel, callParts, streams, request),
     drainStreams: streams.drain,
@@ -286,11 +290,12 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
       leadership?.close();
     },
   };
-  const fairShare = createFairShare(store, clock);
+  const fairShare = createFairShare(store, clock, callQueue);
   const callParts: CallParts = {
     ...parts,
     store: fairShare.store,
     fairShare,
+    callQueue,
     knownCallers: createKnownCallers(),
     restoredCopy,
     authenticator: notingUse(parts.authenticator, lastUse),

@@ -111,6 +111,7 @@ const parts: HelperParts = {
           resident_memory_bytes: process.memoryUsage.rss(),
           live_connections: kernel.live.figures().live_connections ?? 0,
           room_connections: kernel.rooms.figures().room_connections ?? 0,
+          ...kernel.callQueue.figures(),
         },
       };
     },

@@ -116,6 +116,9 @@ export type Secret = string | string[] | null;
 /** The refusals that an operation declares: each code, with the kind that decides its status. */
 export type DeclaredRefusals = Readonly<Record<string, RefusalKind>>;
 
+/** Which calls go first when a node is overloaded. See `run/call-queue.ts`. */
+export type Priority = "high" | "normal" | "low";
+
 export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType, Found> {
   /** `<slice>.<verbNoun>`. The names at all doors are derived from it. */
   readonly name: string;
@@ -130,6 +133,8 @@ export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType,
   readonly underView?: UnderView;
   /** `open`: also works in a restored school that is still closed. See `restored-copy.ts`. */
   readonly whileClosed?: "open";
+  /** `high`: students lose work or time if it's refused. Reports, exports and streams are `low` without saying so. */
+  readonly priority?: "high";
   /** Examples for the API reference. */
   readonly examples?: readonly { readonly summary: string; readonly input: z.input<Input> }[];
 }
@@ -225,6 +230,7 @@ export interface Operation {
   readonly underView: UnderView | null;
   readonly whileClosed: "open" | null;
   readonly heavy: boolean;
+  readonly priority: Priority;
   readonly isPrivate: boolean;
   /** Makes the result for MCP from the output, or from all pieces. Null if it isn't offered there. */
   readonly toolResult: ((output: never) => object) | null;
@@ -303,6 +309,9 @@ export function operationFor<Tables>() {
   ): Operation {
     const { name, summary, kind, input, policy } = spec;
     const commands = spec.kind === "stream" ? (spec.commands ?? []).map((command) => command.name) : [];
+    const canWait =
+      spec.kind === "stream" ||
+      (spec.kind === "read" && (spec.cost === "heavy" || spec.returns === "archive" || spec.returns === "text"));
     return {
       name,
       summary,
@@ -320,6 +329,7 @@ export function operationFor<Tables>() {
         (spec.kind === "stream" ? spec.tool?.bind(spec) : undefined) ??
         (spec.kind === "read" && spec.tool ? (output: object) => output : null),
       heavy: spec.kind === "read" && spec.cost === "heavy",
+      priority: spec.priority ?? (canWait ? "low" : "normal"),
       isPrivate: spec.kind === "command" && spec.isPrivate === true,
       strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),
       clockFields: spec.kind === "read" ? (spec.clockFields ?? []) : [],

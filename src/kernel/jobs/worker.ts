@@ -15,6 +15,7 @@ import { type Parameter, prepared } from "../declare/prepared.ts";
 import type { Services } from "../declare/services.ts";
 import type { StepParts } from "../declare/step.ts";
 import type { EventLogTables } from "../events/event-log-tables.ts";
+import type { CallQueue } from "../run/call-queue.ts";
 import { createWorkLoop } from "../run/work-loop.ts";
 import { Attempt, type AttemptOptions } from "./attempt.ts";
 import { createDispatcher } from "./dispatcher.ts";
@@ -33,10 +34,14 @@ export interface WorkerOptions extends StepParts {
   readonly peers: Peers | null;
   /** Missing for a school that was never restored. */
   readonly restoredCopy?: Pick<RestoredCopy, "closedSince" | "discardBefore">;
+  /** Missing where no calls are answered. */
+  readonly callQueue?: Pick<CallQueue, "isOverloaded">;
 }
 
 /** How often to look without a commit, because jobs also become due and leases end as time passes. */
 const restMs = 1_000;
+/** An overloaded node still starts jobs this often, because some send mail that people are waiting for. */
+const overloadRestMs = 10_000;
 
 /** Creates the worker. Closing it stops its jobs and returns them to the queue. */
 export function createWorker(options: WorkerOptions): Background {
@@ -63,6 +68,7 @@ export function createWorker(options: WorkerOptions): Background {
   let endedCount = 0;
   let isHeldDiscarded = false;
   let isWaitingForLeader = false;
+  let lookedAt = 0;
 
   const forAttempts: AttemptOptions = {
     ...options,
@@ -79,6 +85,8 @@ export function createWorker(options: WorkerOptions): Background {
   const loop = createWorkLoop({
     clock,
     async step() {
+      if (options.callQueue?.isOverloaded() && clock.monotonic() - lookedAt < overloadRestMs) return restMs;
+      lookedAt = clock.monotonic();
       try {
         const hasClaimed = jobs.size > 0 && (await claim());
         isWaitingForLeader = false;

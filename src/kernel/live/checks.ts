@@ -16,6 +16,8 @@ const restMsMax = 5_000;
 const restFactor = 10;
 /** Leaves most connections to the database for requests. */
 const workersMax = 6;
+/** During overload, each worker rests this long between checks. A check costs a read, and often causes another. */
+const overloadRestMs = 100;
 /** One person's checks get a fifth of the time, however many there are. */
 const shareFactor = 5;
 /** They can run for this long before they have to wait. */
@@ -45,6 +47,7 @@ export abstract class Check {
 
 export class Checks {
   readonly #clock: Clock;
+  readonly #isOverloaded: () => boolean;
   readonly #index = new DependencyIndex<Check>();
   /** By owner, in the order of their turns. */
   readonly #queues = new Map<string, Set<Check>>();
@@ -57,7 +60,8 @@ export class Checks {
   #workers = 0;
   runs = 0;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, isOverloaded: () => boolean = () => false) {
+    this.#isOverloaded = isOverloaded;
     this.#clock = clock;
   }
 
@@ -159,6 +163,7 @@ export class Checks {
     this.#workers++;
     for (;;) {
       await nextTurn();
+      if (this.#isOverloaded()) await new Promise<void>((resume) => this.#clock.after(overloadRestMs, resume));
       const check = this.#take();
       if (check === null) break;
       this.#busyOwners.add(check.owner);

@@ -3,6 +3,7 @@ import type { Changes } from "#engines/store/changes.ts";
 import { actorKey } from "../declare/actor.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
+import type { CallQueue } from "../run/call-queue.ts";
 import type { Registry } from "../run/registry.ts";
 import { Checks } from "./checks.ts";
 import {
@@ -34,9 +35,9 @@ interface Session extends SessionShare {
   readonly connections: Set<LiveConnection>;
 }
 
-export function createLive(parts: Hub["parts"], registry: Registry): Live {
+export function createLive(parts: Hub["parts"], registry: Registry, callQueue: CallQueue): Live {
   const { store, clock, authenticator } = parts;
-  const checks = new Checks(clock);
+  const checks = new Checks(clock, () => callQueue.isOverloaded());
   const topics = new Topics(
     store,
     checks,
@@ -85,6 +86,7 @@ export function createLive(parts: Hub["parts"], registry: Registry): Live {
       if (token === null) throw new Refusal("unauthenticated", "Sign in first.");
       const now = clock.now();
       const claims = await authenticator.verify(token, now);
+      await callQueue.enter({ caller: `session:${claims.sessionId}`, priority: "normal", access: "read" });
       const { value: actor } = await store.read((database) => authenticator.actorOf(database, claims, now), {
         atLeast: atLeast ?? 0,
       });

@@ -19,6 +19,7 @@ import { scrubSchedule } from "../files/scrub.ts";
 import { createSchedules, type Schedule } from "../jobs/schedules.ts";
 import { createWorker } from "../jobs/worker.ts";
 import type { KernelParts } from "../kernel.ts";
+import type { CallQueue } from "./call-queue.ts";
 import { trimSchedule } from "./trim.ts";
 
 /** Work that runs once in the cluster: jobs on any node, and subscribers, trimming and collecting on the leader. */
@@ -27,11 +28,13 @@ export async function clusterWork({
   services,
   leadership,
   restoredCopy,
+  callQueue,
 }: {
   readonly parts: KernelParts;
   readonly services: Services;
   readonly leadership: Leadership | null;
   readonly restoredCopy: RestoredCopy;
+  readonly callQueue: CallQueue;
 }): Promise<Background> {
   const { store, blobs, clock, random, slices } = parts;
   const log = leadership === null ? parts.log : quietAboutLeaders(parts.log);
@@ -51,7 +54,7 @@ export async function clusterWork({
       });
 
   const peers = parts.group?.peers ?? null;
-  const worker = createWorker({ store, jobs, services, clock, random, log, leadership, peers, restoredCopy });
+  const worker = createWorker({ store, jobs, services, clock, random, log, leadership, peers, restoredCopy, callQueue });
   const leaderWork = createLeaderWork({
     leadership,
     log,

@@ -26,6 +26,7 @@ import { refusalOfDecision } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
 import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel, KernelParts } from "../kernel.ts";
+import type { CallQueue } from "./call-queue.ts";
 import { refuseIfUpdating } from "./during-update.ts";
 import type { FairShare } from "./fair-share.ts";
 import { type Admitted, type Asker, admit, answerRead } from "./read.ts";
@@ -80,6 +81,7 @@ export interface CallParts extends KernelParts {
   readonly sight: ClusterSight | null;
   /** Its `store` is the one that calls use. */
   readonly fairShare: FairShare;
+  readonly callQueue: CallQueue;
   readonly knownCallers: KnownCallers;
 }
 

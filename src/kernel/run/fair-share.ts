@@ -9,6 +9,7 @@ import type { Clock } from "#base/clock.ts";
 import { background, currentCaller } from "#engines/caller.ts";
 import type { Store } from "#engines/store/port.ts";
 import { Refusal } from "../declare/errors.ts";
+import type { CallQueue } from "./call-queue.ts";
 
 /** Work up to this long is free, so that ordinary requests never wait. Their number is limited at the doors. */
 const freeMs = 4;
@@ -36,7 +37,7 @@ export interface FairShare {
 class OverShare extends Error {}
 
 /** Time is only charged if the clock can tell the thread's CPU time. */
-export function createFairShare(store: Store, clock: Clock): FairShare {
+export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueue, "track">): FairShare {
   const cpuMs = () => clock.threadCpuMs?.() ?? 0;
   /** By caller: when their slow work will be paid off. */
   const paidOffAt = new Map<string, number>();
@@ -111,8 +112,8 @@ export function createFairShare(store: Store, clock: Clock): FairShare {
   }
 
   const own: Pick<Store, "read" | "write"> = {
-    read: (work, options) => shared((each: typeof work) => store.read(each, options), work),
-    write: (work) => shared((each: typeof work) => store.write(each), work),
+    read: (work, options) => shared((each: typeof work) => queue.track("read", () => store.read(each, options)), work),
+    write: (work) => shared((each: typeof work) => queue.track("write", () => store.write(each)), work),
   };
   return {
     store: new Proxy(store, {

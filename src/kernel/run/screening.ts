@@ -49,7 +49,7 @@ export interface Screened extends Asker {
 type Sender = Pick<CallRequest, "token" | "origin" | "signal">;
 
 /**
- * Checks the token, then the policy if the input is large, then the input. Throws like `call`. `system` names the part
+ * Checks the token, waits if the process is busy, then checks the policy if the input is large, then the input. Throws like `call`. `system` names the part
  * of Lyceum that makes the call, if it's one of its own.
  */
 export async function screen(
@@ -64,6 +64,12 @@ export async function screen(
     return { claims: null, internalActor, now: parts.clock.now(), caller: currentCaller(), input };
   }
   const sender = await authenticate(parts, operation, request);
+  if (request.origin.door !== "internal")
+    await parts.callQueue.enter({
+      caller: sender.caller,
+      priority: operation.priority,
+      access: operation.kind === "command" ? "write" : "read",
+    });
   return asCaller(sender.caller, async () => {
     if (hasMoreValues(request.input, smallValuesMax)) {
       const { input, validated } = lazyInput(operation, request.input);

@@ -15,6 +15,7 @@ export const addDraftFile = operation({
   name: "assignments.addDraftFile",
   summary: "Adds a file to your draft.",
   kind: "command",
+  priority: "high",
   accepts: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField }),
   output: Draft,

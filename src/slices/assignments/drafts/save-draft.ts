@@ -13,6 +13,7 @@ export const saveDraft = operation({
   name: "assignments.saveDraft",
   summary: "Saves the text of your draft.",
   kind: "command",
+  priority: "high",
   input: z.strictObject({
     assignmentId: assignmentIdField,
     text: textAnswerField,

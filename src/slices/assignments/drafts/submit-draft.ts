@@ -29,6 +29,7 @@ export const submitDraft = operation({
   name: "assignments.submitDraft",
   summary: "Submits your draft, and returns a signed receipt with hashes of the files and text.",
   kind: "command",
+  priority: "high",
   input: z.strictObject({
     assignmentId: assignmentIdField,
     version: draftVersionField,

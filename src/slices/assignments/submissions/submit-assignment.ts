@@ -20,6 +20,7 @@ export const submitAssignment = operation({
   name: "assignments.submitAssignment",
   summary: "Submits a file for an assignment, and returns a receipt with the file's hash.",
   kind: "command",
+  priority: "high",
   accepts: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField }),
   output: SubmissionReceipt,

@@ -17,6 +17,7 @@ export const addAnswerFile = operation({
   name: "quizzes.addAnswerFile",
   summary: "Uploads a file for a question. Then save an answer with its id.",
   kind: "command",
+  priority: "high",
   accepts: "blob",
   input: z.strictObject({ ...heldFields, position: positionField, uploadId: uploadIdField }),
   output: AnswerFile,

@@ -16,6 +16,7 @@ export const checkAnswer = operation({
   name: "quizzes.checkAnswer",
   summary: "Checks your saved answer, in a quiz that gives feedback right away.",
   kind: "command",
+  priority: "high",
   input: z.strictObject({
     ...heldFields,
     position: positionField,

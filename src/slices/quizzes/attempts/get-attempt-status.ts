@@ -10,6 +10,7 @@ export const getAttemptStatus = operation({
   name: "quizzes.getAttemptStatus",
   summary: "Shows whether your attempt is open in this tab, and how much time is left.",
   kind: "read",
+  priority: "high",
   input: z.strictObject(heldFields),
   output: z.object({
     title: z.string(),

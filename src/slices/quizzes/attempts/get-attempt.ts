@@ -13,6 +13,7 @@ export const getAttempt = operation({
   name: "quizzes.getAttempt",
   summary: "Shows the questions of your open attempt, with your saved answers.",
   kind: "read",
+  priority: "high",
   returns: "blobs",
   input: z.strictObject(heldFields),
   output: z.object({

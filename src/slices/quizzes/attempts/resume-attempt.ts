@@ -10,6 +10,7 @@ export const resumeAttempt = operation({
   name: "quizzes.resumeAttempt",
   summary: "Moves your open attempt to this tab or device. The other one can no longer save answers.",
   kind: "command",
+  priority: "high",
   input: z.strictObject({ ...heldFields, password: passwordField }),
   output: z.object({ attemptId: attemptIdField }),
   policy: ownsAttempt,

@@ -26,6 +26,7 @@ export const saveAnswer = operation({
   name: "quizzes.saveAnswer",
   summary: "Saves your answer to one question. It's safe to send again.",
   kind: "command",
+  priority: "high",
   input: z.strictObject({
     ...heldFields,
     position: positionField,

@@ -30,6 +30,7 @@ export const startAttempt = operation({
   name: "quizzes.startAttempt",
   summary: "Starts an attempt at a quiz, or returns the one you have open.",
   kind: "command",
+  priority: "high",
   input: z.strictObject({ quizId: quizIdField, tab: tabField, password: passwordField }),
   output: z.object({ attemptId: attemptIdField }),
   policy: takesQuiz,

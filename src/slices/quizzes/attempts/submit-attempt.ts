@@ -10,6 +10,7 @@ export const submitAttempt = operation({
   name: "quizzes.submitAttempt",
   summary: "Submits your attempt with its saved answers.",
   kind: "command",
+  priority: "high",
   input: z.strictObject(heldFields),
   output: z.object({ submittedAt: z.int().describe("Milliseconds UTC.") }),
   policy: ownsAttempt,

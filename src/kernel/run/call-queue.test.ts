@@ -1,0 +1,120 @@
+/** A process with more calls than it can answer serves the important ones, refuses the rest, and recovers. */
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { z } from "zod";
+import { ManualClock } from "#base/clock.ts";
+import { seededRandom } from "#base/random.ts";
+import { Unavailable } from "#engines/errors.ts";
+import { operationFor } from "../declare/operation.ts";
+import { holdsNobody } from "../declare/person-life.ts";
+import { signedIn } from "../declare/policy.ts";
+import { openTestKernel, tokenOf } from "../testing.ts";
+import { burstMsMax, CallQueue, recoveryMs, storeBacklogMax, waitMsMax } from "./call-queue.ts";
+
+const callMs = 10;
+type Kind = "answer" | "read" | "report";
+
+/** A kernel on which each call takes `callMs` of the clock. */
+async function open(t: TestContext) {
+  const clock = new ManualClock();
+  const operation = operationFor<object>();
+  const common = {
+    summary: "Works.",
+    kind: "read",
+    input: z.strictObject({}),
+    output: z.object({}),
+    policy: signedIn,
+    async handle() {
+      clock.advance(callMs);
+      return {};
+    },
+  } as const;
+  const operations = [
+    operation({ ...common, name: "work.answer", priority: "high" }),
+    operation({ ...common, name: "work.read" }),
+    operation({ ...common, name: "work.report", cost: "heavy" }),
+  ];
+  const slice = { name: "work", grpcService: "WorkService", summary: "Work.", operations };
+  const school = await openTestKernel({
+    slices: [{ ...slice, migrations: [], tables: {}, person: holdsNobody }],
+    clock,
+  });
+  t.after(() => school.close());
+  const outcomes: { kind: Kind; sentAt: number; tookMs: number; error: unknown }[] = [];
+  const startedAt = clock.monotonic();
+  let people = 0;
+
+  /** Each call comes from another person. */
+  async function send(kind: Kind): Promise<unknown> {
+    const personId = `person-${++people}`;
+    const sentAt = clock.monotonic();
+    const error = await school.kernel
+      .call({
+        operation: `work.${kind}`,
+        input: {},
+        token: tokenOf({ kind: "person", personId, sessionId: personId, roles: [], scope: "full" }),
+        idempotencyKey: null,
+        atLeast: null,
+        requestId: "test",
+        origin: { door: "http", address: "192.0.2.1", agent: null },
+      })
+      .then(
+        () => null,
+        (reason: unknown) => reason,
+      );
+    outcomes.push({ kind, sentAt: sentAt - startedAt, tookMs: clock.monotonic() - sentAt, error });
+    return error;
+  }
+
+  return { clock, outcomes, send, figures: () => school.kernel.callQueue.figures() };
+}
+
+test("a burst waits, and nothing in it is refused", async (t) => {
+  const { outcomes, send } = await open(t);
+  await Promise.all(Array.from({ length: 300 }, (_, at) => send(at % 10 === 0 ? "report" : "read")));
+  assert.deepEqual(
+    outcomes.filter(({ error }) => error !== null),
+    [],
+  );
+});
+
+test("during overload quiz answers are fast, reports are refused, and afterwards everything works again", async (t) => {
+  const { clock, outcomes, send, figures } = await open(t);
+  const calls: Promise<unknown>[] = [];
+  const endsAt = clock.monotonic() + 5 * burstMsMax;
+  // Twice as many calls as there is time for.
+  for (let dueAt = clock.monotonic(); clock.monotonic() < endsAt; await nextTurn()) {
+    for (; dueAt <= clock.monotonic(); dueAt += 3 * callMs)
+      for (const kind of ["answer", "read", "read", "read", "read", "report"] as const) calls.push(send(kind));
+    if (figures().calls_waiting === 0) clock.advance(1);
+  }
+  assert.equal(figures().overloaded, 1);
+  await Promise.all(calls);
+
+  const settled = outcomes.filter(({ sentAt }) => sentAt > burstMsMax + waitMsMax.burst.normal);
+  const of = (kind: Kind) => settled.filter((outcome) => outcome.kind === kind);
+  assert(of("answer").every(({ error, tookMs }) => error === null && tookMs < 100));
+  assert(of("report").every(({ error }) => error instanceof Unavailable && error.retryAfterMs >= 2_000));
+  const served = of("read").filter(({ error }) => error === null);
+  assert(served.length > 0.4 * of("read").length, `${served.length} of ${of("read").length} reads were answered`);
+  assert(of("read").every(({ tookMs }) => tookMs <= waitMsMax.overload.normal + 100));
+
+  clock.advance(recoveryMs);
+  assert.equal(await send("report"), null);
+  assert.equal(figures().overloaded, 0);
+});
+
+test("commands wait while the store has too many, and reads go on", async () => {
+  const queue = new CallQueue({ clock: new ManualClock(), random: seededRandom(1), store: { engine: "postgres" } });
+  const disk = Promise.withResolvers<void>();
+  const writes = Array.from({ length: storeBacklogMax.postgres }, () => queue.track("write", () => disk.promise));
+  let hasStarted = false;
+  const command = queue.enter({ caller: "ada", priority: "high", access: "write" }).then(() => {
+    hasStarted = true;
+  });
+  await queue.enter({ caller: "ben", priority: "normal", access: "read" });
+  assert.equal(hasStarted, false);
+  disk.resolve();
+  await Promise.all([...writes, command]);
+});
