@@ -22,11 +22,19 @@ export function cpuMsOf(pids: readonly number[]): number {
   return pids.reduce((sum, pid) => sum + cpuMs(pid), 0);
 }
 
-function cpuMs(pid: number): number {
+/** The same for a process and all that it has started, also those that have ended (Linux). */
+export function cpuMsOfTree(pid: number): number {
+  const children = fs.readFileSync(`/proc/${pid}/task/${pid}/children`, "latin1").split(" ").filter(Boolean);
+  const endedMs = cpuMs(pid, { from: 13 });
+  return children.reduce((sum, child) => sum + cpuMsOfTree(Number(child)), cpuMs(pid) + endedMs);
+}
+
+/** `from` is the field with the user time, after the program's name. The system time is the next (proc(5)). */
+function cpuMs(pid: number, { from } = { from: 11 }): number {
   const text = fs.readFileSync(`/proc/${pid}/stat`, "latin1");
   // The second field is the program's name in brackets and may contain spaces.
   const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
-  return ((Number(fields[11]) + Number(fields[12])) * 1_000) / ticksPerSecond;
+  return ((Number(fields[from]) + Number(fields[from + 1])) * 1_000) / ticksPerSecond;
 }
 
 /** The memory that `pids` have now, in bytes (Linux). */

@@ -115,7 +115,8 @@ export async function processIds({ pid }: ChildNode): Promise<number[]> {
   return [pid, ...children.split(" ").filter(Boolean).map(Number)];
 }
 
-async function untilAllProcessesRun(node: ChildNode, processes: number): Promise<void> {
+/** Resolves when the node and all of its helper processes accept requests. */
+export async function untilAllProcessesRun(node: ChildNode, processes: number): Promise<void> {
   await node.ready();
   while (processes > 1 && (await metric(node, "helper_processes")) < processes - 1)
     await new Promise((resolve) => setTimeout(resolve, 250));

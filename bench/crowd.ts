@@ -1,0 +1,118 @@
+/**
+ * How many signed-in users one machine holds. Each keeps a socket open and acts about once a minute. Their number rises
+ * until the node can't keep up, and then falls, to see it recover. `--players N` is the most to try (Linux).
+ */
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { availableParallelism } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
+import { openChannel } from "#app/processes/channel.ts";
+import { cpuMsOf, memoryOf, quantile } from "./cluster/figures.ts";
+import type { User } from "./crowd/actions.ts";
+import { withCrowdSchool } from "./crowd/school.ts";
+import type { Tally, Users } from "./crowd/users.ts";
+import { processIds } from "./game/school.ts";
+import type { BenchOptions } from "./run.ts";
+
+/** A process can have 20,000 open files on many machines. */
+const socketsPerProcessMax = 15_000;
+const stepCount = 8;
+/** A step holds if fewer requests than this are refused or fail, and 99% are answered in time. */
+const limits = { errorShare: 0.01, p99Ms: 1_000 };
+
+interface Step {
+  readonly users: number;
+  readonly errorShare: number;
+  readonly p99Ms: number;
+}
+
+const holds = ({ errorShare, p99Ms }: Step) => errorShare < limits.errorShare && p99Ms < limits.p99Ms;
+
+export async function bench({ sample, players, print }: BenchOptions): Promise<void> {
+  const usersMax = players ?? (sample ? 400 : 100_000);
+  const stepMs = sample ? 1_000 : 20_000;
+  const processes = Math.max(Math.ceil(usersMax / socketsPerProcessMax), Math.min(availableParallelism(), 8));
+  await withCrowdSchool({ users: usersMax, processes, databaseUrl: null, print }, async ({ node, users }) => {
+    using crowd = await startCrowd(node.url, users);
+    const pids = await processIds(node);
+    const steps: Step[] = [];
+
+    async function measure(count: number, durationMs: number): Promise<Step> {
+      await crowd.resize(count);
+      await crowd.take();
+      const cpuMs = cpuMsOf(pids);
+      await sleep(durationMs);
+      const { durations, refused, failures, finished } = await crowd.take();
+      const errors = refused.length + failures.filter((failure) => !failure.includes("503")).length;
+      const times = durations.map(({ ms }) => ms);
+      const answerTimes = durations.filter(({ action }) => action === "answer").map(({ ms }) => ms);
+      const step = { users: count, errorShare: errors / (errors + times.length || 1), p99Ms: quantile(times, 0.99) };
+      print(
+        `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +
+          `p50 ${quantile(times, 0.5).toFixed(0)} ms, p99 ${step.p99Ms.toFixed(0)} ms ` +
+          `(quiz answers ${quantile(answerTimes, 0.99).toFixed(0)} ms), ` +
+          `${((cpuMsOf(pids) - cpuMs) / durationMs).toFixed(2)} cores, ${Math.round(memoryOf(pids) / 1e6)} MB`,
+      );
+      if (refused.length > 0) print(`  refused: ${counted(refused)}`);
+      if (failures.length > 0) print(`  gave up: ${counted(failures)}`);
+      steps.push(step);
+      return step;
+    }
+
+    // It goes one step past the first that fails, to show how the node breaks.
+    for (let at = 1; at <= stepCount && steps.filter((step) => !holds(step)).length < 2; at++)
+      await measure(Math.round((usersMax * at) / stepCount), stepMs);
+    const held = steps.filter(holds).at(-1)?.users ?? 0;
+    if (!steps.every(holds)) for (let at = 0; at < 3; at++) await measure(Math.ceil(held / 2), stepMs / 4);
+    plot(steps, print);
+    print(`${held} users held on ${processes} processes, with the load generator on the same cores`);
+  });
+}
+
+/** Starts the processes of the users. No one is connected until `resize`. */
+async function startCrowd(url: string, users: readonly User[]) {
+  const children = Array.from({ length: Math.ceil(users.length / socketsPerProcessMax) }, () =>
+    fork(new URL("./crowd/users-process.ts", import.meta.url), { serialization: "advanced" }),
+  );
+  await Promise.all(children.map((child) => once(child, "message")));
+  const groups = children.map((child, index) => ({
+    remote: openChannel<{ users: Users }>(child, () => ({})).remote("users"),
+    own: users.filter((_, at) => at % children.length === index),
+  }));
+  await Promise.all(groups.map(({ remote }) => remote.setActive(true)));
+  let each = 0;
+  return {
+    async resize(count: number) {
+      const [from, to] = [each, Math.ceil(count / groups.length)];
+      each = to;
+      await Promise.all(groups.map(({ remote, own }) => (to > from ? remote.add(url, own.slice(from, to)) : remote.keep(to))));
+    },
+    async take(): Promise<Tally> {
+      const tallies = await Promise.all(groups.map(({ remote }) => remote.take()));
+      return {
+        durations: tallies.flatMap(({ durations }) => durations),
+        refused: tallies.flatMap(({ refused }) => refused),
+        failures: tallies.flatMap(({ failures }) => failures),
+        finished: tallies.reduce((sum, { finished }) => sum + finished, 0),
+      };
+    },
+    [Symbol.dispose]() {
+      for (const child of children) child.kill("SIGKILL");
+    },
+  };
+}
+
+function counted(names: readonly string[]): string {
+  return [...Map.groupBy(names, (name) => name)].map(([name, { length }]) => `${length} ${name}`).join(", ");
+}
+
+/** One row for each step, in order. The bars of p99 are logarithmic: each five marks are a factor of ten. */
+function plot(steps: readonly Step[], print: (line: string) => void): void {
+  const bar = (length: number) => "█".repeat(Math.min(22, Math.max(0, Math.round(length)))).padEnd(23);
+  print(`\n${"users".padStart(9)}  ${"p99".padEnd(34)}refused or failed`);
+  for (const { users, p99Ms, errorShare } of steps)
+    print(
+      `${String(users).padStart(7)}  ${bar(5 * Math.log10(p99Ms))}${`${p99Ms.toFixed(0)} ms`.padEnd(11)}` +
+        `${bar(22 * errorShare)}${(100 * errorShare).toFixed(1)}%`,
+    );
+}
