@@ -46,7 +46,11 @@ export async function bench({ sample, players, print }: BenchOptions): Promise<v
       const errors = refused.length + failures.filter((failure) => !failure.includes("503")).length;
       const times = durations.map(({ ms }) => ms);
       const answerTimes = durations.filter(({ action }) => action === "answer").map(({ ms }) => ms);
-      const step = { users: count, errorShare: errors / (errors + times.length || 1), p99Ms: quantile(times, 0.99) };
+      const step = {
+        users: count,
+        errorShare: errors / (errors + times.length || 1),
+        p99Ms: quantile(times, 0.99),
+      };
       print(
         `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +
           `p50 ${quantile(times, 0.5).toFixed(0)} ms, p99 ${step.p99Ms.toFixed(0)} ms ` +
@@ -85,7 +89,9 @@ async function startCrowd(url: string, users: readonly User[]) {
     async resize(count: number) {
       const [from, to] = [each, Math.ceil(count / groups.length)];
       each = to;
-      await Promise.all(groups.map(({ remote, own }) => (to > from ? remote.add(url, own.slice(from, to)) : remote.keep(to))));
+      await Promise.all(
+        groups.map(({ remote, own }) => (to > from ? remote.add(url, own.slice(from, to)) : remote.keep(to))),
+      );
     },
     async take(): Promise<Tally> {
       const tallies = await Promise.all(groups.map(({ remote }) => remote.take()));

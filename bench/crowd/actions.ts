@@ -15,9 +15,13 @@ export interface User {
   readonly course: Course;
 }
 
+interface Question {
+  readonly item: { readonly options: readonly { readonly id: string }[] };
+}
+
 /** What a user's page remembers between actions. */
 export interface Progress {
-  attemptId: string | null;
+  attempt: { readonly attemptId: string; readonly questions: readonly Question[] } | null;
   answers: number;
 }
 
@@ -36,7 +40,7 @@ interface Action {
 /** Of each quiz. */
 export const questionCount = 3;
 
-const questions = [
+const tutorQuestions = [
   "Why is the edge of a shadow blurred?",
   "How did Eratosthenes measure the Earth?",
   "What causes the seasons?",
@@ -63,15 +67,17 @@ export const actions = {
   },
   answer: {
     share: 30,
-    async run({ post }, { quizId }, progress) {
-      progress.attemptId ??= (await post<{ attemptId: string }>("quizzes/start-attempt", { quizId })).attemptId;
+    async run({ get, post }, { quizId }, progress) {
+      if (progress.attempt === null) {
+        const { attemptId } = await post<{ attemptId: string }>("quizzes/start-attempt", { quizId });
+        const { questions } = await get<{ questions: Question[] }>("quizzes/get-attempt", { attemptId });
+        progress.attempt = { attemptId, questions };
+      }
+      const { attemptId, questions } = progress.attempt;
       const sequence = ++progress.answers;
-      await post("quizzes/save-answer", {
-        attemptId: progress.attemptId,
-        position: sequence % questionCount,
-        sequence,
-        response: { optionIds: [anyOf(["o0", "o1", "o2"])] },
-      });
+      const position = sequence % questionCount;
+      const optionIds = [anyOf(questions[position]?.item.options.map(({ id }) => id) ?? [])];
+      await post("quizzes/save-answer", { attemptId, position, sequence, response: { optionIds } });
     },
   },
   submit: {
@@ -80,7 +86,11 @@ export const actions = {
       type Draft = { version: number };
       const { draft } = await get<{ draft: Draft }>("assignments/get-my-submission", { assignmentId });
       const text = `What I found at ${Date.now()}. `.repeat(50);
-      const saved = await post<Draft>("assignments/save-draft", { assignmentId, text, version: draft.version });
+      const saved = await post<Draft>("assignments/save-draft", {
+        assignmentId,
+        text,
+        version: draft.version,
+      });
       await post("assignments/submit-draft", { assignmentId, version: saved.version });
     },
   },
@@ -88,7 +98,10 @@ export const actions = {
     share: 3,
     // The number keeps the question out of the cache of embeddings.
     run: ({ post }, { courseId }) =>
-      post("tutor/ask-llm", { courseId, question: `${anyOf(questions)} (${Math.floor(Math.random() * 1e6)})` }),
+      post("tutor/ask-llm", {
+        courseId,
+        question: `${anyOf(tutorQuestions)} (${Math.floor(Math.random() * 1e6)})`,
+      }),
   },
 } as const satisfies Record<string, Action>;
 

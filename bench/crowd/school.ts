@@ -74,14 +74,22 @@ export async function withCrowdSchool<Result>(
 }
 
 async function signInStudents(config: Config, count: number): Promise<User[]> {
-  const { kernel, close } = await openNode({ config: { ...config, embeddingModel: "off" }, log() {}, webRoot: null });
+  const { kernel, close } = await openNode({
+    config: { ...config, embeddingModel: "off" },
+    log() {},
+    webRoot: null,
+  });
   try {
     const { value: rows } = await kernel.store.read(async (database) => {
       const db = tablesOf<CoursesTables & MaterialsTables & AssignmentsTables>(database);
       return {
         enrolments: await db.selectFrom("enrolments").select(["course_id", "person_id", "role"]).execute(),
         materials: await db.selectFrom("materials").select(["course_id", "id"]).execute(),
-        assignments: await db.selectFrom("assignments").select(["course_id", "id"]).orderBy("due_at").execute(),
+        assignments: await db
+          .selectFrom("assignments")
+          .select(["course_id", "id"])
+          .orderBy("due_at")
+          .execute(),
       };
     });
     const materials = Map.groupBy(rows.materials, (row) => row.course_id);
@@ -100,7 +108,10 @@ async function signInStudents(config: Config, count: number): Promise<User[]> {
     const enrolled = rows.enrolments.filter(({ role }) => role === "student");
     const students = [...new Map(enrolled.map((row) => [row.person_id, row.course_id]))].slice(0, count);
     if (students.length < count) throw new RangeError(`Only ${students.length} students are enrolled.`);
-    const tokens = await openSessions(kernel, students.map(([personId]) => personId));
+    const tokens = await openSessions(
+      kernel,
+      students.map(([personId]) => personId),
+    );
     await kernel.settle();
     return students.map(([personId, courseId]) => ({
       token: present(tokens.get(personId), "a session"),
@@ -112,27 +123,46 @@ async function signInStudents(config: Config, count: number): Promise<User[]> {
 }
 
 /** Tokens by person. It skips the passwords, because hashing them would take longer than the benchmark. */
-async function openSessions({ store, services }: Kernel, personIds: readonly string[]): Promise<Map<string, string>> {
+async function openSessions(
+  { store, services }: Kernel,
+  personIds: readonly string[],
+): Promise<Map<string, string>> {
   const steps = stepsOf<IdentityTables>({ store, clock, random });
   const tokens = new Map<string, string>();
   for (let from = 0; from < personIds.length; from += sessionsPerStep) {
     const sessions = await steps.write(async (step) => {
       const opened = [];
       for (const personId of personIds.slice(from, from + sessionsPerStep))
-        opened.push({ personId, session: await openSession({ ...step, origin, identified() {} }, personId, "full") });
+        opened.push({
+          personId,
+          session: await openSession({ ...step, origin, identified() {} }, personId, "full"),
+        });
       return opened;
     });
-    for (const { personId, session } of sessions) tokens.set(personId, await sealSession(services.tokens, session));
+    for (const { personId, session } of sessions)
+      tokens.set(personId, await sealSession(services.tokens, session));
   }
   return tokens;
 }
 
 async function addQuiz(kernel: Kernel, token: string, courseId: string): Promise<string> {
   async function call(operation: string, input: JsonObject) {
-    const request = { operation, input, token, origin, idempotencyKey: null, atLeast: null, requestId: "crowd" };
+    const request = {
+      operation,
+      input,
+      token,
+      origin,
+      idempotencyKey: null,
+      atLeast: null,
+      requestId: "crowd",
+    };
     return (await kernel.call(request)).output as Record<"itemId" | "quizId", string>;
   }
-  const options = ["Mercury", "Venus", "Mars"].map((text, at) => ({ id: `o${at}`, text, credit: at === 0 ? 1 : 0 }));
+  const options = ["Mercury", "Venus", "Mars"].map((text, at) => ({
+    id: `o${at}`,
+    text,
+    credit: at === 0 ? 1 : 0,
+  }));
   const slots = await Promise.all(
     Array.from({ length: questionCount }, async (_, at) => {
       const content = { type: "single_choice", text: `Which planet is number ${at + 1}?`, options };
@@ -144,9 +174,12 @@ async function addQuiz(kernel: Kernel, token: string, courseId: string): Promise
 }
 
 async function untilIndexed({ url }: ChildNode, { admin: email, password }: MadeSchool): Promise<void> {
-  const { token } = (await schoolClient([url], null)("identity.signIn", { email, password })) as { token: string };
+  const { token } = (await schoolClient([url], null)("identity.signIn", { email, password })) as {
+    token: string;
+  };
   for (; ; await sleep(1_000)) {
     const state = (await schoolClient([url], token)("search.getIndexState", {})) as Record<string, number>;
-    if (state.position === state.feedPosition && state.queuedFiles === 0 && state.entriesWithoutVector === 0) return;
+    if (state.position === state.feedPosition && state.queuedFiles === 0 && state.entriesWithoutVector === 0)
+      return;
   }
 }

@@ -45,7 +45,9 @@ const emptyTally = (): Tally => ({ durations: [], refused: [], failures: [], fin
 
 export class Users {
   /** Requests share connections, as they do behind a load balancer. */
-  readonly #agents = addresses.map((localAddress) => new Agent({ keepAlive: true, maxSockets: 32, localAddress }));
+  readonly #agents = addresses.map(
+    (localAddress) => new Agent({ keepAlive: true, maxSockets: 32, localAddress }),
+  );
   readonly #members: Member[] = [];
   #url = "";
   #tally = emptyTally();
@@ -58,7 +60,7 @@ export class Users {
     const connectAll = async () => {
       for (const user of waiting) {
         const at = this.#members.length % addresses.length;
-        const progress = { attemptId: null, answers: 0 };
+        const progress = { attempt: null, answers: 0 };
         const member = { ...user, progress, agent: this.#agents[at] as Agent, socket: null, isBusy: false };
         this.#members.push(member);
         await this.#connect(member, addresses[at]);
@@ -149,7 +151,12 @@ export class Users {
     }
   }
 
-  async #send({ token, agent }: Member, action: ActionName, path: string, input: JsonObject | null): Promise<unknown> {
+  async #send(
+    { token, agent }: Member,
+    action: ActionName,
+    path: string,
+    input: JsonObject | null,
+  ): Promise<unknown> {
     const headers = {
       authorization: `Bearer ${token}`,
       ...(input === null ? {} : { "content-type": "application/json", "idempotency-key": randomUUID() }),

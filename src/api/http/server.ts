@@ -136,7 +136,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
       metrics.render(kernel.store, {
         ...kernel.live.figures(),
         ...kernel.rooms.figures(),
-...kernel.callQueue.figures(),
+        ...kernel.callQueue.figures(),
         ...(await options.figures?.()),
       }));
 

@@ -311,7 +311,8 @@ export function operationFor<Tables>() {
     const commands = spec.kind === "stream" ? (spec.commands ?? []).map((command) => command.name) : [];
     const canWait =
       spec.kind === "stream" ||
-      (spec.kind === "read" && (spec.cost === "heavy" || spec.returns === "archive" || spec.returns === "text"));
+      (spec.kind === "read" &&
+        (spec.cost === "heavy" || spec.returns === "archive" || spec.returns === "text"));
     return {
       name,
       summary,

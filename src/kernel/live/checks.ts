@@ -163,7 +163,8 @@ export class Checks {
     this.#workers++;
     for (;;) {
       await nextTurn();
-      if (this.#isOverloaded()) await new Promise<void>((resume) => this.#clock.after(overloadRestMs, resume));
+      if (this.#isOverloaded())
+        await new Promise<void>((resume) => this.#clock.after(overloadRestMs, resume));
       const check = this.#take();
       if (check === null) break;
       this.#busyOwners.add(check.owner);

@@ -54,7 +54,18 @@ export async function clusterWork({
       });
 
   const peers = parts.group?.peers ?? null;
-  const worker = createWorker({ store, jobs, services, clock, random, log, leadership, peers, restoredCopy, callQueue });
+  const worker = createWorker({
+    store,
+    jobs,
+    services,
+    clock,
+    random,
+    log,
+    leadership,
+    peers,
+    restoredCopy,
+    callQueue,
+  });
   const leaderWork = createLeaderWork({
     leadership,
     log,

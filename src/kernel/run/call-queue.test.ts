@@ -86,7 +86,8 @@ test("during overload quiz answers are fast, reports are refused, and afterwards
   // Twice as many calls as there is time for.
   for (let dueAt = clock.monotonic(); clock.monotonic() < endsAt; await nextTurn()) {
     for (; dueAt <= clock.monotonic(); dueAt += 3 * callMs)
-      for (const kind of ["answer", "read", "read", "read", "read", "report"] as const) calls.push(send(kind));
+      for (const kind of ["answer", "read", "read", "read", "read", "report"] as const)
+        calls.push(send(kind));
     if (figures().calls_waiting === 0) clock.advance(1);
   }
   assert.equal(figures().overloaded, 1);
@@ -97,7 +98,10 @@ test("during overload quiz answers are fast, reports are refused, and afterwards
   assert(of("answer").every(({ error, tookMs }) => error === null && tookMs < 100));
   assert(of("report").every(({ error }) => error instanceof Unavailable && error.retryAfterMs >= 2_000));
   const served = of("read").filter(({ error }) => error === null);
-  assert(served.length > 0.4 * of("read").length, `${served.length} of ${of("read").length} reads were answered`);
+  assert(
+    served.length > 0.4 * of("read").length,
+    `${served.length} of ${of("read").length} reads were answered`,
+  );
   assert(of("read").every(({ tookMs }) => tookMs <= waitMsMax.overload.normal + 100));
 
   clock.advance(recoveryMs);
@@ -106,9 +110,15 @@ test("during overload quiz answers are fast, reports are refused, and afterwards
 });
 
 test("commands wait while the store has too many, and reads go on", async () => {
-  const queue = new CallQueue({ clock: new ManualClock(), random: seededRandom(1), store: { engine: "postgres" } });
+  const queue = new CallQueue({
+    clock: new ManualClock(),
+    random: seededRandom(1),
+    store: { engine: "postgres" },
+  });
   const disk = Promise.withResolvers<void>();
-  const writes = Array.from({ length: storeBacklogMax.postgres }, () => queue.track("write", () => disk.promise));
+  const writes = Array.from({ length: storeBacklogMax.postgres }, () =>
+    queue.track("write", () => disk.promise),
+  );
   let hasStarted = false;
   const command = queue.enter({ caller: "ada", priority: "high", access: "write" }).then(() => {
     hasStarted = true;

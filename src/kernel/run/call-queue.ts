@@ -54,7 +54,11 @@ export class CallQueue {
   readonly #random: Random;
   readonly #storeBacklogMax: number;
   readonly #lines = priorities.flatMap((priority) =>
-    (["write", "read"] as const).map((access) => ({ priority, access, waiters: new FairQueue<Waiter>(waitingMax) })),
+    (["write", "read"] as const).map((access) => ({
+      priority,
+      access,
+      waiters: new FairQueue<Waiter>(waitingMax),
+    })),
   );
   readonly #inStore = { read: 0, write: 0 };
   #waiting = 0;
@@ -65,7 +69,11 @@ export class CallQueue {
   /** When calls began to wait, and when one last did. Null without a backlog. */
   #backlog: { readonly since: number; until: number } | null = null;
 
-  constructor(options: { readonly clock: Clock; readonly random: Random; readonly store: Pick<Store, "engine"> }) {
+  constructor(options: {
+    readonly clock: Clock;
+    readonly random: Random;
+    readonly store: Pick<Store, "engine">;
+  }) {
     this.#clock = options.clock;
     this.#random = options.random;
     this.#storeBacklogMax = storeBacklogMax[options.store.engine];
@@ -78,7 +86,9 @@ export class CallQueue {
     if (limitMs === 0) throw this.#refusal();
     if (this.#waiting === 0 && this.#hasRoom(call.access) && this.#hasTime()) return;
 
-    const line = this.#lines.find(({ priority, access }) => priority === call.priority && access === call.access);
+    const line = this.#lines.find(
+      ({ priority, access }) => priority === call.priority && access === call.access,
+    );
     const waiters = present(line, "each kind of call has a line").waiters;
     const waiter: Waiter = {
       ...Promise.withResolvers<void>(),
@@ -148,7 +158,8 @@ export class CallQueue {
       this.#isTurnScheduled = false;
       this.#sliceEndsAt = null;
       // One callback each: a call does its work after the callback that starts it, and the next must see that time.
-      for (let left = Math.min(this.#waiting, startsPerTurnMax); left > 0; left--) setImmediate(() => this.#startNext());
+      for (let left = Math.min(this.#waiting, startsPerTurnMax); left > 0; left--)
+        setImmediate(() => this.#startNext());
     });
   }
 

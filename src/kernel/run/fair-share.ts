@@ -112,7 +112,8 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   }
 
   const own: Pick<Store, "read" | "write"> = {
-    read: (work, options) => shared((each: typeof work) => queue.track("read", () => store.read(each, options)), work),
+    read: (work, options) =>
+      shared((each: typeof work) => queue.track("read", () => store.read(each, options)), work),
     write: (work) => shared((each: typeof work) => queue.track("write", () => store.write(each)), work),
   };
   return {

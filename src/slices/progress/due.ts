@@ -25,9 +25,11 @@ export function bucketOf(
 ): DueBucket | null {
   const isClosed = untilAt !== null && now > untilAt;
   if (dueAt === null) return isDone || isClosed ? null : "undated";
-  const days = daysBetween(now, dueAt, timeZone);
   if (!isDone && now > dueAt)
     return now - dueAt <= (isClosed ? closedShownMs : overdueShownMs) ? "overdue" : null;
+  // Most work is long done, and time zones are slow.
+  if (now - dueAt > 2 * dayMs) return null;
+  const days = daysBetween(now, dueAt, timeZone);
   if (days < 0) return null;
   if (days === 0) return "today";
   if (days < 7) return "week";
@@ -36,7 +38,9 @@ export function bucketOf(
 
 /** The number of midnights between two instants in this time zone. Days of 23 and 25 hours are days too. */
 export function daysBetween(from: number, to: number, timeZone: string): number {
-  const dayOf = (at: number) =>
-    Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();
-  return dayOf(from).until(dayOf(to), { largestUnit: "day" }).days;
+  const dayOf = (at: number) => {
+    const { offsetNanoseconds } = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone);
+    return Math.floor((at + offsetNanoseconds / 1e6) / dayMs);
+  };
+  return dayOf(to) - dayOf(from);
 }

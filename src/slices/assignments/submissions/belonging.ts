@@ -92,7 +92,15 @@ export async function workThatCounts(
     ...(await own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute()),
     ...(await shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute()),
   ].map((row) => ({ ...row, grade: null }));
-  const grades = await graded.$if(isSome, (each) => each.where("grades.student_id", "in", ids)).execute();
+  const courseIds =
+    "length" in assignments
+      ? db.selectFrom("assignments").select("course_id").where("id", "in", assignments)
+      : [assignments.courseId];
+  const grades = await graded
+    .$if(isSome, (each) => each.where("grades.student_id", "in", ids))
+    // The index of a student's grades begins with the course. Without it, this reads the work of the whole class.
+    .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", courseIds))
+    .execute();
   const work = new Map<string, Part>(parts.map((part) => [partKey(part), part]));
   for (const { gradedReceivedAt: receivedAt, releasedAt, ...row } of grades) {
     const grade = { releasedAt, receivedAt };
