@@ -14,7 +14,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   proposals: ["models"],
   courses: ["tutor", "notices", "progress"],
   calendar: ["courses"],
-  materials: ["courses", "search", "tutor"],
+  materials: ["courses", "queries", "tutor"],
   assignments: ["courses", "materials", "proposals", "tutor"],
   grades: ["courses", "progress"],
   observers: ["courses", "grades", "progress"],

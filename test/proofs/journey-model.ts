@@ -129,8 +129,7 @@ async function askInNewCourse(page: Page): Promise<void> {
   const course = new URL(page.url()).pathname;
   await page.locator('input[type="file"]').setInputFiles(fileNamed("The seasons.md", Buffer.from(chapter)));
   const row = page.getByRole("list", { name: say("materials.list") }).getByRole("listitem");
-  await row.getByRole("button", { name: beginningOf("actionsFor") }).click();
-  await page.getByRole("menuitem", { name: say("assignments.publish") }).click();
+  await row.getByRole("switch").press("Space");
   await row.getByText(say("assignments.draft")).waitFor({ state: "detached" });
   // The search page is live, so it shows when the file has been read.
   await page.goto("/search?q=hemisphere");

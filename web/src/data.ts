@@ -114,13 +114,13 @@ export function useRead<Name extends ReadName>(
 /** A list that loads page by page. */
 export function usePages<Name extends PagedName>(
   name: Name,
-  input: Omit<ReadInput<Name>, "cursor" | "limit">,
-  options: { readonly enabled?: boolean } = {},
+  input: Omit<ReadInput<Name>, "cursor">,
+  { enabled = true, live = true }: ReadOptions = {},
 ) {
-  return useInfiniteQuery({ ...pagesQuery(name, input), enabled: options.enabled ?? true });
+  return useInfiniteQuery({ ...pagesQuery(name, input), enabled, meta: { live } });
 }
 
-function pagesQuery<Name extends PagedName>(name: Name, input: Omit<ReadInput<Name>, "cursor" | "limit">) {
+function pagesQuery<Name extends PagedName>(name: Name, input: Omit<ReadInput<Name>, "cursor">) {
   return infiniteQueryOptions({
     queryKey: [name, input, "pages"],
     queryFn: ({ pageParam, queryKey, signal }): Promise<ReadOutput<Name>> =>

@@ -35,8 +35,9 @@ export function lazyPart<Props extends object>(
 }
 
 /**
- * The server died while sending the part. Browsers remember a script that failed to load and never request it again, so this
- * reloads the page. Forms keep what was typed.
+ * The server died while sending the part, or has been upgraded since the page was opened. Browsers remember a script that
+ * failed to load and never request it again, so this reloads the page. Forms keep what was typed. Throws `cause` if
+ * reloading can't help.
  */
 async function openAnew(cause: unknown): Promise<never> {
   const last = Number(sessionStorage.getItem(openedAnewKey));

@@ -61,7 +61,7 @@ test("work in a browser goes on at another node when its own is killed, and happ
   const [sender] = await openAs("ines", first.child.url, "/courses");
   await sender.getByRole("main").getByRole("link", { name: "Measuring the Sky" }).click();
   await goTo(sender, "contents");
-  await sender.getByText(say("materials.drop")).waitFor();
+  await sender.getByText(say("materials.drop")).last().waitFor();
   const [stayer] = await openAs("rowan", first.child.url, "/jobs");
   const [admin] = await openAs("rowan", second.child.url, "/cluster");
   await admin.getByText(say("cluster.well", { voters: 3, count: 1 })).waitFor();
@@ -105,11 +105,14 @@ test("work in a browser goes on at another node when its own is killed, and happ
   assert.equal(items.filter(({ code }) => code === "WEA-1").length, 1);
 
   // A file that was about to be sent is sent to the other node.
-  await sender.locator('input[type="file"]').setInputFiles({
-    name: "clouds.md",
-    mimeType: "text/markdown",
-    buffer: Buffer.from("# Clouds\n"),
-  });
+  await sender
+    .locator('input[type="file"]')
+    .first()
+    .setInputFiles({
+      name: "clouds.md",
+      mimeType: "text/markdown",
+      buffer: Buffer.from("# Clouds\n"),
+    });
   await sender.getByRole("link", { name: "clouds" }).first().waitFor();
   await context.close();
 });

@@ -34,14 +34,12 @@ test("the keyboard begins at the top of a course's page and keeps its place, and
   await goTo(page, "contents");
   const name = say("actionsFor", { name: "Orion" });
   await page.getByRole("button", { name, exact: true }).press("Enter");
-  await page
-    .getByRole("menuitem", { name: beginningOf("materials.moveInto") })
-    .last()
-    .press("Enter");
-  await page.getByText(say("materials.moved")).waitFor();
+  await page.getByRole("menuitem", { name: say("materials.moveTo") }).press("Enter");
+  await page.getByRole("dialog").getByRole("listitem").last().getByRole("button").press("Enter");
+  await page.getByText(say("materials.moved", { count: 1, title: "Orion" })).waitFor();
   await focused.and(page.getByRole("button", { name, exact: true })).press("Enter");
   await page.getByRole("menuitem", { name: say("remove") }).press("Enter");
-  await page.getByText(say("materials.removed", { title: "Orion" })).waitFor();
+  await page.getByText(say("materials.removed", { count: 1, title: "Orion" })).waitFor();
   await page.locator(".contents-module :focus, .contents-module:focus").waitFor();
 });
 
@@ -149,7 +147,7 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
   await student.waitForURL(/day=\d{4}-\d\d-\d\d/);
 
   // At the end nothing is offered that would be refused, and every page says why.
-  const changing = ["announcements.post", "assignments.create", "people.add", "materials.add"].map((key) =>
+  const changing = ["announcements.post", "assignments.create", "people.add", "add.module"].map((key) =>
     say(key),
   );
   await demo.call("ines", "courses.archiveCourse", { courseId });

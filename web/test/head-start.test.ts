@@ -16,7 +16,7 @@ after(() => demo?.close());
 const secondRounds = {
   "home-student": [],
   "course-home-student": ["get-course-progress"],
-  "contents-student": ["list-recent-reading"],
+  "contents-student": [],
   "assignment-to-do": ["get-my-submission", "get-student-grades"],
   "grades-instructor": ["get-gradebook", "list-gradebook-rows", "list-group-sets"],
 };

@@ -111,8 +111,7 @@ async function walk({
     await teacher.locator('input[type="file"]').setInputFiles(book);
     const row = teacher.getByRole("list", { name: say("materials.list") }).getByRole("listitem");
     await row.getByText(say("assignments.draft")).waitFor();
-    await row.getByRole("button", { name: beginningOf("actionsFor") }).click();
-    await teacher.getByRole("menuitem", { name: say("assignments.publish") }).click();
+    await row.getByRole("switch").press("Space");
     await row.getByText(say("assignments.draft")).waitFor({ state: "detached" });
     assert.match((await row.textContent()) ?? "", /40 pages/);
   });
@@ -146,10 +145,13 @@ async function walk({
   });
 
   await step("asks about that page", async () => {
-    await student.getByRole("link", { name: say("reader.ask") }).click();
+    await student.getByRole("button", { name: say("reader.questions") }).click();
+    await student.getByRole("button", { name: say("queries.askHere") }).click();
     await student.getByLabel(say("title"), { exact: true }).fill(question);
     await student.getByLabel(say("ask.body")).fill("I read page 30 twice and still wonder.");
     await student.getByRole("button", { name: say("ask.submit"), exact: true }).click();
+    await student.getByRole("listitem").getByText(question).click();
+    await student.getByRole("link", { name: say("queries.open") }).click();
     await student.getByRole("heading", { level: 1, name: question }).waitFor();
     await student.getByRole("link", { name: /page 30/ }).waitFor();
   });

@@ -47,9 +47,10 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
     fileOf("02-light-as-a-messenger.pdf", "application/pdf", "Light again.pdf"),
   ]);
   await teacher.locator('input[type="file"]').first().setInputFiles(files);
+  // The course already has the documents' own titles, so these keep their file names.
   for (const title of ["Report guide", "Old lengths", "Hunter", "Shadow film", "Light again"]) {
     await rowOf(teacher, title).getByText(say("materials.draft")).first().waitFor();
-    await choose(teacher, title, say("assignments.publish"));
+    await rowOf(teacher, title).getByRole("switch").press("Space");
     await rowOf(teacher, title).getByText(say("materials.draft")).waitFor({ state: "detached" });
   }
 
@@ -92,13 +93,14 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
   // Remove an assignment, add the quiz and then the assignment again, move it up with the keyboard, and undo the move.
   await choose(teacher, "Measure the Earth", say("materials.takeOut"));
   await rowOf(teacher, "Measure the Earth").waitFor({ state: "detached" });
-  await teacher.getByRole("button", { name: say("place.open") }).click();
+  await teacher.getByRole("button", { name: say("add.to", { title: "Measuring with a stick" }) }).click();
+  await teacher.getByRole("menuitem", { name: say("place.open") }).click();
   for (const title of ["Stars and planets", "Measure the Earth"]) {
     const add = dialog.getByRole("button", { name: say("place.one", { title }) });
     await add.click();
     await add.waitFor({ state: "detached" });
   }
-  await dialog.getByText(say("place.allPlaced")).waitFor();
+  await dialog.getByText(say("place.none")).waitFor();
   await dialog.getByRole("button", { name: say("close") }).click();
   const module = teacher.getByRole("list", { name: "Measuring with a stick" }).getByRole("listitem");
   const titles = async () =>
@@ -106,7 +108,7 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
   assert.equal((await titles()).at(-1), "Measure the Earth");
   await rowOf(teacher, "Measure the Earth").getByRole("link").first().focus();
   await teacher.keyboard.press("Alt+ArrowUp");
-  await teacher.getByText(say("materials.moved")).waitFor();
+  await teacher.getByText(say("materials.moved", { count: 1, title: "Measure the Earth" })).waitFor();
   await teacher.waitForFunction(() => {
     const list = document.querySelector('ul[aria-label="Measuring with a stick"]');
     return !list?.lastElementChild?.textContent?.includes("Measure the Earth");
@@ -142,9 +144,13 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
   await student.getByRole("region", { name: "Shadow film" }).first().focus();
   await student.keyboard.press("ArrowRight");
   await student.waitForFunction(() => (document.querySelector("video")?.currentTime ?? 0) >= 4.9);
+  await goTo(student, "contents");
+  await rowOf(student, "Shadow film")
+    .getByText(say("materials.atTime", { time: "0:05" }))
+    .waitFor();
 
-  await student.goto(at);
-  await student.getByRole("button", { name: say("zip.open") }).click();
+  await student.getByRole("button", { name: say("materials.more") }).click();
+  await student.getByRole("menuitem", { name: say("zip.open") }).click();
   const downloading = student.waitForEvent("download");
   await student
     .getByRole("dialog")
@@ -232,7 +238,7 @@ test("a teacher previews the course as a student, reading only, and comes back t
   await banner.waitFor();
   await rowOf(page, "Writing your report").getByText(say("lock.afterMaterial")).waitFor();
   assert.equal(await page.getByRole("heading", { name: "How fast is a star?" }).count(), 0);
-  assert.equal(await page.getByRole("button", { name: say("add.page") }).count(), 0);
+  assert.equal(await page.getByRole("button", { name: say("add.module") }).count(), 0);
   await goTo(page, "assignments");
   await page.getByRole("link", { name: "How far is the thumb?" }).click();
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();

@@ -1,6 +1,6 @@
 /**
- * On every page, axe has no findings, text is drawn, and nothing fails in the console. In `npm test`, the pages take
- * turns in the two looks. `npm run prove -- pages` checks each in both.
+ * On every page, axe has no findings, text is drawn, at most one button is filled, and nothing fails in the console. In
+ * `npm test`, the pages take turns in the two looks. `npm run prove -- pages` checks each in both.
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -45,6 +45,8 @@ async function lookAt(page: Page, path: string): Promise<void> {
   const onTrouble = (error: Error) => troubles.push(error.message);
   page.on("pageerror", onTrouble);
   await visitSettled(page, path);
+  const filled = await page.locator('.button[data-look="primary"]:visible').allTextContents();
+  assert(filled.length <= 1, `Only one button on a page is filled, not these: ${filled.join(", ")}`);
   assert.deepEqual(await findings(page), []);
   const [width, scrolls] = await page.evaluate(() => [
     document.querySelector("h1")?.getBoundingClientRect().width ?? 0,

@@ -1,6 +1,6 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
-import { column, course, frame } from "../frame/layouts.tsx";
+import { column, course, desk } from "../frame/layouts.tsx";
 
 const editPage = lazyRouteComponent(() => import("./assignment/edit-assignment.tsx"), "EditAssignmentPage");
 
@@ -39,14 +39,14 @@ export const assignmentsRoutes = [
     component: lazyRouteComponent(() => import("./rubrics/edit-rubric.tsx"), "RubricPage"),
   }),
   createRoute({
-    getParentRoute: () => frame,
+    getParentRoute: () => desk,
     path: "courses/$courseId/assignments/$assignmentId/grade",
     validateSearch: (search: Readonly<Record<string, unknown>>): { submission?: string } =>
       typeof search.submission === "string" ? { submission: search.submission } : {},
     component: lazyRouteComponent(() => import("./grading/grade-submission.tsx"), "GradePage"),
   }),
   createRoute({
-    getParentRoute: () => frame,
+    getParentRoute: () => desk,
     path: "courses/$courseId/assignments/$assignmentId/notes",
     component: lazyRouteComponent(() => import("./annotations/my-notes.tsx"), "MyNotesPage"),
   }),

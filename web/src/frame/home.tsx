@@ -9,6 +9,7 @@ import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { News, ToDo, type Today } from "../progress/get-today.tsx";
 import { Button } from "../ui/button.tsx";
+import { Icon } from "../ui/icon.tsx";
 import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { Loaded } from "./loaded.tsx";
@@ -42,6 +43,14 @@ export function Home() {
         title={text("home.greeting", { name: me.person.name })}
         documentTitle={text("nav.home")}
         lead={today.data !== undefined && hasCourses && <Lead today={today.data} />}
+        actions={
+          today.data?.studies && (
+            <a className="button" data-look="plain" href="/play">
+              <Icon name="play" />
+              <span>{text("home.joinGame")}</span>
+            </a>
+          )
+        }
       />
       <div className="stack-wide">
         {isAdmin && isInNone && <AdminHome />}
@@ -72,10 +81,7 @@ export function Home() {
 function Courses({ courses }: { readonly courses: ReturnType<typeof usePages<"courses.listCourses">> }) {
   const text = useText();
   return (
-    <Loaded
-      of={{ ...courses, data: courses.data?.pages[0]?.items, refetch: courses.refetch as never }}
-      lines={2}
-    >
+    <Loaded of={{ ...courses, data: courses.data?.pages[0]?.items }} lines={2}>
       {(items) => (
         <section className="section home-courses" aria-labelledby="courses">
           <div className="row row-apart">

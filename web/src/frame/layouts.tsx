@@ -10,8 +10,11 @@ import { Frame } from "./frame.tsx";
 /** Pages for people who aren't signed in. */
 export const root = createRootRoute({ component: Outlet, notFoundComponent: Lost });
 
-/** Pages that use the full width next to the menu, such as the reader. */
+/** Pages next to the menu. */
 export const frame = createRoute({ getParentRoute: () => root, id: "frame", component: Frame });
+
+/** Pages of a course that fill the screen below its header, such as the reader. */
+export const desk = createRoute({ getParentRoute: () => frame, id: "desk", component: Desk });
 
 /** Pages of normal width. In a course, they get its header. */
 export const column = createRoute({ getParentRoute: () => frame, id: "column", component: Column });
@@ -22,6 +25,15 @@ export const course = createRoute({
   path: "courses/$courseId",
   component: lazyRouteComponent(() => import("../courses/course/get-course.tsx"), "CoursePage"),
 });
+
+function Desk() {
+  return (
+    <>
+      <CourseHeader isWide />
+      <Outlet />
+    </>
+  );
+}
 
 function Column() {
   return (

@@ -1,5 +1,4 @@
 /** Shows a placeholder while data loads, and an error if it fails. */
-import type { UseQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Button } from "../ui/button.tsx";
 import { ErrorNotice } from "../ui/notice.tsx";
@@ -7,7 +6,11 @@ import { Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 
 export interface LoadedProps<Data> {
-  readonly of: Pick<UseQueryResult<Data>, "data" | "error" | "refetch">;
+  readonly of: {
+    readonly data: Data | undefined;
+    readonly error: unknown;
+    readonly refetch: () => Promise<unknown>;
+  };
   readonly lines?: number;
   readonly children: (data: Data) => ReactNode;
 }

@@ -28,12 +28,13 @@ import { ErrorNotice } from "../ui/notice.tsx";
 import { PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { Home } from "./home.tsx";
-import { column, course, frame, root } from "./layouts.tsx";
+import { column, course, desk, frame, root } from "./layouts.tsx";
 
 const home = createRoute({ getParentRoute: () => column, path: "/", component: Home });
 
 const routes = [
   frame,
+  desk,
   column,
   course,
   home,

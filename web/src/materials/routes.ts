@@ -1,6 +1,6 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
-import { column, course, frame } from "../frame/layouts.tsx";
+import { column, course, desk } from "../frame/layouts.tsx";
 
 export const materialsRoutes = [
   createRoute({
@@ -19,7 +19,7 @@ export const materialsRoutes = [
     component: lazyRouteComponent(() => import("./pages/edit-page.tsx"), "EditPagePage"),
   }),
   createRoute({
-    getParentRoute: () => frame,
+    getParentRoute: () => desk,
     path: "courses/$courseId/materials/$materialId",
     component: lazyRouteComponent(() => import("./material/get-course-material.tsx"), "MaterialPage"),
   }),

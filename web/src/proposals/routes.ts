@@ -1,6 +1,6 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
-import { column, frame } from "../frame/layouts.tsx";
+import { column, desk } from "../frame/layouts.tsx";
 
 export const proposalsRoutes = [
   createRoute({
@@ -19,7 +19,7 @@ export const proposalsRoutes = [
     component: lazyRouteComponent(() => import("./findings/get-similarity.tsx"), "SimilarityPage"),
   }),
   createRoute({
-    getParentRoute: () => frame,
+    getParentRoute: () => desk,
     path: "courses/$courseId/proposals/$taskId/grade/$answerId",
     component: lazyRouteComponent(() => import("./decisions/get-answer.tsx"), "AnswerPage"),
   }),

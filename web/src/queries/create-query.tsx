@@ -39,11 +39,27 @@ function Ask({ course }: { readonly course: Course }) {
   const text = useText();
   const fragment = useLocation({ select: ({ href }) => href.split("#")[1] });
   const begun = new URLSearchParams(fragment).get("question") ?? "";
+  const search = useLocation({ select: (location) => location.search as Record<string, unknown> });
+  const navigate = useNavigate();
+  const { courseId } = course;
   return (
     <>
       <PageHead title={text("queries.ask")} path={<CourseCrumbs course={course} />} />
       {course.myRole === "student" && isOpen(course) ? (
-        <AskForm key={begun} course={course} begun={begun} />
+        <AskForm
+          key={begun}
+          course={course}
+          begun={begun}
+          subject={aboutFrom(search)}
+          onAsked={(queryId) =>
+            navigate({
+              to: "/courses/$courseId/queries/$queryId",
+              params: { courseId, queryId },
+              replace: true,
+            })
+          }
+          onCancel={() => void navigate({ to: "/courses/$courseId/queries", params: { courseId } })}
+        />
       ) : (
         <EmptyState
           icon="query"
@@ -64,13 +80,20 @@ function Ask({ course }: { readonly course: Course }) {
   );
 }
 
-function AskForm({ course, begun }: { readonly course: Course; readonly begun: string }) {
+interface AskFormProps {
+  readonly course: Course;
+  readonly subject: QuerySubject;
+  /** The text to start with. */
+  readonly begun?: string;
+  readonly onAsked: (queryId: string) => Promise<void> | void;
+  readonly onCancel: () => void;
+}
+
+export function AskForm({ course, subject, begun = "", onAsked, onCancel }: AskFormProps) {
   const text = useText();
-  const navigate = useNavigate();
   const { courseId } = course;
   const { run } = useCommand("queries.createQuery");
-  const search = useLocation({ select: (location) => location.search as Record<string, unknown> });
-  const [about, setAbout] = useState<QuerySubject>(() => aboutFrom(search));
+  const [about, setAbout] = useState(subject);
   // A question that comes from the tutor has its own draft, so that neither replaces the other.
   const draft = `question:${courseId}${begun.slice(0, titleLengthMax)}`;
   const [body, setBody] = useState(begun);
@@ -89,11 +112,7 @@ function AskForm({ course, begun }: { readonly course: Course; readonly begun: s
       key,
     );
     toast(text("ask.done"));
-    await navigate({
-      to: "/courses/$courseId/queries/$queryId",
-      params: { courseId, queryId: query.queryId },
-      replace: true,
-    });
+    await onAsked(query.queryId);
   }
 
   return (
@@ -141,9 +160,9 @@ function AskForm({ course, begun }: { readonly course: Course; readonly begun: s
             <Button type="submit" look="primary" isPending={isPending} isDisabled={files.isBusy}>
               {text("ask.submit")}
             </Button>
-            <Link to="/courses/$courseId/queries" params={{ courseId }} className="button" data-look="quiet">
+            <Button look="quiet" onPress={onCancel}>
               {text("cancel")}
-            </Link>
+            </Button>
           </div>
         </>
       )}

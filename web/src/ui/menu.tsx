@@ -1,6 +1,6 @@
 import { Menu as AriaMenu, MenuItem, MenuTrigger } from "react-aria-components/Menu";
 import { Popover } from "react-aria-components/Popover";
-import { IconButton } from "./button.tsx";
+import { Button, IconButton } from "./button.tsx";
 import { Icon, type IconName } from "./icon.tsx";
 
 export interface MenuAction {
@@ -11,16 +11,23 @@ export interface MenuAction {
   readonly run: () => void;
 }
 
-export function Menu({
-  label,
-  actions,
-}: {
+export interface MenuProps {
   readonly label: string;
   readonly actions: readonly MenuAction[];
-}) {
+  /** What the button shows instead of three dots. `label` must contain this text. */
+  readonly button?: { readonly text: string; readonly icon: IconName };
+}
+
+export function Menu({ label, actions, button }: MenuProps) {
   return (
     <MenuTrigger>
-      <IconButton icon="more" label={label} />
+      {button === undefined ? (
+        <IconButton icon="more" label={label} />
+      ) : (
+        <Button look="quiet" icon={button.icon} aria-label={label}>
+          {button.text}
+        </Button>
+      )}
       <Popover className="popover" placement="bottom end">
         <AriaMenu className="options" items={actions}>
           {(action) => (

@@ -5,9 +5,10 @@ import { useCommand } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Draft, hasDraft } from "../../ui/forms/draft.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useText } from "../../ui/text.ts";
@@ -21,13 +22,13 @@ export function AppealThread({ appeal, timeZone }: { readonly appeal: Appeal; re
       <p className="faint">
         {text("appeal.opened")} {dateTimeIn(appeal.openedAt, timeZone)}
       </p>
-      <p className="appeal-text">{appeal.reason}</p>
+      <Markdown source={appeal.reason} />
       {appeal.outcome !== null && (
         <>
           <p>
             <strong>{text(`appeal.${appeal.outcome}`)}</strong>
           </p>
-          <p className="appeal-text">{appeal.answer}</p>
+          <Markdown source={appeal.answer} />
           {appeal.answeredBy !== null && appeal.answeredAt !== null && (
             <p className="faint">
               {appeal.answeredBy.name}, {dateTimeIn(appeal.answeredAt, timeZone)}
@@ -65,7 +66,7 @@ export function AnswerAppeal({ appeal, timeZone }: { readonly appeal: Appeal; re
       <ErrorNotice error={answer.error ?? reopen.error} />
       {!isOpenCourse ? null : appeal.state === "open" ? (
         <Draft name={draft}>
-          <TextField
+          <RichTextField
             label={text("appeal.answer")}
             hint={text("appeal.answerHint")}
             rows={3}
@@ -138,7 +139,7 @@ export function OpenAppeal({
     >
       {({ isPending }) => (
         <>
-          <TextField
+          <RichTextField
             label={text("appeal.reason")}
             hint={text("appeal.reasonHint")}
             name="reason"

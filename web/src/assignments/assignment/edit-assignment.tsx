@@ -3,7 +3,7 @@
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useRef, useState } from "react";
 import type { Assignment, Course, DatesPreview } from "../../contract.ts";
-import { useRead } from "../../data.ts";
+import { useCommand, useRead } from "../../data.ts";
 import { forgetDraft } from "../../drafts.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
@@ -112,26 +112,33 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
   const publishes = useRef(wasPublished);
   const gradedCount = (assignment?.counts?.handedIn ?? 0) - (assignment?.counts?.toGrade ?? 0);
   const hasRubric = criteria.length > 0;
+  // A module's "Add" menu links here. The id is empty for the items outside all modules.
+  const [moduleId] = useState(() => new URLSearchParams(location.search).get("module"));
+  const place = useCommand("materials.placeAssignment");
 
   function showMoreOptions() {
     if (moreOptions.current !== null) moreOptions.current.open = true;
   }
 
+  async function beforePublishing(assignmentId: string) {
+    await newFiles.attach(assignmentId);
+    if (moduleId !== null) await place.run({ courseId, assignmentId, moduleId: moduleId || null });
+  }
+
   async function submit(fields: Readonly<Record<string, string>>) {
     const settings = settingsSaid(fields, timeZone, assignment);
     const published = publishes.current;
-    const saved = await save({ settings, published, criteria, attachFiles: newFiles.attach }).catch(
-      (error: unknown) => {
-        // The error may belong to one of its fields.
-        showMoreOptions();
-        throw error;
-      },
-    );
+    const saved = await save({ settings, published, criteria, beforePublishing }).catch((error: unknown) => {
+      // The error may belong to one of its fields.
+      showMoreOptions();
+      throw error;
+    });
     if (saved === null) return notSent;
     const { assignmentId, needsReview } = saved;
     const done = published && !wasPublished ? "assignments.publishedNow" : "assignments.saved";
     toast(needsReview ? text("rubric.proposed") : text(done, { title: settings.title }));
-    router.history.replace((needsReview ? places.rubric : places.assignment)(courseId, assignmentId));
+    if (moduleId !== null) router.history.replace(places.contents(courseId));
+    else router.history.replace((needsReview ? places.rubric : places.assignment)(courseId, assignmentId));
     return undefined;
   }
 
@@ -150,7 +157,7 @@ function AssignmentForm({ course: { courseId, timeZone }, current, rubric, onRes
   );
   const back = assignment
     ? places.assignment(courseId, assignment.assignmentId)
-    : places.assignments(courseId);
+    : (moduleId === null ? places.assignments : places.contents)(courseId);
   return (
     <Form draft={draft} version={assignment?.version} onSubmit={submit}>
       {({ isPending }) => (

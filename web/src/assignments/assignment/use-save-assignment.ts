@@ -24,8 +24,8 @@ export interface Edited {
   readonly settings: Settings;
   readonly published: boolean;
   readonly criteria: readonly CriterionDraft[];
-  /** Attaches the files that were uploaded before the assignment existed. */
-  readonly attachFiles: (assignmentId: string) => Promise<void>;
+  /** Does what had to wait until the assignment existed, such as attaching files. */
+  readonly beforePublishing: (assignmentId: string) => Promise<void>;
 }
 
 /** The rubric that the editor starts with: a proposed change, or else the current one. */
@@ -111,7 +111,7 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
     base.current ??= await create.run({ courseId, ...edited.settings });
     const { assignmentId } = base.current;
     await saveRubric(assignmentId, edited.criteria);
-    await edited.attachFiles(assignmentId);
+    await edited.beforePublishing(assignmentId);
     if (!(await saveSettings(base.current, edited))) return null;
     return { assignmentId, needsReview: savedRubric.current.needsReview };
   }

@@ -29,14 +29,16 @@ export function OutlineActions({ outline, section, module }: OutlineActionsProps
   const isDraft = thing.state === "draft";
   const sayFailed = (error: unknown) => toast(text("outline.failed", { reason: reasonOf(error) }));
   const attempt = (work: Promise<unknown>) => void work.catch(sayFailed);
+  const publish: MenuAction = {
+    id: "publish",
+    label: text(isDraft ? "outline.publish" : "outline.unpublish"),
+    icon: "check",
+    run: () => attempt(change.update({ published: isDraft })),
+  };
   const actions: MenuAction[] = [
     { id: "rename", label: text("rename"), icon: "task", run: () => setRenaming(true) },
-    {
-      id: "publish",
-      label: text(isDraft ? "outline.publish" : "outline.unpublish"),
-      icon: "check",
-      run: () => attempt(change.update({ published: isDraft })),
-    },
+    // A module has a switch for this.
+    ...(module === undefined ? [publish] : []),
     ...change
       .moves(outline)
       .map(({ id, label, run }) => ({ id, label: text(label), run: () => attempt(run()) })),

@@ -14,7 +14,8 @@ import { mainPlaces } from "./places.ts";
 import { type CoursePlaces, useCoursePlaces } from "./use-places.ts";
 import "./places.css";
 
-export function CourseHeader() {
+/** With `isWide`, it lines up with a page that fills the screen. */
+export function CourseHeader({ isWide = false }: { readonly isWide?: boolean }) {
   const text = useText();
   const places = useCoursePlaces();
   const isInCourse = useParams({ strict: false, select: ({ courseId }) => courseId !== undefined });
@@ -25,7 +26,7 @@ export function CourseHeader() {
   const { course, openTab } = places;
   const name = `${course.code} ${course.title}`;
   return (
-    <div className="course-header">
+    <div className="course-header" data-wide={isWide ? "" : undefined}>
       <div className="course-line">
         <Link
           to="/courses"

@@ -1,8 +1,9 @@
 /** What the command palette offers: pages, courses and their tabs, people, and whatever search finds. */
+import { useQueries } from "@tanstack/react-query";
 import { placeIcons } from "../../courses/places/place-links.tsx";
 import { visibleTabs } from "../../courses/places/places.ts";
 import { useCoursePlaces } from "../../courses/places/use-places.ts";
-import { usePages, useRead } from "../../data.ts";
+import { readQuery, usePages, useRead } from "../../data.ts";
 import { courseTabs, iconOf, schoolPages } from "../../features.ts";
 import type { IconName } from "../../ui/icon.tsx";
 import { useSettled } from "../../ui/settled.ts";
@@ -21,11 +22,14 @@ export interface Destination {
 
 const knownMax = 12;
 const foundMax = 8;
+const coursesAskedMax = 5;
+const bankSearchLengthMax = 100;
 const pauseMs = 150;
 
 export function useDestinations(typed: string): Destination[] {
   const known = matching(useKnown(typed !== ""), typed).slice(0, knownMax);
-  const found = useFound(typed);
+  const words = useSettled(typed, pauseMs);
+  const found = [...useFound(words), ...useStaffOnly(words)];
   const search: Destination = {
     // The router reads each value as JSON.
     href: `/search?${new URLSearchParams({ q: JSON.stringify(typed) })}`,
@@ -85,9 +89,48 @@ function useKnown(isTyping: boolean): Destination[] {
   ];
 }
 
-function useFound(typed: string): Destination[] {
+/** Decks and bank questions aren't in the search index. They come from the open course, or else from the first few. */
+function useStaffOnly(words: string): Destination[] {
+  const here = useCoursePlaces()?.course;
+  const courses = usePages("courses.listCourses", {}).data?.pages[0]?.items ?? [];
+  const taught = (here === undefined ? courses : [here]).filter(({ mayTeach }) => mayTeach);
+  const asked = words.length > 1 ? taught.slice(0, coursesAskedMax) : [];
+  const search = words.slice(0, bankSearchLengthMax);
+  const decks = useQueries({
+    queries: asked.map(({ courseId }) =>
+      readQuery("decks.listDecks", { courseId, limit: 100 }, { live: false }),
+    ),
+  });
+  const questions = useQueries({
+    queries: asked.map(({ courseId }) =>
+      readQuery("items.listItems", { courseId, search, limit: foundMax }, { live: false }),
+    ),
+  });
+  const ofDecks = asked.flatMap(({ courseId, code }, at) =>
+    (decks[at]?.data?.items ?? []).map(
+      ({ deckId, title }): Destination => ({
+        href: `/courses/${courseId}/slides/${deckId}`,
+        name: title,
+        context: `${labelOf("kind.deck")} · ${code}`,
+        icon: iconOf("deck"),
+      }),
+    ),
+  );
+  const ofBank = asked.flatMap(({ courseId, code }, at) =>
+    (questions[at]?.data?.items ?? []).map(
+      ({ itemId, title }): Destination => ({
+        href: `/courses/${courseId}/items/${itemId}`,
+        name: title,
+        context: `${text("palette.question")} · ${code}`,
+        icon: "task",
+      }),
+    ),
+  );
+  return [...matching(ofDecks, words).slice(0, foundMax), ...ofBank.slice(0, foundMax)];
+}
+
+function useFound(words: string): Destination[] {
   const { roles } = useMe();
-  const words = useSettled(typed, pauseMs);
   const enabled = words.length > 1;
   const things = useRead("search.search", { text: words, limit: foundMax }, { enabled, live: false });
   const people = useRead(

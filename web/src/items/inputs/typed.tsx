@@ -1,6 +1,9 @@
 /** Answers that people type: a short text, a number or an essay. */
 import { useId, useState } from "react";
+import { plainText } from "../../../../src/base/plain-text.ts";
 import { exactReadings } from "../../../../src/base/typed-number.ts";
+import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { useText } from "../../ui/text.ts";
 import { type ControlProps, typedLengthMax, unaided } from "./control.tsx";
 
@@ -52,10 +55,16 @@ export function Essay({ item, response, answer, questionId }: ControlProps) {
   const countId = useId();
   // The template must not come back when people delete everything.
   const [isTouched, setTouched] = useState(false);
-  if (answer === null) return <Written value={response.text} />;
+  if (answer === null && response.text === "") return <Written value="" />;
+  if (answer === null)
+    return (
+      <div className="answer-given">
+        <Markdown source={response.text} />
+      </div>
+    );
   const value = isTouched || response.text !== "" ? response.text : item.template;
   let count = 0;
-  for (const { isWordLike } of words.segment(value)) if (isWordLike) count++;
+  for (const { isWordLike } of words.segment(plainText(value))) if (isWordLike) count++;
   const facts = [
     text("input.words", { count }),
     count < item.wordsMin && text("input.wordsMin", { count: item.wordsMin }),
@@ -63,17 +72,16 @@ export function Essay({ item, response, answer, questionId }: ControlProps) {
   ];
   return (
     <div className="field">
-      <textarea
-        className="input"
-        dir="auto"
+      <RichTextField
+        label={text("input.answer")}
+        describedBy={`${questionId} ${countId}`}
         rows={8}
-        aria-label={text("input.answer")}
-        aria-describedby={`${questionId} ${countId}`}
         maxLength={essayLengthMax}
+        marksOptional={false}
         value={value}
-        onChange={({ target }) => {
+        onChange={(written) => {
           setTouched(true);
-          answer({ text: target.value });
+          answer({ text: written });
         }}
       />
       <p id={countId} className={item.wordsMax > 0 && count > item.wordsMax ? "field-error" : "field-hint"}>

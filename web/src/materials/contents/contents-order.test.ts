@@ -1,46 +1,40 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Material, Outline } from "../../contract.ts";
-import { contentsOf, stepOf } from "./contents-order.ts";
+import type { Outline } from "../../contract.ts";
+import { type ContentsItem, contentsOf, positionAmongOthers, stepOf } from "./contents-order.ts";
 
-const module = (moduleId: string) => ({ moduleId }) as Outline["modules"][number];
 const outline = {
-  courseId: "c",
-  modules: [module("m1")],
-  sections: [{ sectionId: "s", modules: [module("m2")] }],
-} as unknown as Outline;
-const material = (materialId: string, moduleId: string | null, order: number) =>
-  ({ materialId, moduleId, order }) as Material;
+  modules: [{ moduleId: "one" }],
+  sections: [{ sectionId: "section", modules: [{ moduleId: "two" }] }],
+} as Outline;
+const item = (id: string, moduleId: string | null, order: number) =>
+  ({ id, moduleId, order }) as ContentsItem;
+const groups = contentsOf(outline, [
+  item("c", "one", 3),
+  item("a", "one", 1),
+  item("b", "one", 2),
+  item("d", "two", 1),
+  item("orphan", "removed", 1),
+]).flatMap((part) => part.groups);
 
-test("materials and assignments stand together in the modules of the outline, and nothing is lost", () => {
-  const parts = contentsOf(
-    outline,
-    [material("b", "m2", 20), material("a", "m1", 5), material("lost", "gone", 1), material("c", null, 2)],
-    [{ assignmentId: "task", moduleId: "m2", order: 10 }],
-  );
+test("items are sorted into their modules, and those of a removed module come first", () => {
   assert.deepEqual(
-    parts.flatMap(({ groups }) =>
-      groups.map((group) => [group.module?.moduleId ?? "", group.items.map(({ id }) => id)]),
-    ),
-    [
-      ["", ["lost", "c"]],
-      ["m1", ["a"]],
-      ["m2", ["task", "b"]],
-    ],
+    groups.map(({ items }) => items.map(({ id }) => id)),
+    [["orphan"], ["a", "b", "c"], ["d"]],
   );
 });
 
-test("a step moves before the one above or behind the one below, and ends at the ends", () => {
-  const [general] =
-    contentsOf(
-      outline,
-      [1, 2, 3].map((at) => material(String(at), null, at)),
-      [],
-    )[0]?.groups ?? [];
-  const items = general?.items ?? [];
-  assert.deepEqual(stepOf(items, "2", "up"), { beforeId: "1" });
-  assert.deepEqual(stepOf(items, "1", "down"), { beforeId: "3" });
-  assert.deepEqual(stepOf(items, "2", "down"), { beforeId: null });
-  assert.equal(stepOf(items, "1", "up"), undefined);
-  assert.equal(stepOf(items, "3", "down"), undefined);
+test("a step passes one item, or leads into the next module", () => {
+  assert.deepEqual(stepOf(groups, "a", "down"), { moduleId: "one", beforeId: "c" });
+  assert.deepEqual(stepOf(groups, "b", "up"), { moduleId: "one", beforeId: "a" });
+  assert.deepEqual(stepOf(groups, "c", "down"), { moduleId: "two", beforeId: "d" });
+  assert.deepEqual(stepOf(groups, "d", "up"), { moduleId: "one", beforeId: null });
+  assert.equal(stepOf(groups, "d", "down"), null);
+  assert.equal(stepOf(groups, "orphan", "up"), null);
+});
+
+test("items that are dropped on one of themselves go before the next one that stays", () => {
+  const onA = { moduleId: "one", beforeId: "a" };
+  assert.equal(positionAmongOthers(groups, ["a", "b"], onA).beforeId, "c");
+  assert.equal(positionAmongOthers(groups, ["a", "b", "c"], onA).beforeId, null);
 });

@@ -1,11 +1,21 @@
-/** Sorts a course's materials and assignments into its outline. Pure functions. */
+/** Sorts a course's materials and activities into its outline, and works out where moves lead. Pure functions. */
 import type { Material, Outline } from "../../contract.ts";
 
-type Module = Outline["modules"][number];
+export type Module = Outline["modules"][number];
 
-export type ContentsItem =
-  | { readonly kind: "material"; readonly id: string; readonly order: number; readonly material: Material }
-  | { readonly kind: "assignment"; readonly id: string; readonly order: number };
+/** A material, or an activity such as an assignment. */
+export interface ContentsItem {
+  readonly id: string;
+  /** `material`, or the kind of the activity. */
+  readonly kind: string;
+  readonly moduleId: string | null;
+  readonly order: number;
+  readonly title: string;
+  readonly path: string;
+  readonly isPublished: boolean;
+  /** Null for activities. */
+  readonly material: Material | null;
+}
 
 export interface ContentsGroup {
   /** Null for items outside all modules, which come first. */
@@ -19,68 +29,63 @@ export interface ContentsPart {
   readonly groups: readonly ContentsGroup[];
 }
 
-export interface Placed {
-  readonly assignmentId: string;
+/** A position in the contents: before an item, or at the end of the module if `beforeId` is null. */
+export interface Position {
   readonly moduleId: string | null;
-  readonly order: number;
+  readonly beforeId: string | null;
 }
 
 /** Items of a removed module appear outside all modules, so that nothing is lost. */
-export function contentsOf(
-  outline: Outline,
-  materials: readonly Material[],
-  placed: readonly Placed[],
-): ContentsPart[] {
+export function contentsOf(outline: Outline, items: readonly ContentsItem[]): ContentsPart[] {
   const modules = [...outline.modules, ...outline.sections.flatMap((section) => section.modules)];
-  const known = new Set(modules.map(({ moduleId }) => moduleId));
-  const homeOf = (moduleId: string | null) => (moduleId !== null && known.has(moduleId) ? moduleId : null);
-  const items = [
-    ...materials.map((material) => ({
-      home: homeOf(material.moduleId),
-      item: { kind: "material", id: material.materialId, order: material.order, material } as const,
-    })),
-    ...placed.map(({ assignmentId, moduleId, order }) => ({
-      home: homeOf(moduleId),
-      item: { kind: "assignment", id: assignmentId, order } as const,
-    })),
-  ];
-  const itemsIn = (home: string | null): ContentsItem[] =>
-    items
-      .filter((each) => each.home === home)
-      .map(({ item }): ContentsItem => item)
-      .sort((one, other) => one.order - other.order || (one.id < other.id ? -1 : 1));
-  const groupOf = (module: Module): ContentsGroup => ({ module, items: itemsIn(module.moduleId) });
+  const known = new Set<string | null>(modules.map(({ moduleId }) => moduleId));
+  const byModule = Map.groupBy(
+    items.toSorted((one, other) => one.order - other.order || (one.id < other.id ? -1 : 1)),
+    ({ moduleId }) => (known.has(moduleId) ? moduleId : null),
+  );
+  const groupOf = (module: Module | null): ContentsGroup => ({
+    module,
+    items: byModule.get(module?.moduleId ?? null) ?? [],
+  });
   return [
-    { section: null, groups: [{ module: null, items: itemsIn(null) }, ...outline.modules.map(groupOf)] },
+    { section: null, groups: [null, ...outline.modules].map(groupOf) },
     ...outline.sections.map((section) => ({ section, groups: section.modules.map(groupOf) })),
   ];
 }
 
-/** All places that an item can move to. */
-export function modulesOf(outline: Outline): { moduleId: string | null; title: string | null }[] {
-  const modules = [...outline.modules, ...outline.sections.flatMap((section) => section.modules)];
-  return [{ moduleId: null, title: null }, ...modules.map(({ moduleId, title }) => ({ moduleId, title }))];
+function positionAt({ module, items }: ContentsGroup, index: number): Position {
+  return { moduleId: module?.moduleId ?? null, beforeId: items[index]?.id ?? null };
 }
 
-/** The item's module and the item after it, to undo a move. */
-export function placeIn(
-  parts: readonly ContentsPart[],
-  id: string,
-): { readonly moduleId: string | null; readonly beforeId: string | null } | null {
-  for (const { module, items } of parts.flatMap(({ groups }) => groups)) {
-    const at = items.findIndex((item) => item.id === id);
-    if (at !== -1) return { moduleId: module?.moduleId ?? null, beforeId: items[at + 1]?.id ?? null };
-  }
-  return null;
+/** Where each item is now, to undo a move. Putting them back in reverse order restores the contents. */
+export function positionsOf(groups: readonly ContentsGroup[]): Map<string, Position> {
+  return new Map(groups.flatMap((group) => group.items.map(({ id }, at) => [id, positionAt(group, at + 1)])));
 }
 
-/** The item before which it goes when it moves one step; undefined if it can't move. */
+/** The same position without naming an item that is moving itself. */
+export function positionAmongOthers(
+  groups: readonly ContentsGroup[],
+  movingIds: readonly string[],
+  { moduleId, beforeId }: Position,
+): Position {
+  const positions = positionsOf(groups);
+  let id = beforeId;
+  while (id !== null && movingIds.includes(id)) id = positions.get(id)?.beforeId ?? null;
+  return { moduleId, beforeId: id };
+}
+
+/** Where an item goes with one step, which can be into the next module. Null at either end of the course. */
 export function stepOf(
-  items: readonly ContentsItem[],
+  groups: readonly ContentsGroup[],
   id: string,
   direction: "up" | "down",
-): { readonly beforeId: string | null } | undefined {
-  const at = items.findIndex((item) => item.id === id);
-  if (direction === "up") return at > 0 ? { beforeId: items[at - 1]?.id ?? null } : undefined;
-  return at < items.length - 1 ? { beforeId: items[at + 2]?.id ?? null } : undefined;
+): Position | null {
+  const groupAt = groups.findIndex(({ items }) => items.some((item) => item.id === id));
+  const group = groups[groupAt];
+  if (group === undefined) return null;
+  const at = group.items.findIndex((item) => item.id === id);
+  if (direction === "up" && at > 0) return positionAt(group, at - 1);
+  if (direction === "down" && at < group.items.length - 1) return positionAt(group, at + 2);
+  const neighbor = groups[groupAt + (direction === "up" ? -1 : 1)];
+  return neighbor === undefined ? null : positionAt(neighbor, direction === "up" ? neighbor.items.length : 0);
 }

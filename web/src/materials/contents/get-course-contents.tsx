@@ -1,107 +1,185 @@
-/** The contents of a course. Instructors can also add, sort, publish and remove them. */
+/** The contents of a course, module by module. Instructors can also add, sort, publish and remove them. */
+import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
+import type { Course } from "../../contract.ts";
 import { OutlineActions } from "../../courses/outline/outline-actions.tsx";
-import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { lazyPart } from "../../lazy-part.ts";
 import { isOpen, useCourse } from "../../shared/course/course-context.ts";
+import { places } from "../../shared/links/place-link.tsx";
+import { useRemembered } from "../../shared/remembered.ts";
+import { Button } from "../../ui/button.tsx";
+import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { EmptyState, Skeleton } from "../../ui/pieces.tsx";
-import { useText } from "../../ui/text.ts";
-import { CaptionsDialog } from "../captions/captions-dialog.tsx";
-import { DownloadMaterials } from "../material/download-materials.tsx";
-import { UpdateMaterialDialog } from "../material/update-material.tsx";
-import { RecentReading } from "../reading/recent-reading.tsx";
-import { MaterialHistoryDialog } from "../revisions/material-history.tsx";
-import { AddToContents } from "./add-to-contents.tsx";
-import { ContentsModule } from "./contents-module.tsx";
-import { contentsOf } from "./contents-order.ts";
-import type { OpenDialog } from "./moves.ts";
-import { MaterialReleaseDialog } from "./set-material-release.tsx";
-import { useWhole } from "./use-whole.ts";
+import { EmptyState } from "../../ui/pieces.tsx";
+import { text } from "../../ui/text.ts";
+import { type OpenDialog, useContentsEditor } from "./contents-editor.ts";
+import type { ContentsGroup } from "./contents-order.ts";
+import { contentsPageSize } from "./contents-page-size.ts";
+import { EditableModule } from "./editable-module.tsx";
+import { ReadOnlyModule } from "./module-card.tsx";
+import { SelectionBar } from "./selection-bar.tsx";
+import { type Contents, useContents } from "./use-contents.ts";
+import { useIndexingProblems } from "./use-indexing-problems.ts";
 import "../messages.ts";
-import "../materials.css";
+import "./contents.css";
+
+const ContentsDialog = lazyPart(async () => (await import("./contents-dialogs.tsx")).ContentsDialog);
 
 export function ContentsPage() {
   const course = useCourse();
-  const text = useText();
+  const contents = useContents(course.courseId);
+  return (
+    <Loaded of={contents}>
+      {(data) => (
+        <>
+          {!data.isComplete && <ErrorNotice error={contents.error} onRetry={() => void contents.refetch()} />}
+          <Modules key={course.courseId} course={course} contents={data} />
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function Modules({ course, contents }: { readonly course: Course; readonly contents: Contents }) {
   const { courseId, mayTeach } = course;
+  const { outline, parts, groups, items, isComplete } = contents;
   const mayChange = mayTeach && isOpen(course);
-  const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  const outline = useRead("courses.getOutline", { courseId });
-  const contents = usePages("materials.getCourseContents", { courseId });
-  const placed = usePages("materials.listPlacedAssignments", { courseId });
-  useWhole(contents);
-  useWhole(placed);
-  const materials = contents.data?.pages.flatMap((page) => page.items) ?? [];
-  const assignments = placed.data?.pages.flatMap((page) => page.items) ?? [];
-  const isEmpty = materials.length === 0 && assignments.length === 0;
-  const openIn = (about: OpenDialog["about"]) => (dialog?.about === about ? dialog.material : null);
-  if (contents.data === undefined)
-    return contents.error === null ? (
-      <Skeleton />
-    ) : (
-      <ErrorNotice error={contents.error} onRetry={() => void contents.refetch()} />
+  const router = useRouter();
+  const indexingProblems = useIndexingProblems(courseId, mayTeach);
+  const { isExpanded, setExpanded } = useExpansion(courseId, contents);
+  const [dialog, openDialog] = useState<OpenDialog | null>(null);
+  const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set());
+  const editor = useContentsEditor(courseId, {
+    contents,
+    selectedIds,
+    setSelectedIds,
+    openDialog,
+    expand: (moduleId) => setExpanded([moduleId ?? ""], true),
+  });
+  const hasModules = groups.length > 1;
+  if (!mayChange && items.length === 0) return <EmptyState icon="book" title={text("materials.empty")} />;
+
+  const isAnyExpanded = groups.some((group) => group.items.length > 0 && isExpanded(keyOfGroup(group)));
+  const actions: (MenuAction | false)[] = [
+    mayChange && {
+      id: "section",
+      label: text("add.section"),
+      icon: "plus",
+      run: () => openDialog({ about: "section" }),
+    },
+    hasModules && {
+      id: "expand",
+      label: text(isAnyExpanded ? "module.collapseAll" : "module.expandAll"),
+      icon: isAnyExpanded ? "up" : "down",
+      run: () => setExpanded(groups.map(keyOfGroup), !isAnyExpanded),
+    },
+    mayTeach && {
+      id: "readers",
+      label: text("readers.open"),
+      icon: "people",
+      run: () => router.history.push(places.readers(courseId)),
+    },
+    contents.materials.some(({ locks }) => locks.length === 0) && {
+      id: "download",
+      label: text("zip.open"),
+      icon: "download",
+      run: () => openDialog({ about: "download" }),
+    },
+  ];
+  const cardOf = (group: ContentsGroup, isInSection: boolean) => {
+    const key = keyOfGroup(group);
+    const props = {
+      ...group,
+      isInSection,
+      isComplete,
+      indexingProblems,
+      isExpanded: isExpanded(key),
+      onExpand: (expanded: boolean) => setExpanded([key], expanded),
+    };
+    if (!mayChange) return <ReadOnlyModule key={key} {...props} isStudying={course.myRole === "student"} />;
+    return (
+      <EditableModule
+        key={key}
+        {...props}
+        editor={editor}
+        outline={outline}
+        selectedIds={selectedIds}
+        isAlone={!hasModules}
+      />
     );
+  };
+  const selected = items.filter(({ id }) => selectedIds.has(id));
+  const neighbors = groups
+    .filter((group) => group.items.some(({ id }) => selectedIds.has(id)))
+    .flatMap((group) => group.items.map(({ id }) => id));
   return (
     <div className="stack">
-      {mayChange ? (
-        <AddToContents
-          courseId={courseId}
-          outline={outline.data}
-          placedIds={new Set(assignments.map(({ assignmentId }) => assignmentId))}
-        >
-          <DownloadMaterials courseId={courseId} materials={materials} />
-        </AddToContents>
-      ) : (
-        <div className="row">
-          {!mayTeach && <RecentReading courseId={courseId} />}
-          <DownloadMaterials courseId={courseId} materials={materials} />
+      <div className="contents-bar">
+        <p className="faint grow">{summaryOf(contents, mayChange)}</p>
+        {mayChange && (
+          <Button look="primary" icon="plus" onPress={() => openDialog({ about: "module" })}>
+            {text("add.module")}
+          </Button>
+        )}
+        <Menu label={text("materials.more")} actions={actions.filter((action) => action !== false)} />
+      </div>
+      {parts.map(({ section, groups: inSection }) => (
+        <div key={section?.sectionId ?? ""} className="stack contents-section">
+          {section !== null && (
+            <div className="contents-bar">
+              <h2 className="grow">
+                <bdi>{section.title}</bdi>
+              </h2>
+              {mayChange && <OutlineActions outline={outline} section={section} />}
+            </div>
+          )}
+          {inSection.map((group) => cardOf(group, section !== null))}
         </div>
+      ))}
+      {selected.length > 0 && (
+        <SelectionBar
+          editor={editor}
+          selected={selected}
+          onSelectAll={neighbors.length > selected.length ? () => setSelectedIds(new Set(neighbors)) : null}
+          onClear={() => setSelectedIds(new Set())}
+        />
       )}
-      <Loaded of={outline}>
-        {(shown) => {
-          const parts = contentsOf(shown, materials, assignments);
-          const modules = [...shown.modules, ...shown.sections.flatMap((section) => section.modules)];
-          if (isEmpty && (!mayTeach || modules.length === 0))
-            return (
-              <EmptyState
-                icon="book"
-                title={text(mayTeach ? "materials.emptyStaff" : "materials.emptyStudent")}
-                {...(mayTeach ? { hint: text("materials.emptyStaffHint") } : {})}
-              />
-            );
-          return parts.map(({ section, groups }) => (
-            <section key={section?.sectionId ?? ""} className="stack contents-section">
-              {section !== null && (
-                <div className="row">
-                  <h2 className="grow">{section.title}</h2>
-                  {mayChange && <OutlineActions outline={shown} section={section} />}
-                </div>
-              )}
-              {groups.map(({ module, items }) => (
-                <ContentsModule
-                  key={module?.moduleId ?? ""}
-                  course={course}
-                  outline={shown}
-                  module={module}
-                  items={items}
-                  parts={parts}
-                  isInSection={section !== null}
-                  onDialog={setDialog}
-                />
-              ))}
-            </section>
-          ));
-        }}
-      </Loaded>
-      <UpdateMaterialDialog material={openIn("edit")} onClose={() => setDialog(null)} />
-      <MaterialReleaseDialog
-        material={openIn("release")}
-        materials={materials}
-        onClose={() => setDialog(null)}
-      />
-      <CaptionsDialog material={openIn("captions")} onClose={() => setDialog(null)} />
-      <MaterialHistoryDialog material={openIn("history")} onClose={() => setDialog(null)} />
+      {dialog !== null && (
+        <ContentsDialog
+          dialog={dialog}
+          editor={editor}
+          contents={contents}
+          onClose={() => openDialog(null)}
+        />
+      )}
     </div>
   );
+}
+
+function summaryOf({ groups, items, isComplete }: Contents, mayChange: boolean): string {
+  const modules = groups.length - 1;
+  if (mayChange && modules + items.length === 0) return text("materials.emptyStaffHint");
+  return [
+    modules > 0 && text("module.modules", { count: modules }),
+    isComplete && text("module.count", { count: items.length }),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+const keyOfGroup = ({ module }: ContentsGroup) => module?.moduleId ?? "";
+
+/** Which modules are open, by their ids. In a long course, they are closed until people open them. */
+function useExpansion(courseId: string, { materials, groups }: Contents) {
+  const [remembered, remember] = useRemembered(`modules:${courseId}`);
+  const [isLong] = useState(materials.length >= contentsPageSize && groups.length > 1);
+  const chosen = new URLSearchParams(remembered);
+  return {
+    isExpanded: (key: string) => (chosen.get(key) ?? String(!isLong)) === "true",
+    setExpanded(keys: readonly string[], isExpanded: boolean) {
+      for (const key of keys) chosen.set(key, String(isExpanded));
+      remember(String(chosen));
+    },
+  };
 }

@@ -4,10 +4,11 @@ import { useEffect } from "react";
 export function useWhole(pages: {
   readonly hasNextPage: boolean;
   readonly isFetchingNextPage: boolean;
+  readonly isError: boolean;
   readonly fetchNextPage: () => Promise<unknown>;
 }): void {
-  const { hasNextPage, isFetchingNextPage, fetchNextPage } = pages;
+  const { hasNextPage, isFetchingNextPage, isError, fetchNextPage } = pages;
   useEffect(() => {
-    if (hasNextPage && !isFetchingNextPage) void fetchNextPage();
-  }, [hasNextPage, isFetchingNextPage, fetchNextPage]);
+    if (hasNextPage && !isFetchingNextPage && !isError) void fetchNextPage();
+  }, [hasNextPage, isFetchingNextPage, isError, fetchNextPage]);
 }

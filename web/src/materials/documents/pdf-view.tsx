@@ -15,6 +15,7 @@ import { useText } from "../../ui/text.ts";
 import { goToPage, PdfDesk } from "./pdf-desk.tsx";
 import { type OpenPdf, usePdf } from "./pdf-document.ts";
 import { useFind } from "./pdf-find.ts";
+import type { PDFDocumentProxy } from "./pdf-open.ts";
 import { PdfToolbar } from "./pdf-toolbar.tsx";
 import "../messages.ts";
 import "../../shared/files/reader.css";
@@ -27,6 +28,8 @@ export interface PdfViewProps {
   /** Where to start. The reader goes there again for each new object. */
   readonly start?: { readonly page: number };
   readonly onPage: (page: number) => void;
+  /** Gets the document once it is open. Must be the same function each time. */
+  readonly onOpen?: (pdf: PDFDocumentProxy | null) => void;
   /** More buttons for the toolbar. */
   readonly children?: ReactNode;
 }
@@ -38,9 +41,10 @@ const zoomStep = 1.2;
 /** The space to the left and right of a page. */
 const deskMarginPx = 32;
 
-export function PdfView({ title, bytes, getUrl, start = firstPage, onPage, children }: PdfViewProps) {
+export function PdfView({ title, bytes, getUrl, start = firstPage, onPage, onOpen, children }: PdfViewProps) {
   const opened = usePdf(getUrl, bytes);
   const { pdf, size } = opened;
+  useEffect(() => onOpen?.(pdf), [onOpen, pdf]);
   const desk = useRef<HTMLDivElement>(null);
   const [page, setPage] = useState(start.page);
   const [zoom, setZoom] = useState<number | null>(null);

@@ -12,32 +12,25 @@ import { useText } from "../../ui/text.ts";
 import "../messages.ts";
 import "../materials.css";
 
-export interface DownloadMaterialsProps {
+interface DownloadMaterialsProps {
   readonly courseId: string;
   readonly materials: readonly Material[];
+  readonly onClose: () => void;
 }
 
 /** An address doesn't have room for more ids. To get more, people can download everything. */
 const chosenMax = 100;
 
-export function DownloadMaterials({ courseId, materials }: DownloadMaterialsProps) {
+export function DownloadMaterialsDialog({ materials, ...props }: DownloadMaterialsProps) {
   const text = useText();
-  const [isOpen, setOpen] = useState(false);
-  const open = materials.filter(({ locks }) => locks.length === 0);
-  if (open.length === 0) return null;
   return (
-    <>
-      <Button look="quiet" icon="download" onPress={() => setOpen(true)}>
-        {text("zip.open")}
-      </Button>
-      <Dialog title={text("zip.title")} isOpen={isOpen} onClose={() => setOpen(false)}>
-        {isOpen && <Choose courseId={courseId} materials={open} onClose={() => setOpen(false)} />}
-      </Dialog>
-    </>
+    <Dialog title={text("zip.title")} isOpen onClose={props.onClose}>
+      <Choose {...props} materials={materials.filter(({ locks }) => locks.length === 0)} />
+    </Dialog>
   );
 }
 
-function Choose({ courseId, materials, onClose }: DownloadMaterialsProps & { readonly onClose: () => void }) {
+function Choose({ courseId, materials, onClose }: DownloadMaterialsProps) {
   const text = useText();
   const [left, setLeft] = useState<ReadonlySet<string>>(new Set());
   const [isPending, setPending] = useState(false);

@@ -2,14 +2,13 @@
 
 import { useLocation, useParams } from "@tanstack/react-router";
 import { useCallback, useEffect, useRef, useState } from "react";
-import { readPlace } from "../../../../src/base/place-address.ts";
 import { CallError, read } from "../../client.ts";
 import type { Material } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useMe } from "../../frame/me.ts";
+import { lazyPart } from "../../lazy-part.ts";
 import { atNode } from "../../nodes.ts";
-import { IndexingProblem, IndexingState } from "../../search/get-course-index.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { LockReasons } from "../../shared/course/lock-reasons.tsx";
@@ -21,11 +20,19 @@ import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Badge, bytesText, EmptyState, PageTitle } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
+import { IndexingProblem } from "../contents/item-summary.tsx";
+import { type Contents, useContents } from "../contents/use-contents.ts";
+import { useIndexingProblems } from "../contents/use-indexing-problems.ts";
 import { DocumentInPage } from "../documents/document-in-page.tsx";
 import { FileInPage } from "../documents/file-in-page.tsx";
+import type { PDFDocumentProxy } from "../documents/pdf-open.ts";
 import { PdfReader } from "../documents/pdf-reader.tsx";
+import { Neighbors } from "../outline/neighbors.tsx";
+import { ReaderOutline } from "../outline/reader-outline.tsx";
+import { Panel, PanelButton, useSidePanel } from "../outline/side-panel.tsx";
 import { PageInPage } from "../pages/page-in-page.tsx";
 import { useDestination } from "../places/destination.ts";
+import { usePageInAddress } from "../places/page-in-address.ts";
 import { useShownDestination } from "../places/show-destination.ts";
 import { ReadMark } from "../reading/read-mark.tsx";
 import { useReading } from "../reading/reading.ts";
@@ -33,9 +40,15 @@ import { MediaPlayer } from "./media-player.tsx";
 import "../messages.ts";
 import "../../shared/files/reader.css";
 
+const MaterialQueries = lazyPart(
+  async () => (await import("../../queries/material-queries.tsx")).MaterialQueries,
+);
+
 /** In the address, the part after `#` opens a place (see `placeAddress`), and `?revision=N` an earlier revision. */
 export function MaterialPage() {
-  const { materialId = "" } = useParams({ strict: false });
+  const { courseId = "", materialId = "" } = useParams({ strict: false });
+  // Not live, or all of it would load again each time that the reader's place is saved.
+  const contents = useContents(courseId, { live: false }).data;
   const revision = useLocation({ select: ({ searchStr }) => revisionIn(searchStr) });
   const asked = revision === null ? {} : { revision };
   const material = useRead("materials.getMaterial", { materialId, ...asked });
@@ -49,7 +62,14 @@ export function MaterialPage() {
         <Loaded of={found}>{() => null}</Loaded>
       </div>
     );
-  return <Reader key={`${materialId} ${shown.revision}`} material={shown} isRevisionGone={isGone} />;
+  return (
+    <Reader
+      key={`${materialId} ${shown.revision}`}
+      material={shown}
+      contents={contents}
+      isRevisionGone={isGone}
+    />
+  );
 }
 
 function isNotFound(error: unknown): boolean {
@@ -63,10 +83,11 @@ function revisionIn(search: string): number | null {
 
 interface ReaderProps {
   readonly material: Material;
+  readonly contents: Contents | undefined;
   readonly isRevisionGone: boolean;
 }
 
-function Reader({ material, isRevisionGone }: ReaderProps) {
+function Reader({ material, contents, isRevisionGone }: ReaderProps) {
   const text = useText();
   const { materialId, courseId, title, file, state, revision, locks } = material;
   const course = useRead("courses.getCourse", { courseId });
@@ -75,12 +96,16 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
   const kind = kindOfMaterial(material);
   const isLocked = locks.length > 0;
   const showsIndexing = course.data?.mayTeach === true && revision === material.latestRevision;
+  const indexingProblem = useIndexingProblems(courseId, showsIndexing).get(materialId);
+  const hasQuestions = !isLocked && (course.data?.mayTeach === true || course.data?.myRole === "student");
+  const panel = useSidePanel();
+  const [pdf, setPdf] = useState<PDFDocumentProxy | null>(null);
   const reading = useReading({ materialId, revision, isKept: !isLocked && view === null && isOpenCourse });
   const [left] = useState(material.myReading?.place ?? null);
   const [page, turnTo] = usePageInAddress(
     kind === "pdf" && material.myReading?.readAt === null ? left : null,
   );
-  const reader = useRef<HTMLElement>(null);
+  const reader = useRef<HTMLDivElement>(null);
   const destination = useDestination();
   useShownDestination(reader, destination);
   const { place } = destination;
@@ -100,32 +125,25 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
   const isPdf = kind === "pdf";
   const about = isPdf ? { materialId, page } : { materialId };
   return (
-    <article ref={reader} className="reader">
+    <article className="reader">
       <header className="reader-head">
-        <PlaceLink look="quiet" icon="back" href={places.contents(courseId)}>
-          {course.data?.title ?? text("reader.back")}
-        </PlaceLink>
         <div className="grow row">
-          <PageTitle title={title} />
+          <PageTitle title={<bdi>{title}</bdi>} documentTitle={title} />
           {state === "draft" && <Badge tone="warm">{text("materials.draft")}</Badge>}
           {state === "scheduled" && <Badge tone="warm">{text("materials.scheduled")}</Badge>}
-          {showsIndexing && <IndexingState material={material} />}
-          {showsIndexing && <IndexingProblem material={material} />}
+          {showsIndexing && indexingProblem !== undefined && <IndexingProblem problem={indexingProblem} />}
         </div>
         <div className="row reader-actions">
-          {!isLocked && view === null && (
+          <PanelButton panel={panel} name="outline" />
+          {hasQuestions && <PanelButton panel={panel} name="questions" />}
+          {!isLocked && <AskTutor course={course.data} followsSelection />}
+          {!isLocked && view === null && course.data?.mayTeach === false && (
             <IfOpen>
               <ReadMark material={material} />
             </IfOpen>
           )}
-          {!isLocked && <AskTutor course={course.data} followsSelection />}
-          {course.data?.myRole === "student" && isOpen(course.data) && !isLocked && view === null && (
-            <PlaceLink look="quiet" icon="query" href={places.ask(courseId, about)}>
-              {text("reader.ask")}
-            </PlaceLink>
-          )}
           {course.data?.mayTeach && isOpen(course.data) && material.kind === "page" && (
-            <PlaceLink look="plain" icon="task" href={places.editPage(courseId, materialId)}>
+            <PlaceLink look="quiet" icon="task" href={places.editPage(courseId, materialId)}>
               {text("page.edit")}
             </PlaceLink>
           )}
@@ -133,40 +151,70 @@ function Reader({ material, isRevisionGone }: ReaderProps) {
         </div>
       </header>
       <RevisionNotice material={material} isGone={isRevisionGone} />
-      {isLocked ? (
-        <Locked material={material} />
-      ) : kind === "link" ? (
-        <LinkCard material={material} onOpen={reading.finished} />
-      ) : kind === "page" ? (
-        <PageInPage material={material} onEnd={reading.finished} />
-      ) : file === null ? null : isPdf ? (
-        <PdfReader title={title} bytes={file.bytes} getUrl={getUrl} start={start} onPage={onPage} />
-      ) : kind === "audio" || kind === "video" ? (
-        <MediaPlayer
-          material={material}
-          isVideo={kind === "video"}
-          getUrl={getUrl}
-          startAt={left ?? 0}
-          place={place}
-          onPlace={reading.at}
-          onEnd={reading.finished}
-        />
-      ) : kind === "document" || kind === "slides" || kind === "sheet" ? (
-        <DocumentInPage material={material} onEnd={reading.finished}>
-          <p className="faint">{`${text(kindKey(kind))} · ${bytesText(file.bytes)}`}</p>
-        </DocumentInPage>
-      ) : (
-        <FileInPage
-          file={file}
-          kind={kind}
-          title={title}
-          about={material.description}
-          getUrl={getUrl}
-          onEnd={reading.finished}
-        >
-          <p className="faint">{`${text(kindKey(kind))} · ${bytesText(file.bytes)}`}</p>
-        </FileInPage>
-      )}
+      <div className="reader-desk">
+        <Panel panel={panel} name="outline">
+          <ReaderOutline
+            materialId={materialId}
+            contents={contents}
+            viewer={reader}
+            pdf={pdf}
+            onGo={() => panel.hasRoom || panel.show("")}
+          />
+        </Panel>
+        {course.data !== undefined && hasQuestions && (
+          <Panel panel={panel} name="questions">
+            <MaterialQueries
+              course={course.data}
+              about={about}
+              mayAsk={course.data.myRole === "student" && isOpen(course.data) && view === null}
+            />
+          </Panel>
+        )}
+        <div ref={reader} className="reader-viewer">
+          {isLocked ? (
+            <Locked material={material} />
+          ) : kind === "link" ? (
+            <LinkCard material={material} onOpen={reading.finished} />
+          ) : kind === "page" ? (
+            <PageInPage material={material} onEnd={reading.finished} />
+          ) : file === null ? null : isPdf ? (
+            <PdfReader
+              title={title}
+              bytes={file.bytes}
+              getUrl={getUrl}
+              start={start}
+              onPage={onPage}
+              onOpen={setPdf}
+            />
+          ) : kind === "audio" || kind === "video" ? (
+            <MediaPlayer
+              material={material}
+              isVideo={kind === "video"}
+              getUrl={getUrl}
+              startAt={left ?? 0}
+              place={place}
+              onPlace={reading.at}
+              onEnd={reading.finished}
+            />
+          ) : kind === "document" || kind === "slides" || kind === "sheet" ? (
+            <DocumentInPage material={material} onEnd={reading.finished}>
+              <p className="faint">{`${text(kindKey(kind))} · ${bytesText(file.bytes)}`}</p>
+            </DocumentInPage>
+          ) : (
+            <FileInPage
+              file={file}
+              kind={kind}
+              title={title}
+              about={material.description}
+              getUrl={getUrl}
+              onEnd={reading.finished}
+            >
+              <p className="faint">{`${text(kindKey(kind))} · ${bytesText(file.bytes)}`}</p>
+            </FileInPage>
+          )}
+        </div>
+      </div>
+      <Neighbors materialId={materialId} contents={contents} />
     </article>
   );
 }
@@ -256,35 +304,4 @@ export function DownloadLink({ getUrl, fileName }: DownloadLinkProps) {
       <span>{text(failed ? "retry" : "reader.download")}</span>
     </button>
   );
-}
-
-function pageInAddress(): number | null {
-  const place = readPlace(location.hash.slice(1));
-  return place?.kind === "page" ? Math.max(1, place.number) : null;
-}
-
-/** Browsers limit how often the address can change, so wait until people stop turning pages. */
-const addressPauseMs = 300;
-
-/** The page in the address, or else where the reader left off. */
-function usePageInAddress(left: number | null): readonly [number, (page: number) => void] {
-  const [page, setPage] = useState(() => pageInAddress() ?? left ?? 1);
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const isTurned = useRef(false);
-  useEffect(() => {
-    if (!isTurned.current) return;
-    timer.current = setTimeout(() => {
-      // Keeps the quote in the address.
-      if (pageInAddress() === page) return;
-      const address = `${location.pathname}${location.search}#page=${page}`;
-      // Use the browser's own method, so that the router doesn't see a new page.
-      History.prototype.replaceState.call(history, history.state, "", address);
-    }, addressPauseMs);
-    return () => clearTimeout(timer.current);
-  }, [page]);
-  const turnTo = useCallback((to: number) => {
-    isTurned.current = true;
-    setPage(to);
-  }, []);
-  return [page, turnTo];
 }

@@ -2,6 +2,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { command } from "../../client.ts";
+import type { Material } from "../../contract.ts";
 
 const keptEveryMs = 4_000;
 
@@ -36,11 +37,16 @@ export function useReading(about: {
     const now = `${place} ${finished}`;
     if (!isKept || told === now) return;
     state.current.told = now;
+    // People may be back before the page hears of the new place.
+    queries.setQueryData<Material>(["materials.getMaterial", { materialId }], (material) =>
+      material?.myReading && place !== null
+        ? { ...material, myReading: { ...material.myReading, place } }
+        : undefined,
+    );
     try {
       await command("materials.recordReading", { materialId, revision, place, finished });
       if (finished) await queries.invalidateQueries({ queryKey: ["materials.getMaterial"] });
       await queries.invalidateQueries({ queryKey: ["materials.getCourseContents"], refetchType: "none" });
-      await queries.invalidateQueries({ queryKey: ["materials.listRecentReading"], refetchType: "none" });
     } catch {
       state.current.told = "";
     }
@@ -49,7 +55,11 @@ export function useReading(about: {
   useEffect(() => {
     const { current } = keeper;
     void current.tell();
+    // A tab that is closed, or a phone that is put away, doesn't unmount anything.
+    const onHidden = () => void current.tell();
+    document.addEventListener("visibilitychange", onHidden);
     return () => {
+      document.removeEventListener("visibilitychange", onHidden);
       clearTimeout(timer.current);
       timer.current = undefined;
       void current.tell();

@@ -9,6 +9,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
 import { DateTime, dateTimeText } from "../../ui/pieces.tsx";
 import { text, useText } from "../../ui/text.ts";
 import { timeLimitText } from "../accommodations/rules-text.ts";
@@ -35,6 +36,9 @@ function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine:
   const [isStarting, setStarting] = useState(false);
   const { attempts, obstacle } = mine;
   const open = attempts.find(({ submittedAt }) => submittedAt === null);
+  const { start, isPending, error } = useStartAttempt(place);
+  // Only a clock or a password needs a step of its own.
+  const asksFirst = mine.rules.timeLimitMinutes !== null || mine.needsPassword;
   return (
     <div className="stack">
       <div>
@@ -50,11 +54,16 @@ function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine:
         )}
         {!open && obstacle !== null && <p className="soft">{text(`take.${obstacle}`)}</p>}
         {!open && obstacle === null && (
-          <Button look="primary" onPress={() => setStarting(true)}>
+          <Button
+            look="primary"
+            isPending={isPending}
+            onPress={() => (asksFirst ? setStarting(true) : void start().catch(() => {}))}
+          >
             {text(attempts.length === 0 ? "take.start" : "take.startAgain")}
           </Button>
         )}
       </div>
+      <ErrorNotice error={error} />
       {attempts.length > 0 && (
         <ul className="list" aria-label={text("take.attempts")}>
           {attempts.map((attempt) => (
@@ -81,6 +90,16 @@ function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine:
   );
 }
 
+function useStartAttempt(place: QuizAddress) {
+  const navigate = useNavigate();
+  const { run, isPending, error } = useCommand("quizzes.startAttempt");
+  async function start(password = "", key?: string) {
+    const { attemptId } = await run({ quizId: place.quizId, tab, password }, key);
+    await navigate({ to: takePath, params: { ...place, attemptId } });
+  }
+  return { start, isPending, error };
+}
+
 function StartDialog({
   place,
   mine: { rules, needsPassword },
@@ -91,15 +110,10 @@ function StartDialog({
   readonly onClose: () => void;
 }) {
   const text = useText();
-  const navigate = useNavigate();
-  const start = useCommand("quizzes.startAttempt");
-  async function submit({ password = "" }, key: string) {
-    const { attemptId } = await start.run({ quizId: place.quizId, tab, password }, key);
-    await navigate({ to: takePath, params: { ...place, attemptId } });
-  }
+  const { start } = useStartAttempt(place);
   return (
     <Dialog title={text("take.startTitle")} isOpen onClose={onClose}>
-      <Form draft={null} onSubmit={submit}>
+      <Form draft={null} onSubmit={({ password }, key) => start(password, key)}>
         {({ isPending }) => (
           <>
             <p className="notice-title">{timeLimitText(rules)}</p>

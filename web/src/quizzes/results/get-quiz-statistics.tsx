@@ -78,7 +78,10 @@ function Suspicious({ items }: { readonly items: readonly Item[] }) {
                 <ItemTitle title={item.title} />
               </PlaceLink>
               <p>{findingsText(item)}</p>
-              <p className="faint">{text("results.answers", { count: item.answers })}</p>
+              <p className="faint">
+                {text("results.answers", { count: item.answers - item.blank })}
+                {item.blank > 0 && ` · ${text("statistics.blank", { count: item.blank })}`}
+              </p>
             </div>
             <Regrade item={item} />
           </li>
@@ -152,7 +155,12 @@ function Items({ statistics }: { readonly statistics: Statistics }) {
         keyOf={(item) => item.itemId}
         columns={[
           { title: text("statistics.question"), isLead: true, cell: (item) => <ItemCell item={item} /> },
-          { title: text("statistics.answers"), align: "end", cell: (item) => item.answers + item.ungraded },
+          {
+            title: text("statistics.answers"),
+            align: "end",
+            cell: (item) => item.answers - item.blank + item.ungraded,
+          },
+          { title: text("statistics.leftBlank"), align: "end", cell: (item) => item.blank },
           { title: text("statistics.facility"), align: "end", cell: (item) => percentText(item.facility) },
           {
             title: text("statistics.discrimination"),

@@ -26,6 +26,8 @@ export interface RichTextFieldProps {
   readonly label: string;
   readonly name?: string;
   readonly hint?: string;
+  /** The ids of other elements that screen readers read with the field. */
+  readonly describedBy?: string;
   /** Markdown. */
   readonly value?: string;
   readonly defaultValue?: string;
@@ -133,7 +135,7 @@ export function RichTextField(props: RichTextFieldProps) {
           }}
           aria={{
             "aria-labelledby": `${id}-label`,
-            "aria-describedby": `${id}-hint ${id}-error`,
+            "aria-describedby": `${props.describedBy ?? ""} ${id}-hint ${id}-error`.trim(),
             "aria-required": String(isRequired),
             ...(error ? { "aria-invalid": "true" } : {}),
           }}

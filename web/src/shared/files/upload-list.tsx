@@ -12,10 +12,13 @@ import "../messages.ts";
 export interface UploadListProps {
   readonly queue: UploadQueue;
   readonly items: readonly UploadItem[];
+  /** If false, finished uploads are only announced to screen readers. */
+  readonly showsDone?: boolean;
 }
 
-export function UploadList({ queue, items }: UploadListProps) {
+export function UploadList({ queue, items, showsDone = true }: UploadListProps) {
   const text = useText();
+  const shown = items.filter(({ state }) => showsDone || state !== "done");
   const settled = items.filter(({ state }) => state === "done" || state === "failed").at(-1);
   return (
     <>
@@ -25,9 +28,9 @@ export function UploadList({ queue, items }: UploadListProps) {
             name: settled.file.name,
           })}
       </p>
-      {items.length > 0 && (
+      {shown.length > 0 && (
         <ul className="list" aria-label={text("upload.list")}>
-          {items.map((item) => (
+          {shown.map((item) => (
             <UploadRow key={item.id} item={item} queue={queue} />
           ))}
         </ul>

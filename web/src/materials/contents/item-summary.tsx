@@ -1,0 +1,109 @@
+/** What a row of the contents says about its item: its icon, title, status and a line of facts. */
+import { plainText } from "../../../../src/base/plain-text.ts";
+import type { Material } from "../../contract.ts";
+import { iconOf } from "../../features.ts";
+import { LockReasons } from "../../shared/course/lock-reasons.tsx";
+import { iconOfKind, kindKey, kindOfMaterial } from "../../shared/files/file-kind.ts";
+import { placeLabel } from "../../shared/links/place-label.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import { Badge, bytesText, dateTimeText } from "../../ui/pieces.tsx";
+import { labelOf, text } from "../../ui/text.ts";
+import type { ContentsItem } from "./contents-order.ts";
+import "../messages.ts";
+
+export interface ItemSummaryProps extends ContentsItem {
+  readonly isStudying: boolean;
+  /** Why search and the tutor can't read it. */
+  readonly indexingProblem: string | undefined;
+}
+
+export function ItemSummary(props: ItemSummaryProps) {
+  const { kind, title, path, isPublished, material, isStudying, indexingProblem } = props;
+  const isLocked = material !== null && material.locks.length > 0;
+  const icon = material === null ? iconOf(kind) : iconOfKind(kindOfMaterial(material));
+  const facts =
+    material === null
+      ? [labelOf(`kind.${kind}`)]
+      : [...factsOf(material), isStudying && stoppedAt(material), ...releaseFacts(material)];
+  return (
+    <>
+      <span className="contents-icon" data-activity={material === null ? "" : undefined}>
+        <Icon name={isLocked ? "lock" : icon} />
+      </span>
+      <div className="grow">
+        <p className="contents-title">
+          <PlaceLink className="item-title" href={path}>
+            {title}
+          </PlaceLink>{" "}
+          {!isPublished && (
+            <Badge tone="warm">
+              {text(material?.state === "scheduled" ? "materials.scheduled" : "materials.draft")}
+            </Badge>
+          )}
+        </p>
+        {material !== null && material.description !== "" && (
+          <p className="soft contents-about">
+            <bdi>{plainText(material.description)}</bdi>
+          </p>
+        )}
+        {isLocked ? (
+          <LockReasons material={material} />
+        ) : (
+          <p className="faint number">{facts.filter(Boolean).join(" · ")}</p>
+        )}
+        {indexingProblem !== undefined && <IndexingProblem problem={indexingProblem} />}
+      </div>
+      {isStudying && isRead(props) && (
+        <Badge tone="good">
+          <Icon name="check" />
+          {text("reader.read")}
+        </Badge>
+      )}
+    </>
+  );
+}
+
+export function isRead({ material }: ContentsItem): boolean {
+  return typeof material?.myReading?.readAt === "number";
+}
+
+export function IndexingProblem({ problem }: { readonly problem: string }) {
+  return (
+    <p className="faint">
+      <Badge tone="danger">{text("materials.notSearchable")}</Badge> {problem}
+    </p>
+  );
+}
+
+/** The size only matters for what people download or stream. Markdown is a page to those who read it. */
+function factsOf(material: Material) {
+  const { url, pages, file } = material;
+  const kind = kindOfMaterial(material);
+  return [
+    text(kindKey(kind === "markdown" ? "page" : kind)),
+    url !== null && new URL(url).host,
+    pages !== null && text("materials.pages", { count: pages }),
+    file !== null && ["audio", "video", "archive", "file"].includes(kind) && bytesText(file.bytes),
+  ];
+}
+
+function stoppedAt({ myReading, pages }: Material): string | false {
+  if (myReading?.readAt !== null || myReading.place === null) return false;
+  return pages === null
+    ? text("materials.atTime", { time: placeLabel(`time=${myReading.place}`) ?? "" })
+    : text("materials.atPage", { page: myReading.place });
+}
+
+/** Tells instructors when and for whom the material opens. */
+function releaseFacts({ release }: Material) {
+  if (release === null) return [];
+  const { publishAt, availableFrom, availableUntil, after, groupIds } = release;
+  return [
+    publishAt !== null && text("release.publishAtFact", { date: dateTimeText(publishAt) }),
+    availableFrom !== null && text("release.fromFact", { date: dateTimeText(availableFrom) }),
+    availableUntil !== null && text("release.untilFact", { date: dateTimeText(availableUntil) }),
+    after.length > 0 && text("release.afterFact", { count: after.length }),
+    groupIds.length > 0 && text("release.groupsFact", { count: groupIds.length }),
+  ];
+}
