@@ -117,16 +117,14 @@ test("items move by mouse and by keyboard, alone and together, and the reader fo
   await handle("C").press("ArrowDown");
   await lists(page, "Two", ["C", "D"]);
   await handle("C").and(page.locator(":focus")).press("Enter");
-  await page.locator("[data-drop]").waitFor();
-  for (let tabs = 0; tabs < 10 && (await row("A").getAttribute("data-drop")) === null; tabs++)
-    await page.keyboard.press("Tab");
-  await page.keyboard.press("Enter");
-  await lists(page, "One", ["C", "A", "B"]);
-  await handle("C").and(page.locator(":focus")).waitFor();
+  await button(page.getByRole("dialog"), "One").press("Enter");
+  await lists(page, "One", ["A", "B", "C"]);
+  await handle("C").and(page.locator(":focus")).press("ArrowUp");
+  await lists(page, "One", ["A", "C", "B"]);
 
   await page.reload();
   await page.getByRole("link", { name: "B", exact: true }).click();
-  await page.getByRole("link", { name: `${say("reader.previousItem")} A` }).waitFor();
+  await page.getByRole("link", { name: `${say("reader.previousItem")} C` }).waitFor();
   await button(page, say("reader.outline")).click();
   await page.getByRole("link", { name: `${say("reader.nextItem")} D` }).click();
   await page.getByRole("heading", { level: 1, name: "D" }).waitFor();

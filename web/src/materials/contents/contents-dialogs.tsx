@@ -12,6 +12,7 @@ import { DownloadMaterialsDialog } from "../material/download-materials.tsx";
 import { UpdateMaterialDialog } from "../material/update-material.tsx";
 import { MaterialHistoryDialog } from "../revisions/material-history.tsx";
 import type { ContentsEditor, OpenDialog } from "./contents-editor.ts";
+import { focusMovedRow } from "./drag-and-drop.ts";
 import { titleOfModule } from "./module-card.tsx";
 import { PlaceAssignmentDialog } from "./place-assignment.tsx";
 import { MaterialReleaseDialog } from "./set-material-release.tsx";
@@ -120,7 +121,7 @@ function MoveDialog({
 }: Omit<DialogsProps, "dialog"> & { readonly ids: readonly string[] }) {
   function moveTo(moduleId: string | null) {
     onClose();
-    void editor.move(ids, { moduleId, beforeId: null });
+    void editor.move(ids, { moduleId, beforeId: null }).then(() => focusMovedRow(ids[0] ?? ""));
   }
   return (
     <Dialog title={text("materials.moveTitle", { count: ids.length })} isOpen onClose={onClose}>

@@ -1,4 +1,4 @@
-/** Drags items and files into modules. React Aria adds the keys (Enter, Tab, Enter) and talks to screen readers. */
+/** Drags items and files into modules with a pointer. The keyboard uses the handle of a row (`editable-row.tsx`). */
 import { type RefObject, useState } from "react";
 import { useDrag } from "react-aria-components/useDrag";
 import type { DropItem } from "react-aria-components/useDragAndDrop";
@@ -12,6 +12,7 @@ const itemsType = "application/x-lyceum-items";
 
 export function useItemDrag(editor: ContentsEditor, id: string) {
   return useDrag({
+    // Turns off React Aria's keys. Its Tab key visits the rows in the order in which they were first drawn.
     hasDragButton: true,
     getItems: () => [{ [itemsType]: editor.draggedWith(id).join(" ") }],
     getAllowedDropOperations: () => ["move"],
@@ -37,7 +38,7 @@ interface DropOptions {
   readonly editor: ContentsEditor;
   /** Gets dropped files. */
   readonly queue: UploadQueue;
-  /** Where items go if they are dropped on this half of the element. The keyboard drops on the upper one. */
+  /** Where items go if they are dropped on this half of the element. */
   readonly positionAt: (half: Half) => Position;
 }
 
@@ -48,7 +49,7 @@ export function useDropTarget(
 ) {
   const [half, setHalf] = useState<Half>("upper");
   const [isItems, setItems] = useState(true);
-  const halfAt = (y: number): Half => (y > (ref.current?.offsetHeight ?? 0) / 2 + 1 ? "lower" : "upper");
+  const halfAt = (y: number): Half => (y > (ref.current?.offsetHeight ?? 0) / 2 ? "lower" : "upper");
   const { dropProps, isDropTarget } = useDrop({
     ref,
     getDropOperation: (types) => (types.has(itemsType) ? "move" : "copy"),
@@ -57,19 +58,14 @@ export function useDropTarget(
       setHalf(halfAt(y));
       return types.has(itemsType) ? "move" : "copy";
     },
-    onDropExit() {
-      setItems(true);
-      setHalf("upper");
-    },
     async onDrop({ items, y }) {
       const [first] = items;
       if (first?.kind !== "text" || !first.types.has(itemsType)) return queue.add(await filesIn(items));
       const ids = (await first.getText(itemsType)).split(" ");
       await editor.move(ids, positionAt(halfAt(y)));
-      focusMovedRow(ids[0] ?? "");
     },
   });
-  return { ...dropProps, tabIndex: -1, "data-drop": isDropTarget ? (isItems ? half : "files") : undefined };
+  return { ...dropProps, "data-drop": isDropTarget ? (isItems ? half : "files") : undefined };
 }
 
 /** Includes the files in folders, except hidden ones. Sorted by name, so that "2" comes before "10". */

@@ -112,6 +112,7 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
       className="contents-module"
       aria-label={title}
       hidden={isHidden}
+      tabIndex={-1}
       {...dropProps}
     >
       <input

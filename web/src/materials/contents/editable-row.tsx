@@ -13,6 +13,9 @@ import { isPublishable } from "./item-commands.ts";
 import { ItemSummary, type ItemSummaryProps } from "./item-summary.tsx";
 import "../messages.ts";
 
+/** The element that tells screen readers the keys of a handle. */
+export const keysHintId = "contents-keys";
+
 interface EditableRowProps extends ItemSummaryProps {
   readonly editor: ContentsEditor;
   /** The uploads of its module. */
@@ -26,7 +29,7 @@ interface EditableRowProps extends ItemSummaryProps {
 export const EditableRow = memo(function EditableRow(props: EditableRowProps) {
   const { editor, queue, shownModuleId, nextId, isSelected, id, title, isPublished } = props;
   const row = useRef<HTMLLIElement>(null);
-  const { dragProps, dragButtonProps, isDragging } = useItemDrag(editor, id);
+  const { dragProps, isDragging } = useItemDrag(editor, id);
   const dropProps = useDropTarget(row, {
     editor,
     queue,
@@ -53,7 +56,8 @@ export const EditableRow = memo(function EditableRow(props: EditableRowProps) {
     >
       <span className="contents-handle">
         <IconButton
-          {...dragButtonProps}
+          aria-describedby={keysHintId}
+          onPress={() => editor.open({ about: "move", ids: editor.draggedWith(id) })}
           id={handleIdOf(id)}
           icon="grip"
           label={text("materials.drag", { title })}

@@ -17,6 +17,7 @@ import { type OpenDialog, useContentsEditor } from "./contents-editor.ts";
 import type { ContentsGroup } from "./contents-order.ts";
 import { contentsPageSize } from "./contents-page-size.ts";
 import { EditableModule } from "./editable-module.tsx";
+import { keysHintId } from "./editable-row.tsx";
 import { ReadOnlyModule } from "./module-card.tsx";
 import { SelectionBar } from "./selection-bar.tsx";
 import { type Contents, useContents } from "./use-contents.ts";
@@ -137,6 +138,9 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
           {inSection.map((group) => cardOf(group, section !== null))}
         </div>
       ))}
+      <p id={keysHintId} hidden>
+        {text("materials.dragKeys")}
+      </p>
       {selected.length > 0 && (
         <SelectionBar
           editor={editor}

@@ -168,6 +168,8 @@ function useSizes(pdf: PDFDocumentProxy, near: ReadonlySet<number>) {
 /** Keeps the same text in view when the zoom changes. */
 function useKeptPlace(desk: RefObject<HTMLDivElement | null>, scale: number): void {
   const before = useRef(scale);
+  // Read before the pages shrink, because the browser then cuts the position down to their new height.
+  const scrollTopBefore = before.current === scale ? 0 : (desk.current?.scrollTop ?? 0);
   useLayoutEffect(() => {
     const scroller = desk.current;
     if (scroller === null || before.current === scale) return;
@@ -177,7 +179,7 @@ function useKeptPlace(desk: RefObject<HTMLDivElement | null>, scale: number): vo
     let topBefore = gapPx;
     for (const page of scroller.querySelectorAll<HTMLElement>("[data-page]")) {
       const heightBefore = page.offsetHeight / factor;
-      const into = scroller.scrollTop - topBefore;
+      const into = scrollTopBefore - topBefore;
       if (into < heightBefore) {
         scroller.scrollTop = page.offsetTop + (into > 0 ? into * factor : into);
         break;
@@ -185,5 +187,5 @@ function useKeptPlace(desk: RefObject<HTMLDivElement | null>, scale: number): vo
       topBefore += heightBefore + gapPx;
     }
     scroller.scrollLeft = (scroller.scrollWidth - scroller.clientWidth) / 2;
-  }, [desk, scale]);
+  }, [desk, scale, scrollTopBefore]);
 }

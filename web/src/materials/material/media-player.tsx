@@ -148,6 +148,7 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace
               position.current = currentTarget.currentTime;
               onPlace(Math.floor(currentTarget.currentTime));
             }}
+            onSeeking={({ currentTarget }) => onPlace(Math.floor(currentTarget.currentTime))}
             onEnded={onEnd}
             onError={() => setAttempt((count) => Math.min(count + 1, addressesMax))}
           >
