@@ -128,7 +128,7 @@ test("items move by mouse and by keyboard, alone and together, and the reader fo
   await button(page, say("reader.outline")).click();
   await page.getByRole("link", { name: `${say("reader.nextItem")} D` }).click();
   await page.getByRole("heading", { level: 1, name: "D" }).waitFor();
-  await page.getByRole("link", { name: "End" }).click();
+  await page.getByRole("link", { name: "End", exact: true }).click();
   await page.waitForFunction(() => (document.querySelector(".reader-body")?.scrollTop ?? 0) > 500);
   assert.deepEqual(await findings(page), []);
 });
