@@ -16,6 +16,7 @@ import { BadInput, readEntries, readFolder } from "./inputs.ts";
 import { evaluateItems } from "./items.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
+import { evaluateTracing } from "./tracing.ts";
 import { asShipped, variants } from "./variants.ts";
 
 const root = resolve(import.meta.dirname, "..");
@@ -34,6 +35,7 @@ const options = new Command("npm run eval --")
   .option("--grading <file>", "a CSV file with the columns question, reference, answer and score", path)
   .option("--items [dir]", "generate questions from a folder of course files", path)
   .option("--distress <file>", "JSON lines with text and label (distress or harmless)", path)
+  .option("--tracing <dir>", "knowledge tracing, on a folder with train.csv and test.csv", path)
   .option("--embedding-url <url>", "use this OpenAI-compatible embedding server (key: EMBEDDING_KEY)")
   .option("--embedding-model <name>", "the model on that server, or the path of a GGUF file")
   .option("--json", "print one JSON object instead of tables")
@@ -56,6 +58,7 @@ const options = new Command("npm run eval --")
   .opts<
     ChatOptions &
       EmbeddingOptions & {
+        tracing?: string;
         distress?: string;
         collection?: string;
         course?: string;
@@ -76,7 +79,8 @@ const options = new Command("npm run eval --")
 const embedder = embedderToMeasure(options, path);
 const rows = options.json || options.show ? [asShipped] : variants;
 try {
-  await requireWorking(embedder);
+  // Knowledge tracing needs no embedding model.
+  if (options.tracing === undefined) await requireWorking(embedder);
   const json = {};
   for await (const report of reports()) {
     Object.assign(json, report.json);
@@ -104,7 +108,8 @@ async function* reports(): AsyncGenerator<Report> {
   if (grading) yield evaluateGrades(grading);
   if (items) yield evaluateGenerated(items);
   if (distress) yield evaluateDistress(distress, embedder, options.show === true);
-  if (collection || course || squad || grading || items || distress) return;
+  if (options.tracing) yield evaluateTracing(options.tracing);
+  if (options.tracing || collection || course || squad || grading || items || distress) return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 

@@ -48,6 +48,7 @@ import { saveGradingComment } from "./grading/save-grading-comment.ts";
 import { showNames } from "./grading/show-names.ts";
 import { updateGrading } from "./grading/update-grading.ts";
 import { gradesReleasedSince, waitingWork } from "./grading/waiting.ts";
+import { rubricEvidence } from "./rubrics/evidence.ts";
 import { indexedAssignments } from "./indexed.ts";
 import { assignments } from "./migrations/0001-assignments.ts";
 import { settingAndHandingIn } from "./migrations/0002-setting-and-handing-in.ts";
@@ -162,6 +163,7 @@ export const assignmentsSlice = {
     assignmentsInContents,
     attemptedAssignments,
     gradableAssignments,
+    rubricEvidence,
     assignmentsOfGroupSet,
     calendarDates({ about: assignmentSubject, between: datedAssignments }),
     dueWork({ about: assignmentSubject, ofPerson: workOfPerson, progress: workOfCourse }),

@@ -121,7 +121,7 @@ export {
   type StudentWork,
   WorkState,
 } from "./contributions/work.ts";
-export { courseCopied, courseDeleted, modulesShown, outlineChanged } from "./events.ts";
+export { courseCopied, courseDeleted, courseStateChanged, enrolmentStarted, modulesShown, outlineChanged } from "./events.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {
   type GroupFacts,
@@ -254,6 +254,18 @@ export async function liveCourseIds(database: Database): Promise<string[]> {
     .orderBy("id")
     .execute();
   return rows.map(({ id }) => id);
+}
+
+/** Whether `liveCourseIds` would list this course. */
+export async function isLiveCourse(database: Database, courseId: string): Promise<boolean> {
+  const row = await tablesOf<CoursesTables>(database)
+    .selectFrom("courses")
+    .select("id")
+    .where("id", "=", courseId)
+    .where("trashed_at", "is", null)
+    .where("staged", "=", 0)
+    .executeTakeFirst();
+  return row !== undefined;
 }
 
 /** The courses that a person teaches, as instructor or teaching assistant, newest first. For FacultyLogin. */

@@ -9,3 +9,5 @@ export const gameUpdated = eventType<GameFacts>("game.updated");
 export const gameDeleted = eventType<GameFacts>("game.deleted");
 /** A live game is over. */
 export const gameFinished = eventType<GameFacts>("game.finished");
+/** Someone answered a question of a game that they play on their own. */
+export const homeworkAnswered = eventType<GameFacts & { studentId: string }>("game.homework_answered");

@@ -3,6 +3,7 @@
 import type { Slice } from "#kernel/declare/slice.ts";
 import { gameParts } from "./contributions/course-parts.ts";
 import { itemsInGames } from "./contributions/item-uses.ts";
+import { gameEvidence } from "./contributions/evidence.ts";
 import { datedGames, gameActs, gameNotifications, gameThing, indexedGames } from "./contributions/places.ts";
 import { dueHomework, gameColumns, lastPlayed } from "./contributions/work.ts";
 import { gamesLife } from "./course-life.ts";
@@ -62,5 +63,6 @@ export const gamesSlice = {
     itemsInGames,
     lastPlayed,
     gameColumns,
+    gameEvidence,
   ],
 } as const satisfies Slice;

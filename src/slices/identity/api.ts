@@ -13,6 +13,7 @@ import { findSchool, schoolId, sealSetUp } from "./school/school.ts";
 import { beginPreview, beginView } from "./sessions/views.ts";
 import type { IdentityTables } from "./tables.ts";
 
+export { personMerged } from "./events.ts";
 export { personColumns, roleColumn } from "./imports/column-names.ts";
 export { settle } from "./imports/decisions.ts";
 export { erasedLineReason } from "./imports/erase-line.ts";

@@ -2,6 +2,9 @@
 
 export { imagesByIds, imagesFor } from "./bank/images.ts";
 export { currentItems, excerptsInBank, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
+export { type ItemText, itemTexts } from "./bank/item-texts.ts";
+export { itemsChanged } from "./events.ts";
+export { currentItems, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
 export { itemsInPools, type PoolItems, poolHasAny } from "./bank/pools.ts";
 export { excerptOf } from "./bank/rows.ts";
 export { fitTogether, leadingItems } from "./bank/total-size.ts";

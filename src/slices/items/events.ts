@@ -5,3 +5,6 @@ import { eventType } from "#kernel/declare/event.ts";
 export const draftsWritten = eventType<{ generationId: string; courseId: string; personId: string }>(
   "item_drafts.written",
 );
+
+/** Questions were added to the bank, or one was edited. */
+export const itemsChanged = eventType<{ courseId: string }>("items.changed");

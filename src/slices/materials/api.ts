@@ -9,6 +9,7 @@ export {
 } from "./contents/hidden-activities.ts";
 export { listMaterialOutline, type OutlinedMaterial } from "./contents/material-outline.ts";
 export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
+export { materialChanges } from "./events.ts";
 export { readingOfStudent } from "./reading/reading-of-courses.ts";
 export { Material, materialIdField, materialIdsField, revisionField } from "./schema.ts";
 export { materialSubject } from "./subjects.ts";

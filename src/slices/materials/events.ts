@@ -15,3 +15,13 @@ export const materialRemoved = eventType<MaterialFacts>("material.removed");
 export const materialRestored = eventType<MaterialFacts>("material.restored");
 /** A student has read it to the end, or marked it as read. */
 export const materialRead = eventType<MaterialFacts & { personId: string }>("material.read");
+
+/** All events after which a material may have other contents, or other readers. */
+export const materialChanges = [
+  materialAdded,
+  materialUpdated,
+  materialPublished,
+  materialUnpublished,
+  materialRemoved,
+  materialRestored,
+];

@@ -14,14 +14,7 @@ import {
 import { audienceOfCourse } from "#slices/courses/api.ts";
 import { isRecording } from "./captions/captions.ts";
 import { openMaterials } from "./contents/open-materials.ts";
-import {
-  materialAdded,
-  materialPublished,
-  materialRemoved,
-  materialRestored,
-  materialUnpublished,
-  materialUpdated,
-} from "./events.ts";
+import { materialChanges } from "./events.ts";
 import { materialSubject } from "./subjects.ts";
 import type { CaptionsTable, MaterialsTable, MaterialsTables } from "./tables.ts";
 
@@ -33,14 +26,7 @@ export const indexedMaterials = searchable({
   kind,
   path: materialSubject.path,
   changed: on(
-    [
-      materialAdded,
-      materialUpdated,
-      materialPublished,
-      materialUnpublished,
-      materialRemoved,
-      materialRestored,
-    ],
+    materialChanges,
     ({ materialId }) => materialId,
   ),
   async changes(database, sourceIds) {

@@ -20,6 +20,7 @@ import { datedMaterials } from "./dated.ts";
 import { getMaterialDocument } from "./documents/get-material-document.ts";
 import { keepDocuments } from "./documents/keep-documents.ts";
 import { readDocument } from "./documents/read-document.ts";
+import { readingEvidence } from "./reading/evidence.ts";
 import { indexedMaterials } from "./indexed.ts";
 import { addLink } from "./material/add-link.ts";
 import { changeLink } from "./material/change-link.ts";
@@ -115,6 +116,7 @@ export const materialsSlice = {
     ...materialsActs,
     ...materialsNotifications,
     indexedMaterials,
+    readingEvidence,
     materialsOfGroupSet,
     calendarDates({ about: materialSubject, between: datedMaterials }),
     news({ kind: "material", about: materialSubject, since: materialsReleasedSince }),

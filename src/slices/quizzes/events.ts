@@ -10,6 +10,8 @@ export const quizUnpublished = eventType<QuizFacts>("quiz.unpublished");
 export const quizDeleted = eventType<QuizFacts>("quiz.deleted");
 /** An instructor released the results. */
 export const resultsReleased = eventType<QuizFacts>("quiz.results-released");
+/** The release was undone. */
+export const resultsHidden = eventType<QuizFacts>("quiz.results-hidden");
 
 type StudentFacts = QuizFacts & { studentId: string };
 /** A student got more time or attempts for one quiz. */
@@ -17,3 +19,5 @@ export const accommodationGranted = eventType<StudentFacts>("quiz.accommodation-
 export const attemptSubmitted = eventType<StudentFacts & { attemptId: string }>("attempt.submitted");
 /** Grading or regrading has changed a grade that the student can see. */
 export const quizGraded = eventType<StudentFacts>("quiz.graded");
+/** An answer was graded or regraded, whether the student can see that or not. */
+export const attemptRescored = eventType<StudentFacts>("attempt.rescored");

@@ -10,6 +10,7 @@ import { submitOverdue } from "./attempts/finish.ts";
 import { attemptedQuizzes } from "./attempts/open-work.ts";
 import { attemptOperations } from "./attempts/operations.ts";
 import { quizParts } from "./contributions/course-parts.ts";
+import { quizEvidence } from "./contributions/evidence.ts";
 import { gradableQuestions } from "./contributions/gradable.ts";
 import { quizColumns } from "./contributions/grades.ts";
 import { itemsInQuizzes } from "./contributions/item-uses.ts";
@@ -86,6 +87,7 @@ export const quizzesSlice = {
     itemsInQuizzes,
     quizColumns,
     gradableQuestions,
+    quizEvidence,
     copyChoice({
       name: "quizzes",
       isDefault: true,

@@ -13,4 +13,4 @@ export {
   retrieve,
   stillReadable,
 } from "./retrieve.ts";
-export { type IndexedPassage, passagesOfSources } from "./source-passages.ts";
+export { type IndexedPassage, passagesOfSources, StillReading } from "./source-passages.ts";

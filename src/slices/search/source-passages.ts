@@ -5,6 +5,12 @@ import { readableOf, type Search, versionsOf } from "./access.ts";
 /** A book of about 1,000 pages. */
 const passagesMax = 3_000;
 
+/** This node's index is behind. Try again in a moment. */
+export class StillReading extends Error {
+  override readonly name = "StillReading";
+  override readonly message = "A file is still being read.";
+}
+
 export type IndexedPassage = {
   readonly sourceId: string;
   readonly title: string;
@@ -42,11 +48,13 @@ export async function passagesOfSources(
     const [progress] = await textIndex.progress([source]);
     const file = progress?.file;
     if (!progress || (found.sha256 && (file?.sha256 !== found.sha256 || file.state === "waiting")))
-      throw new Error("A file is still being read.");
+      throw new StillReading();
     const entries = await textIndex.entries(
       { ...source, versions: versionsOf(found) },
       { offset: 0, limit: passagesMax - passages.length },
     );
+    // Even an empty material has an entry for its title, once the index has its current edition.
+    if (entries.length === 0 && passages.length < passagesMax) throw new StillReading();
     for (const { part, place, heading, body: text, markdown = text } of entries)
       if (part !== "about")
         passages.push({ sourceId: source.sourceId, title: found.title, place, heading, text, markdown });

@@ -28,3 +28,4 @@ export {
 } from "./mastery/stored-mastery.ts";
 export { masteryOfStudent, masteryOfStudents, type StudentMastery } from "./mastery/student-mastery.ts";
 export { isPersonalized, optedOutPeople } from "./personalization/opt-outs.ts";
+export { updateSkillsNow } from "./updates/update-now.ts";

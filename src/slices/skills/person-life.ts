@@ -6,7 +6,7 @@ export const skillsPerson = personLifeFor<SkillsTables>()({
   tables: {
     skills: { key: ["id"], authored: ["updated_by"] },
     skill_matches: "nobody",
-    skill_difficulties: "nobody",
+    skill_courses: "nobody",
     student_mastery: {
       key: ["course_id", "person_id"],
       theirs: ["person_id"],

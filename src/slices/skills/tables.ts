@@ -39,10 +39,10 @@ export interface SkillMatchesTable {
   fingerprint: string;
 }
 
-/** How the class did in each skill at the last recomputation. */
-export interface SkillDifficultiesTable {
+/** A course whose skills have been derived. */
+export interface SkillCoursesTable {
   course_id: string;
-  /** JSON: `AnswerCounts` by the skill's id. */
+  /** JSON: the class's `AnswerCounts` at the last recomputation, by the skill's id. */
   counts: string;
 }
 
@@ -53,13 +53,14 @@ export interface StudentMasteryTable {
   /** JSON: see `mastery/stored-mastery.ts`. */
   skills: string;
   days: string;
+  calculated_at: number;
 }
 
 /** What is out of date, and when to update it. */
 export interface SkillUpdatesTable {
   course_id: string;
-  /** The course's skills, the mastery of its class, or that of one student. */
-  kind: "skills" | "class" | "student";
+  /** The course's skills, or the mastery of one student, of the class, or of all classes. That has an empty course. */
+  kind: "skills" | "student" | "class" | "school";
   /** Empty unless it's for a student. */
   person_id: string;
   due_at: number;
@@ -70,7 +71,7 @@ export interface SkillUpdatesTable {
 export interface SkillsTables {
   skills: SkillsTable;
   skill_matches: SkillMatchesTable;
-  skill_difficulties: SkillDifficultiesTable;
+  skill_courses: SkillCoursesTable;
   student_mastery: StudentMasteryTable;
   skill_updates: SkillUpdatesTable;
   /** The people who have turned personalization off. */
@@ -81,7 +82,7 @@ export interface SkillsTables {
 export const skillsTables: Readonly<Record<keyof SkillsTables, TableFacts>> = {
   skills: { personal: ["updated_by"] },
   skill_matches: { personal: [] },
-  skill_difficulties: { personal: [] },
+  skill_courses: { personal: [] },
   student_mastery: { personal: ["person_id", "skills", "days"] },
   skill_updates: { personal: ["person_id"] },
   personalization_opt_outs: { personal: ["person_id"] },

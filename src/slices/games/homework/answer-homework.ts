@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { homeworkAnswered } from "../events.ts";
 import { settingsOf } from "../game/games.ts";
 import { newAnswerRow } from "../game/players.ts";
 import { playsHomework } from "../policy.ts";
@@ -24,7 +25,7 @@ export const answerHomework = operation({
     too_early: "failed_precondition",
     already_answered: "failed_precondition",
   },
-  async handle({ input: { number, answer }, found: { row }, actor, tx, now, skipAudit }) {
+  async handle({ input: { number, answer }, found: { row }, actor, tx, now, emit, skipAudit }) {
     requireNotOver(row, now);
     const progress = await loadProgress(tx, row, personOf(actor).personId, now);
     if (progress === null || number > progress.player.number)
@@ -45,6 +46,7 @@ export const answerHomework = operation({
       .execute();
     if (number === row.question_count)
       await tx.updateTable("game_players").set({ finished_at: now }).where("id", "=", player.id).execute();
+    emit(homeworkAnswered, { gameId: row.id, courseId: row.course_id, studentId: personOf(actor).personId });
     skipAudit();
     return {};
   },

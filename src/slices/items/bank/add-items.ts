@@ -1,6 +1,7 @@
 /** The one way into the bank, for the editor, copies, imports and generated items. */
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { itemsChanged } from "../events.ts";
 import { type ItemContent, tidied } from "../item/content.ts";
 import { withStoredIds } from "../item/part-ids.ts";
 import { problemsOf } from "../item/problems.ts";
@@ -27,7 +28,7 @@ export function contentToStore(
 
 /** Adds items and returns their ids. Each changes two rows, and one more for each new image. */
 export async function addItems(
-  { tx, now, newId }: Pick<Step<ItemsTables>, "tx" | "now" | "newId">,
+  { tx, now, newId, emit }: Pick<Step<ItemsTables>, "tx" | "now" | "newId" | "emit">,
   {
     courseId,
     by,
@@ -69,5 +70,6 @@ export async function addItems(
     await insertVersion(tx, row, content);
     ids.push(row.id);
   }
+  emit(itemsChanged, { courseId });
   return ids;
 }

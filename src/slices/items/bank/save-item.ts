@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
+import { itemsChanged } from "../events.ts";
 import { itemWarnings } from "../item/warnings.ts";
 import { itemRows } from "../policy.ts";
 import { type NewItem, type StoredItem, versionsMax } from "../schema.ts";
@@ -20,7 +21,7 @@ export const savingRefusals = {
 export async function saveItem(
   context: Pick<
     CommandContext<ItemsTables, { readonly version: number }, unknown>,
-    "tx" | "actor" | "now" | "input"
+    "tx" | "actor" | "now" | "input" | "emit"
   > & { readonly found: FoundRow<ItemsTable> },
   change: (current: NewItem) => NewItem,
 ): Promise<StoredItem> {
@@ -32,6 +33,7 @@ export async function saveItem(
   const { content } = item;
   const warnings = itemWarnings(content);
   const columns = columnsOf(item);
+  context.emit(itemsChanged, { courseId: row.course_id });
   if (isDeepStrictEqual(content, current.content)) {
     await tx.updateTable("items").set(columns).where("id", "=", row.id).execute();
     return { ...listedItemOf({ ...row, ...columns }), content, warnings };

@@ -25,7 +25,7 @@ export async function loadReview(
 ): Promise<Review> {
   const rules = await loadClassRules(db, [quiz.course_id]);
   const grade = gradeShownFrom(quiz, rules) <= now;
-  const answers = grade && shownFrom(quiz.review_answers, quiz, rules) <= now;
+  const answers = answersShownFrom(quiz, rules) <= now;
   return { grade, answers, solutions: answers && shownFrom(quiz.review_solutions, quiz, rules) <= now };
 }
 
@@ -65,6 +65,11 @@ async function sharesItemWithOpenAttempt(
 /** From when students see their grades. Infinity if no such time is known. */
 export function gradeShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
   return shownFrom(quiz.review_grade, quiz, rules);
+}
+
+/** From when students see which of their answers were right. */
+export function answersShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
+  return Math.max(gradeShownFrom(quiz, rules), shownFrom(quiz.review_answers, quiz, rules));
 }
 
 /** The same for the grade, the answers and the solutions. */

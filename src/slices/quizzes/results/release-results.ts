@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { resultsReleased } from "../events.ts";
+import { resultsHidden, resultsReleased } from "../events.ts";
 import { managesQuiz, quizRows } from "../policy.ts";
 import { loadReview } from "../quiz/review.ts";
 import { quizIdField, SavedQuiz } from "../schema.ts";
@@ -24,6 +24,7 @@ export const releaseResults = operation({
     const after = await loadReview(tx, saved, now);
     if ((["grade", "answers", "solutions"] as const).some((part) => after[part] && !before[part]))
       emit(resultsReleased, { quizId, courseId });
+    if (before.answers && !after.answers) emit(resultsHidden, { quizId, courseId });
     return { quizId, version: saved.version, warnings: [] };
   },
 });

@@ -2,7 +2,7 @@
 import type { Step } from "#kernel/declare/step.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { scoreAttempt } from "../attempts/scoring.ts";
-import { quizGraded } from "../events.ts";
+import { attemptRescored, quizGraded } from "../events.ts";
 import { loadReview } from "../quiz/review.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { gradeOf } from "./grade.ts";
@@ -19,6 +19,7 @@ export async function rescore(
   // An open attempt is scored when it's submitted.
   if (attempt === undefined || attempt.submitted_at === null) return;
   const scored = await scoreAttempt(step, attempt);
+  emit(attemptRescored, { quizId: quiz.id, courseId: quiz.course_id, studentId });
   const grade = gradeOf(
     quiz,
     before.map((each) => (each === attempt ? scored : each)),

@@ -12,12 +12,14 @@ export async function skillByTask(
   if (!(await hasSkillTables(database))) return new Map();
   const rows = await tablesOf<SkillsTables>(database)
     .selectFrom("skill_matches")
-    .select(["task_id", "skill_id"])
-    .where("course_id", "=", courseId)
+    .innerJoin("skills", "skills.id", "skill_id")
+    .select(["task_id", "skills.id"])
+    .where("skill_matches.course_id", "=", courseId)
+    .where("removed_at", "is", null)
     .$if(kind !== undefined, (query) => query.where("kind", "=", kind ?? "question"))
     .orderBy("task_id")
     .execute();
-  return new Map(rows.flatMap(({ task_id, skill_id }) => (skill_id === null ? [] : [[task_id, skill_id]])));
+  return new Map(rows.map(({ task_id, id }) => [task_id, id]));
 }
 
 /** The skill of each question in the bank, by the item's id. Archived questions and those of exams are included. */

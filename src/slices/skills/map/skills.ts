@@ -1,8 +1,9 @@
 /** Reads the skills of a course, and decides which of them a student may see. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { outlineOf } from "#slices/courses/api.ts";
-import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
+import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
 import { skills as migration } from "../migrations/0001-skills.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 
@@ -13,8 +14,8 @@ export interface SkillSource {
   readonly place: string;
   /** The headings of its section, joined by " › ". Passages with this `heading`, or one below it, teach the skill. */
   readonly heading: string;
-  /** The revision that a skill's title was read from, if students couldn't open it then. */
-  readonly draftRevision?: number;
+  /** The `materialEdition` that a skill's title was read from, if students couldn't open it then. */
+  readonly draftEdition?: string;
 }
 
 export interface Skill {
@@ -28,6 +29,12 @@ export interface Skill {
   readonly sources: readonly SkillSource[];
 }
 
+export type EditableField = "title" | "sources" | "prerequisites";
+
+/** Changes with a material's title and its text. */
+export const materialEdition = ({ title, revision }: OutlinedMaterial): string => editionOf(title, revision);
+
+export const editedFieldsOf = (row: Pick<SkillsTable, "edited">) => JSON.parse(row.edited) as EditableField[];
 export const sourcesOf = (row: Pick<SkillsTable, "sources">) => JSON.parse(row.sources) as SkillSource[];
 export const prerequisitesOf = (row: Pick<SkillsTable, "prerequisites">) =>
   JSON.parse(row.prerequisites) as string[];
@@ -77,12 +84,12 @@ export async function skillsOfStudent(
   if (rows.length === 0) return [];
   const reading = await readingOfStudent(database, { ...question, isForGraders: false });
   const open = new Set(reading.filter(({ locks }) => locks.length === 0).map(({ id }) => id));
-  const hasDrafts = rows.some((row) => sourcesOf(row).some((source) => source.draftRevision !== undefined));
+  const hasDrafts = rows.some((row) => sourcesOf(row).some((source) => source.draftEdition !== undefined));
   const materials = hasDrafts ? await listMaterialOutline(database, question.courseId) : [];
-  const revisions = new Map(materials.map(({ materialId, revision }) => [materialId, revision]));
+  const editions = new Map(materials.map((material) => [material.materialId, materialEdition(material)]));
   // Skills are derived a moment later, and a heading that was deleted just before publishing must not show.
-  const isOpen = ({ materialId, draftRevision }: SkillSource) =>
-    open.has(materialId) && (draftRevision === undefined || draftRevision === revisions.get(materialId));
+  const isOpen = ({ materialId, draftEdition }: SkillSource) =>
+    open.has(materialId) && (draftEdition === undefined || draftEdition === editions.get(materialId));
   const seen = rows.filter((row) => sourcesOf(row).length === 0 || sourcesOf(row).some(isOpen));
   const modules = await moduleTitles(database, question.courseId, { drafts: false });
   return inOutlineOrder(seen, modules).map((skill) => ({ ...skill, sources: skill.sources.filter(isOpen) }));

@@ -2,18 +2,20 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { hasSkillTables } from "../map/skills.ts";
 import { type AnswerCounts, difficultiesOf } from "../model/difficulty.ts";
-import { shippedWeights } from "../model/weights.ts";
+import { tracingModel } from "../model/tracing-model.ts";
+import { activeVersion } from "#slices/predictions/api.ts";
 import type { SkillsTables } from "../tables.ts";
 import type { MasteryModel } from "./fold.ts";
 
 export async function loadCourseModel(database: Database, courseId: string): Promise<MasteryModel> {
   const row = (await hasSkillTables(database))
     ? await tablesOf<SkillsTables>(database)
-        .selectFrom("skill_difficulties")
+        .selectFrom("skill_courses")
         .select("counts")
         .where("course_id", "=", courseId)
         .executeTakeFirst()
     : undefined;
   const counts = JSON.parse(row?.counts ?? "{}") as Record<string, AnswerCounts>;
-  return { weights: shippedWeights, difficulties: difficultiesOf(new Map(Object.entries(counts))) };
+  const { parameters: weights } = await activeVersion(database, tracingModel);
+  return { weights, difficulties: difficultiesOf(new Map(Object.entries(counts))) };
 }

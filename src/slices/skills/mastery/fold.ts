@@ -1,6 +1,7 @@
 /** Mastery is a pure fold over a student's evidence. What its numbers and levels mean is decided here. */
 import type { Difficulties } from "../model/difficulty.ts";
-import { isRight, Learner } from "../model/learner.ts";
+import { isRight } from "../model/counters.ts";
+import { Learner } from "../model/learner.ts";
 import { chanceOf, type Weights } from "../model/weights.ts";
 
 export const masteryLevels = ["not_started", "learning", "needs_practice", "mastered"] as const;
@@ -62,6 +63,8 @@ export function foldMastery<Piece extends Observation>(
 ): FoldedMastery {
   const learner = new Learner(difficulties);
   const skills = new Map<string, SkillMastery>();
+  const forecast = (skillId: string, afterBreak: boolean) =>
+    chanceOf(weights, { features: learner.features(skillId, afterBreak), key: skillId });
   for (const piece of evidence) {
     const { skillId, at, credit } = piece;
     const before = skills.get(skillId) ?? notStarted;
@@ -69,11 +72,11 @@ export function foldMastery<Piece extends Observation>(
     const after =
       credit === null
         ? afterReading(before, at)
-        : afterAnswer(before, { at, credit, estimate: chanceOf(weights, learner.features(skillId, true)) });
+        : afterAnswer(before, { at, credit, estimate: forecast(skillId, true) });
     skills.set(skillId, after);
     onStep?.(piece, after);
   }
-  return { skills, forecast: (skillId) => chanceOf(weights, learner.features(skillId)) };
+  return { skills, forecast: (skillId) => forecast(skillId, false) };
 }
 
 /** Reading starts a skill, but proves nothing. */

@@ -1,8 +1,13 @@
 /** The stored mastery of a class. It follows the evidence within a second, and can be recomputed at any time. */
+import { Temporal } from "temporal-polyfill";
+import { present } from "#base/assert.ts";
+import { minuteMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import { courseSkills, hasSkillTables, type Skill } from "../map/skills.ts";
+import { isRight } from "../model/counters.ts";
 import type { SkillsTables } from "../tables.ts";
+import type { SourcedEvidence } from "./evidence.ts";
 import type { MasteryLevel, SkillMastery } from "./fold.ts";
 
 /** A class has tens of thousands of these, so they're stored without the names of the fields. */
@@ -76,4 +81,48 @@ function unpacked([
   masteredAt,
 ]: StoredSkill): SkillMastery {
   return { level, chance, answers, right, rightInARow, lastAt, masteredAt };
+}
+
+/** The column `skills` for a student's folded mastery. */
+export function skillsColumn(skills: ReadonlyMap<string, SkillMastery>): string {
+  const packed = [...skills].map(([skillId, skill]): [string, StoredSkill] => {
+    const { level, chance, answers, right, rightInARow, lastAt, masteredAt } = skill;
+    const rounded = chance === null ? null : Math.round(chance * 10_000) / 10_000;
+    return [skillId, [level, rounded, answers, right, rightInARow, lastAt, masteredAt]];
+  });
+  return JSON.stringify(Object.fromEntries(packed));
+}
+
+/** The column `days` for a student's evidence, oldest first. */
+export function daysColumn(evidence: readonly SourcedEvidence[], timeZone: string): string {
+  const days: { day: string; answers: number; right: number; readings: number }[] = [];
+  let endsAt = -Infinity;
+  for (const { at, credit } of evidence) {
+    if (at >= endsAt) {
+      const date = dayOf(at, timeZone);
+      days.push({ day: date.day, answers: 0, right: 0, readings: 0 });
+      endsAt = date.endsAt;
+    }
+    const day = present(days.at(-1), "a day was added");
+    day[credit === null ? "readings" : "answers"]++;
+    if (credit !== null && isRight(credit)) day.right++;
+  }
+  return JSON.stringify(days);
+}
+
+/** Time zones are slow, and all students of a class are active on the same days. */
+const knownDays = new Map<string, { readonly day: string; readonly endsAt: number }>();
+const knownDaysMax = 20_000;
+
+function dayOf(at: number, timeZone: string) {
+  // No time zone starts its day in the middle of a quarter of an hour.
+  const key = `${timeZone} ${Math.floor(at / (15 * minuteMs))}`;
+  let known = knownDays.get(key);
+  if (known === undefined) {
+    const date = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();
+    known = { day: date.toString(), endsAt: date.add({ days: 1 }).toZonedDateTime(timeZone).epochMilliseconds };
+    if (knownDays.size >= knownDaysMax) knownDays.clear();
+    knownDays.set(key, known);
+  }
+  return known;
 }

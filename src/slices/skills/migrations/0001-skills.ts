@@ -30,7 +30,7 @@ export const skills: Migration = {
       .addColumn("fingerprint", "text", (column) => column.notNull())
       .addPrimaryKeyConstraint("skill_matches_key", ["course_id", "task_id"]),
     schema
-      .createTable("skill_difficulties")
+      .createTable("skill_courses")
       .addColumn("course_id", "text", (column) => column.notNull().primaryKey())
       .addColumn("counts", "text", (column) => column.notNull()),
     schema
@@ -39,6 +39,7 @@ export const skills: Migration = {
       .addColumn("person_id", "text", (column) => column.notNull())
       .addColumn("skills", "text", (column) => column.notNull())
       .addColumn("days", "text", (column) => column.notNull())
+      .addColumn("calculated_at", "integer", (column) => column.notNull())
       .addPrimaryKeyConstraint("student_mastery_key", ["course_id", "person_id"]),
     schema.createIndex("student_mastery_by_person").on("student_mastery").columns(["person_id"]),
     schema

@@ -1,4 +1,5 @@
 /** How hard each skill is, counted from a class's answers. */
+import { logit } from "#slices/predictions/api.ts";
 
 /** The answers of many students in one skill. `right` is the sum of their credit. */
 export interface AnswerCounts {
@@ -16,9 +17,6 @@ export type Difficulties = (skillId: string, isFirst: boolean) => number;
 const usualRate = 0.7;
 /** A skill's own rate counts as much as the class's after this many answers. */
 const priorAnswers = 10;
-
-export const logit = (chance: number): number => Math.log(chance / (1 - chance));
-export const sigmoid = (logOdds: number): number => 1 / (1 + Math.exp(-logOdds));
 
 /** Adds the answers of one student, oldest first, to `counts`. */
 export function countAnswers(
@@ -52,8 +50,9 @@ export function difficultiesOf(
   }
   const classRate = shrunk(right, answers, usualRate);
   return (skillId, isFirst) => {
+    const count = counts.get(skillId);
     const others = (field: keyof AnswerCounts) =>
-      (counts.get(skillId)?.[field] ?? 0) - (own?.get(skillId)?.[field] ?? 0);
+      count === undefined ? 0 : count[field] - (own?.get(skillId)?.[field] ?? 0);
     const rate = shrunk(others("right"), others("answers"), classRate);
     return logit(isFirst ? shrunk(others("firstRight"), others("students"), rate) : rate);
   };

@@ -1,36 +1,47 @@
-/** The logistic regression that turns a learner's features into the chance of a right answer. */
-import { sigmoid } from "./difficulty.ts";
+/** The logistic regression that turns a learner's features into the chance of a right answer, and its training. */
+import { z } from "zod";
+import { dotProduct, type Example, fitLogisticRegression, type ModelInput, sigmoid } from "#slices/predictions/api.ts";
+import { features } from "./features.ts";
 
-export interface Weights {
-  readonly intercept: number;
-  /** One for each feature, standardized by `means` and `deviations`. */
-  readonly weights: readonly number[];
-  readonly means: readonly number[];
-  readonly deviations: readonly number[];
+const WeightList = z.array(z.number()).length(features.length);
+export const Weights = z.object({
+  common: WeightList,
+  /** Added to the common weights, by the skill's id. */
+  corrections: z.record(z.string(), WeightList),
+});
+export type Weights = z.output<typeof Weights>;
+
+export const shippedWeights: Weights = { common: features.map(({ shipped = 0 }) => shipped), corrections: {} };
+
+/** `key` is the id of the skill. */
+export function chanceOf({ common, corrections }: Weights, { features: values, key = "" }: ModelInput): number {
+  const correction = Object.hasOwn(corrections, key) ? corrections[key] : undefined;
+  return sigmoid(dotProduct(common, values) + dotProduct(correction ?? [], values));
 }
 
-/** Trained on ASSISTments 2009 and 2015. */
-export const shippedWeights: Weights = {
-  intercept: 0.9973,
-  weights: [
-    0.509, 0.253, -0.0656, -0.147, 0.1451, 0.1921, 0.004, 0.0002, 0, 0.1051, 0.0741, 0.0574, 0, -0.1007,
-  ],
-  means: [
-    0.9186, 0.9021, 0.1666, 2.2594, 2.0155, 1.0769, 0.4099, 0.3922, 0.3739, -0.0063, 0.7407, -0.0582, 0.5881,
-    0.2673,
-  ],
-  deviations: [
-    0.8611, 0.5856, 0.3726, 1.3593, 0.957, 0.8353, 0.8983, 0.8926, 0.887, 0.176, 1.2942, 0.2286, 0.5991,
-    0.5008,
-  ],
-};
+/** About 1,000 answers move a weight halfway from the shipped one. */
+const commonPenalty = 100;
+const correctionPenalties = features.map(({ name }) => (name === "intercept" ? 10 : 100));
+const correctedAnswersMin = 100;
+/** Keeps the parameters below the registry's limit. */
+const correctedSkillsMax = 1_000;
 
-export function chanceOf(
-  { intercept, weights, means, deviations }: Weights,
-  features: readonly number[],
-): number {
-  let sum = intercept;
-  for (const [at, value] of features.entries())
-    sum += ((weights[at] ?? 0) * (value - (means[at] ?? 0))) / (deviations[at] ?? 1);
-  return sigmoid(sum);
+/** Fits the common weights with the shipped ones as the prior, then a small correction for each well-known skill. */
+export async function trainWeights(examples: readonly Pick<Example, "features" | "key" | "outcome">[]): Promise<Weights> {
+  const signs = features.map(({ sign = 0 }) => sign);
+  const common = rounded(
+    await fitLogisticRegression(examples, { prior: shippedWeights.common, penalty: commonPenalty, signs }),
+  );
+  const skills = [...Map.groupBy(examples, ({ key = "" }) => key)]
+    .filter(([, own]) => own.length >= correctedAnswersMin)
+    .sort(([, one], [, other]) => other.length - one.length)
+    .slice(0, correctedSkillsMax);
+  const corrections: [string, number[]][] = [];
+  for (const [skillId, own] of skills) {
+    const weights = await fitLogisticRegression(own, { prior: common, penalty: correctionPenalties, signs });
+    corrections.push([skillId, rounded(weights.map((weight, at) => weight - (common[at] ?? 0)))]);
+  }
+  return { common, corrections: Object.fromEntries(corrections) };
 }
+
+const rounded = (weights: readonly number[]) => weights.map((weight) => Math.round(weight * 10_000) / 10_000 || 0);

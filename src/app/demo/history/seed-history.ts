@@ -1,0 +1,62 @@
+/**
+ * Adds a class with five weeks of history to the demo school, so that skills, practice and insights have something to
+ * show. It takes seconds, so tests only get it if they ask.
+ */
+import { dayMs } from "#base/time-units.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { Kernel } from "#kernel/kernel.ts";
+import type { CoursesTables } from "#slices/courses/tables.ts";
+import type { MaterialsTables } from "#slices/materials/tables.ts";
+import type { NoticesTables } from "#slices/notices/tables.ts";
+import { updateSkillsNow } from "#slices/skills/api.ts";
+import { people } from "../school.ts";
+import { historyCourse, knownStudents, newStudents, startedDaysAgo } from "./class.ts";
+import { DemoCaller } from "./demo-caller.ts";
+import { instructor, type SeededWeek, seedWeeks } from "./seed-course.ts";
+import { SimulatedStudent } from "./seed-student.ts";
+
+export interface DemoHistory {
+  /** The admin, the instructor and all students of the course are signed in. */
+  readonly caller: DemoCaller;
+  readonly courseId: string;
+  readonly weeks: readonly SeededWeek[];
+  readonly now: number;
+}
+
+export async function seedHistory(
+  kernel: Kernel,
+  { password, now }: { readonly password: string; readonly now: number },
+): Promise<DemoHistory> {
+  const caller = new DemoCaller(kernel, password);
+  for (const { email } of [people.rowan, people.ines, ...knownStudents]) await caller.signIn(email);
+  for (const student of newStudents) await caller.addStudent(people.rowan.email, student);
+  const { courseId } = await caller.call<{ courseId: string }>(instructor, "courses.createCourse", historyCourse);
+  const weeks = await seedWeeks(caller, courseId, now - startedDaysAgo * dayMs);
+  const students = [...knownStudents, ...newStudents];
+  for (const { email } of students)
+    await caller.call(instructor, "courses.enrolPerson", { courseId, email, role: "student" });
+  // Together, so that their commands share commits.
+  await Promise.all(students.map((student, seed) => new SimulatedStudent(caller, student, seed + 1).study(weeks, now)));
+  await kernel.settle();
+  const history = { caller, courseId, weeks, now };
+  await backdateCourse(history);
+  await updateSkillsNow(kernel, courseId);
+  return history;
+}
+
+/** Nothing of these weeks is news anymore. */
+async function backdateCourse({ caller, courseId, weeks, now }: DemoHistory): Promise<void> {
+  const { store } = caller.kernel;
+  await store.write(async ({ database }) => {
+    const db = tablesOf<CoursesTables & MaterialsTables & NoticesTables>(database);
+    const since = now - (startedDaysAgo + 2) * dayMs;
+    await db.updateTable("enrolments").set({ since }).where("course_id", "=", courseId).execute();
+    await db.deleteFrom("notices").where("course_id", "=", courseId).execute();
+    for (const { materialId, startsAt } of weeks)
+      await db
+        .updateTable("materials")
+        .set({ created_at: startsAt, updated_at: startsAt, released_at: startsAt })
+        .where("id", "=", materialId)
+        .execute();
+  });
+}

@@ -1,0 +1,91 @@
+/** Each criterion of a rubric counts toward a skill, once its grade is released. */
+import { tablesOf } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import { type Evidence, learningEvidence } from "#slices/courses/api.ts";
+import {
+  assignmentPublished,
+  gradeChanged,
+  gradeHidden,
+  gradeReleased,
+  namesShown,
+  rubricChanged,
+} from "../events.ts";
+import { hidesNames } from "../grading/grading-settings.ts";
+import { assignmentSubject } from "../subjects.ts";
+import type { AssignmentsTables } from "../tables.ts";
+import { levelReader, storedRubric } from "./rubrics.ts";
+
+/** A copied rubric can have the same ids as its original. */
+const taskIdOf = (assignmentId: string, criterionId: string) => `${assignmentId}/${criterionId}`;
+
+export const rubricEvidence = learningEvidence({
+  kind: "assignment",
+  about: assignmentSubject,
+  changes: [
+    on([gradeReleased, gradeChanged, gradeHidden], ({ courseId, studentId }) => ({
+      courseId,
+      studentIds: [studentId],
+    })),
+    on([namesShown, rubricChanged], ({ courseId }) => ({ courseId })),
+  ],
+  async ofStudents(database, { courseId, studentIds }) {
+    const db = tablesOf<AssignmentsTables>(database);
+    const grades = await db
+      .selectFrom("grades")
+      .innerJoin("submission_attempts as attempt", (join) =>
+        join.onRef("attempt.submission_id", "=", "grades.submission_id").onRef("attempt.attempt", "=", "grades.attempt"),
+      )
+      .select(["student_id", "assignment_id", "levels", "rubric_version", "released_at", "received_at"])
+      .where("grades.course_id", "=", courseId)
+      .where("student_id", "in", studentIds)
+      .where("levels", "is not", null)
+      .execute();
+    if (grades.length === 0) return [];
+    const levelsOf = await levelReader(db, grades);
+    const settings = await db
+      .selectFrom("assignment_grading")
+      .select(["assignment_id", "pseudonym_key", "names_shown_at"])
+      .where("course_id", "=", courseId)
+      .execute();
+    // Graders see mastery by name, which would tell them whose anonymous work this is.
+    const anonymous = new Set(settings.filter(hidesNames).map((row) => row.assignment_id));
+    return grades.flatMap((grade) =>
+      levelsOf(grade)
+        .filter(({ pointsMax }) => pointsMax > 0)
+        .map(({ criterionId, points, pointsMax }): Evidence => {
+          const taskId = taskIdOf(grade.assignment_id, criterionId);
+          return {
+            studentId: grade.student_id,
+            id: taskId,
+            taskId,
+            at: grade.received_at,
+            credit: Math.max(0, points / pointsMax),
+            shownFrom: anonymous.has(grade.assignment_id) ? Infinity : (grade.released_at ?? Infinity),
+            subjectId: grade.assignment_id,
+          };
+        }),
+    );
+  },
+  criteria: {
+    changedBy: [assignmentPublished, rubricChanged, gradeReleased],
+    async inCourse(database, courseId) {
+      const rows = await tablesOf<AssignmentsTables>(database)
+        .selectFrom("assignments")
+        .innerJoin("rubrics", "rubrics.assignment_id", "assignments.id")
+        .selectAll("rubrics")
+        .select("assignments.title")
+        .where("assignments.course_id", "=", courseId)
+        .where("state", "=", "current")
+        .orderBy("assignments.id")
+        .execute();
+      return rows.flatMap((row) =>
+        storedRubric(row).criteria.map(({ criterionId, title, description, levels }) => ({
+          id: taskIdOf(row.assignment_id, criterionId),
+          activityId: row.assignment_id,
+          title: `${row.title}: ${title}`,
+          description: [description, ...levels.map((level) => level.description)].join(" "),
+        })),
+      );
+    },
+  },
+});

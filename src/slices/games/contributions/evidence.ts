@@ -1,0 +1,57 @@
+/** Answers in games count toward skills: those of homework at once, and those of a live game when it's over. */
+import { tablesOf } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import { type Evidence, learningEvidence } from "#slices/courses/api.ts";
+import { gameDeleted, gameFinished, homeworkAnswered } from "../events.ts";
+import { frozenQuestions } from "../game/games.ts";
+import { showsResults } from "../results/results.ts";
+import { isItem } from "../rules/questions.ts";
+import { gameSubject } from "../subjects.ts";
+import type { GamesTables } from "../tables.ts";
+
+export const gameEvidence = learningEvidence({
+  kind: "game",
+  about: gameSubject,
+  changes: [
+    on([homeworkAnswered], ({ courseId, studentId }) => ({ courseId, studentIds: [studentId] })),
+    on([gameFinished, gameDeleted], ({ courseId }) => ({ courseId })),
+  ],
+  async ofStudents(database, { courseId, studentIds }) {
+    const db = tablesOf<GamesTables>(database);
+    const rows = await db
+      .selectFrom("game_players as player")
+      .innerJoin("game_answers as answer", (join) =>
+        join.onRef("answer.game_id", "=", "player.game_id").onRef("answer.player_id", "=", "player.id"),
+      )
+      .select(["player.game_id", "player.person_id", "player.active_at", "player.finished_at"])
+      .select(["answer.player_id", "answer.number", "answer.fraction"])
+      .where("player.person_id", "in", studentIds)
+      .where("player.course_id", "=", courseId)
+      .where("player.removed", "=", 0)
+      .execute();
+    if (rows.length === 0) return [];
+    const games = await db
+      .selectFrom("games")
+      .selectAll()
+      .where("id", "in", [...new Set(rows.map((row) => row.game_id))])
+      .execute();
+    const byGame = Map.groupBy(rows, (row) => row.game_id);
+    return games.flatMap((game) => {
+      const questions = frozenQuestions(game);
+      return (byGame.get(game.id) ?? []).flatMap((row): Evidence | [] => {
+        const question = questions[row.number - 1];
+        if (question === undefined || !isItem(question) || row.fraction === null) return [];
+        return {
+          studentId: row.person_id ?? "",
+          // Answers have no time of their own, so their ids keep them in order.
+          id: `${row.player_id}/${String(row.number).padStart(4, "0")}`,
+          taskId: question.itemId,
+          at: game.pace === "homework" ? (row.finished_at ?? row.active_at) : game.phase_started_at,
+          credit: row.fraction,
+          shownFrom: showsResults(game) ? 0 : Infinity,
+          subjectId: game.id,
+        };
+      });
+    });
+  },
+});

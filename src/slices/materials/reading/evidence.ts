@@ -1,0 +1,24 @@
+/** Reading a material to its end starts the skills that it teaches. */
+import { tablesOf } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import { learningEvidence } from "#slices/courses/api.ts";
+import { materialRead } from "../events.ts";
+import { materialSubject } from "../subjects.ts";
+import type { MaterialsTables } from "../tables.ts";
+
+export const readingEvidence = learningEvidence({
+  kind: "reading",
+  about: materialSubject,
+  changes: [on([materialRead], ({ courseId, personId }) => ({ courseId, studentIds: [personId] }))],
+  async ofStudents(database, { courseId, studentIds }) {
+    const rows = await tablesOf<MaterialsTables>(database)
+      .selectFrom("material_readings")
+      .select(["material_id", "person_id", "read_at"])
+      .where("course_id", "=", courseId)
+      .where("person_id", "in", studentIds)
+      .execute();
+    return rows.flatMap(({ material_id: id, person_id: studentId, read_at: at }) =>
+      at === null ? [] : { studentId, id, taskId: id, at, credit: null, shownFrom: 0, subjectId: id },
+    );
+  },
+});

@@ -1,0 +1,84 @@
+/** A copy of a course keeps its skills and all that instructors have edited. The rest is derived again. */
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
+import { prerequisitesOf, skillRows, sourcesOf } from "./map/skills.ts";
+import type { SkillsTables } from "./tables.ts";
+
+const part = coursePartFor<SkillsTables>();
+const rowsAtOnce = 300;
+
+const skills = part({
+  choice: "outline",
+  rowsEach: 1,
+  read: ({ db, courseId }) => skillRows(db, courseId),
+  idOf: (row) => row.id,
+  async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, relinked }, rows) {
+    for (const row of rows) {
+      const moduleId = row.module_id === "" ? "" : newIdIfCopied(row.module_id);
+      const sources = sourcesOf(row).flatMap((source) => {
+        const materialId = newIdIfCopied(source.materialId);
+        return materialId === null ? [] : { ...source, materialId };
+      });
+      // Without its materials, a skill that was hidden with them would show.
+      if (moduleId === null || (sources.length === 0 && sourcesOf(row).length > 0)) continue;
+      await tx
+        .insertInto("skills")
+        .values({
+          ...row,
+          id: newIdOf(row.id),
+          course_id: courseId,
+          origin: relinked(row.origin),
+          module_id: moduleId,
+          sources: JSON.stringify(sources),
+          prerequisites: JSON.stringify(prerequisitesOf(row).flatMap((id) => newIdIfCopied(id) ?? [])),
+          updated_by: by,
+          updated_at: now,
+        })
+        .execute();
+    }
+  },
+});
+
+const chosenMatches = part({
+  choice: "outline",
+  rowsEach: 1,
+  read: ({ db, courseId }) =>
+    db
+      .selectFrom("skill_matches")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .where("is_manual", "=", 1)
+      .orderBy("task_id")
+      .execute(),
+  idOf: () => null,
+  async write({ tx, courseId, newIdIfCopied, relinked }, rows) {
+    const copies = rows
+      .filter((row) => relinked(row.task_id) !== row.task_id)
+      .map((row) => ({
+        ...row,
+        course_id: courseId,
+        task_id: relinked(row.task_id),
+        skill_id: newIdIfCopied(row.skill_id),
+      }));
+    if (copies.length > 0) await tx.insertInto("skill_matches").values(copies).execute();
+  },
+});
+
+export const skillsLife = courseLifeFor<SkillsTables>()({
+  parts: [skills, chosenMatches],
+  async purge({ tx }, courseId) {
+    const keyed = [
+      ["skill_matches", "task_id"],
+      ["student_mastery", "person_id"],
+      ["skill_updates", "person_id"],
+      ["skill_courses", "course_id"],
+    ] as const;
+    for (const [table, key] of keyed) {
+      const rows = await tx.selectFrom(table).select(`${key} as key`).where("course_id", "=", courseId).limit(rowsAtOnce).execute();
+      if (rows.length === 0) continue;
+      await tx.deleteFrom(table).where("course_id", "=", courseId).where(key, "in", rows.map((row) => row.key)).execute();
+      return true;
+    }
+    return dropRowsOfCourse(tx, ["skills"], courseId);
+  },
+});

@@ -1,0 +1,101 @@
+/** Reads a course's materials and questions, and updates its skills, prerequisites and matches. */
+import { z } from "zod";
+import { type JobRun, lanes } from "#kernel/declare/job.ts";
+import { isLiveCourse } from "#slices/courses/api.ts";
+import { listMaterialOutline, openToAllStudents } from "#slices/materials/api.ts";
+import { passagesOfSources, StillReading } from "#slices/search/api.ts";
+import { skillsDerived } from "../events.ts";
+import { courseSkills, materialEdition, moduleTitles, skillRows } from "../map/skills.ts";
+import { job, type SkillsTables } from "../tables.ts";
+import { requestUpdate } from "../updates/requests.ts";
+import { matchTasks } from "./match-tasks.ts";
+import { type ProposedSkill, proposeSkills, type ReadMaterial, sectionsOf, wholeText } from "./propose-skills.ts";
+import { saveLikelyPrerequisites, saveProposedSkills } from "./save-skills.ts";
+import { compareByWords, type DescribedSkill, likelyPrerequisites } from "./similarity.ts";
+
+type Run = JobRun<SkillsTables, { readonly courseId: string }>;
+
+/** How long to wait for this node's index, such as for a scanned book, or after an upgrade. */
+const indexWaitMs = 20_000;
+
+export const deriveSkills = job({
+  name: "skills.deriveSkills",
+  title: "Update the skills of a course",
+  lane: lanes.documents,
+  inputSchema: z.object({ courseId: z.string() }),
+  async run(run) {
+    const { courseId } = run.input;
+    if (!(await run.read((db) => isLiveCourse(db, courseId)))) return { skills: 0 };
+    const materials = await readMaterials(run);
+    if (materials === null) {
+      await run.write(({ tx, now }) => requestUpdate(tx, { courseId, kind: "skills", dueAt: now + indexWaitMs }));
+      return { skills: 0 };
+    }
+    const proposed = proposeSkills(await run.read((db) => moduleTitles(db, courseId, { drafts: true })), materials);
+    const haveSkillsChanged = await run.write(
+      async (step) => (await isLiveCourse(step.tx, courseId)) && saveProposedSkills(step, courseId, proposed),
+    );
+    const skills = await describeSkills(run, proposed, materials);
+    const byWords = await compareByWords(skills);
+    const prerequisites = await likelyPrerequisites(skills, byWords);
+    await run.write((step) => saveLikelyPrerequisites(step, courseId, prerequisites));
+    run.progress(0.5, "Matching questions to skills");
+    const haveMatchesChanged = await matchTasks(run, skills, byWords);
+    await run.write(async ({ tx, now, emit }) => {
+      if (!(await isLiveCourse(tx, courseId))) return;
+      const { numInsertedOrUpdatedRows: isFirst } = await tx
+        .insertInto("skill_courses")
+        .values({ course_id: courseId, counts: "{}" })
+        .onConflict((conflict) => conflict.doNothing())
+        .executeTakeFirst();
+      // An earlier attempt may have made the changes.
+      if (isFirst || haveSkillsChanged || haveMatchesChanged || run.attempt > 1)
+        await requestUpdate(tx, { courseId, kind: "class", dueAt: now });
+      emit(skillsDerived, { courseId });
+    });
+    return { skills: skills.length };
+  },
+});
+
+/** Null while the index doesn't have all of them yet. */
+async function readMaterials(run: Run): Promise<ReadMaterial[] | null> {
+  const { input, now } = run;
+  const { courseId } = input;
+  const { outline, open } = await run.read(async (db) => {
+    const listed = await listMaterialOutline(db, courseId);
+    const materialIds = listed.map(({ materialId }) => materialId);
+    return { outline: listed, open: await openToAllStudents(db, courseId, { materialIds, now }) };
+  });
+  const materials: ReadMaterial[] = [];
+  try {
+    for (const material of outline) {
+      run.progress(materials.length / outline.length / 2, "Reading the materials");
+      const { materialId, moduleId, title } = material;
+      const passages = await passagesOfSources(run, { courseId, kind: "material", sourceIds: [materialId] });
+      const draft = open.has(materialId) ? {} : { draftEdition: materialEdition(material) };
+      materials.push({ materialId, moduleId, title, sections: sectionsOf(passages), ...draft });
+    }
+  } catch (error) {
+    if (error instanceof StillReading) return null;
+    throw error;
+  }
+  return materials;
+}
+
+/** The stored skills with their texts. One that wasn't derived has the text of its materials. */
+async function describeSkills(
+  { read, input }: Run,
+  proposed: readonly ProposedSkill[],
+  materials: readonly ReadMaterial[],
+): Promise<DescribedSkill[]> {
+  const { skills, rows } = await read(async (db) => ({
+    skills: await courseSkills(db, input.courseId),
+    rows: await skillRows(db, input.courseId),
+  }));
+  const byOrigin = new Map(proposed.map(({ origin, text }) => [origin, text]));
+  const derivedTexts = new Map(rows.map(({ id, origin }) => [id, byOrigin.get(origin)]));
+  return skills.map(({ skillId, moduleId, title, sources }) => {
+    const own = materials.filter(({ materialId }) => sources.some((source) => source.materialId === materialId));
+    return { skillId, moduleId, title, text: derivedTexts.get(skillId) ?? own.map(wholeText).join(" ") };
+  });
+}

@@ -1,0 +1,41 @@
+/** Goes through all answers of a class in small pieces, to count difficulties and to train the model. */
+import { setImmediate } from "node:timers/promises";
+import { studentIdsOf } from "#slices/courses/api.ts";
+import type { ExampleSource } from "#slices/predictions/api.ts";
+import { type AnswerCounts, countAnswers } from "../model/difficulty.ts";
+import { optedOutPeople } from "../personalization/opt-outs.ts";
+import { loadSkillAssigner, type SkillEvidence, shownEvidence } from "./evidence.ts";
+
+/** With 1,000 answers each, they take about 50 ms. */
+export const studentsAtOnce = 5;
+
+/** With fewer, a student could work out from their own mastery how a classmate did. */
+const countedStudentsMin = 5;
+
+type SkillAnswer = SkillEvidence & { readonly credit: number };
+
+/** Yields each student's answers, oldest first. Those who have turned personalization off are left out. */
+export async function* classAnswers(
+  { read, slices, asOf }: ExampleSource,
+  courseId: string,
+): AsyncGenerator<{ readonly studentId: string; readonly answers: readonly SkillAnswer[] }> {
+  const { assign, all } = await read(async (database) => {
+    const optedOut = await optedOutPeople(database);
+    const ids = [...(await studentIdsOf(database, courseId))].filter((id) => !optedOut.has(id));
+    return { assign: await loadSkillAssigner(database, courseId), all: ids.sort() };
+  });
+  for (let start = 0; start < all.length; start += studentsAtOnce) {
+    const studentIds = all.slice(start, start + studentsAtOnce);
+    const students = await read((database) => shownEvidence(database, { slices, courseId, studentIds, now: asOf }));
+    for (const [studentId, { evidence }] of students)
+      yield { studentId, answers: assign(evidence).filter((piece): piece is SkillAnswer => piece.credit !== null) };
+    await setImmediate();
+  }
+}
+
+/** The class's answers in each skill that enough students have answered. */
+export async function countClassAnswers(source: ExampleSource, courseId: string): Promise<Map<string, AnswerCounts>> {
+  const counts = new Map<string, AnswerCounts>();
+  for await (const { answers } of classAnswers(source, courseId)) countAnswers(counts, answers);
+  return new Map([...counts].filter(([, { students }]) => students >= countedStudentsMin));
+}
