@@ -1,7 +1,12 @@
 /** Measures knowledge tracing: how well the product's model forecasts each next answer of students it wasn't trained on. */
 import { join } from "node:path";
 import { auc, calibration } from "#slices/predictions/api.ts";
-import { type AnswerCounts, countAnswers, type Difficulties, difficultiesOf } from "#slices/skills/model/difficulty.ts";
+import {
+  type AnswerCounts,
+  countAnswers,
+  type Difficulties,
+  difficultiesOf,
+} from "#slices/skills/model/difficulty.ts";
 import { withFeatures } from "#slices/skills/model/learner.ts";
 import { chanceOf, shippedWeights, trainWeights, type Weights } from "#slices/skills/model/weights.ts";
 import { type Report, table } from "./figures.ts";
@@ -15,7 +20,10 @@ type Student = readonly Answer[];
 
 /** `folder` has `train.csv` and `test.csv`, with three lines for each student: the count, the skills, the results. */
 export async function evaluateTracing(folder: string): Promise<Report> {
-  const rows = { train: await readStudents(join(folder, "train.csv")), test: await readStudents(join(folder, "test.csv")) };
+  const rows = {
+    train: await readStudents(join(folder, "train.csv")),
+    test: await readStudents(join(folder, "test.csv")),
+  };
   const repeats = repeatingPairs(rows.train);
   const train = rows.train.map((student) => mergeRepeats(student, repeats));
   const test = rows.test.map((student) => mergeRepeats(student, repeats));
@@ -88,7 +96,8 @@ function mergeRepeats(student: Student, repeats: ReadonlySet<string>): Student {
   let skillIds: string[] = [];
   for (const [at, answer] of student.entries()) {
     const before = student[at - 1];
-    const isRepeat = before !== undefined && repeats.has(pairOf(before, answer)) && !skillIds.includes(answer.skillId);
+    const isRepeat =
+      before !== undefined && repeats.has(pairOf(before, answer)) && !skillIds.includes(answer.skillId);
     skillIds = [...(isRepeat ? skillIds : []), answer.skillId];
     const first = isRepeat ? merged.pop() : answer;
     merged.push({ skillId: skillIds.join("+"), credit: (first ?? answer).credit });
@@ -98,13 +107,19 @@ function mergeRepeats(student: Student, repeats: ReadonlySet<string>): Student {
 
 async function readStudents(file: string): Promise<Student[]> {
   const lines = (await readText(file)).trim().split(/\r\n|\r|\n/);
-  const cellsOf = (at: number) => (lines[at] ?? "").split(",").map((cell) => cell.trim()).filter((cell) => cell !== "");
+  const cellsOf = (at: number) =>
+    (lines[at] ?? "")
+      .split(",")
+      .map((cell) => cell.trim())
+      .filter((cell) => cell !== "");
   const students: Student[] = [];
   for (let at = 0; at < lines.length; at += 3) {
     const skills = cellsOf(at + 1);
     const results = cellsOf(at + 2).map(Number);
     if (skills.length !== results.length || results.some((result) => !(result >= 0 && result <= 1)))
-      throw new BadInput(`${file}, line ${at + 3}: expected a result of 0 or 1 for each skill in the line above.`);
+      throw new BadInput(
+        `${file}, line ${at + 3}: expected a result of 0 or 1 for each skill in the line above.`,
+      );
     students.push(skills.map((skillId, position) => ({ skillId, credit: results[position] === 1 ? 1 : 0 })));
   }
   if (students.every(({ length }) => length === 0)) throw new BadInput(`${file} has no answers.`);

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { openNode } from "../../src/app/compose.ts";
+import { seedHistory } from "../../src/app/demo/history/seed-history.ts";
 import { type PersonKey, people } from "../../src/app/demo/school.ts";
 import { readConfig } from "../../src/app/settings/config.ts";
 import { copyDemoSchool, demoPassword } from "../../src/app/testing/demo-school.ts";
@@ -41,8 +42,11 @@ export interface Demo {
 /** Each demo uses the port of the one before, because tabs only keep their compiled code for the same address. */
 let lastPort = 0;
 
-/** With an empty `environment`, it has the embedding model. */
-export async function openDemo(environment: Record<string, string> = withoutModel): Promise<Demo> {
+/** With an empty `environment`, it has the embedding model. The course with a history takes seconds to add. */
+export async function openDemo(
+  environment: Record<string, string> = withoutModel,
+  { withHistory = false } = {},
+): Promise<Demo> {
   const webRoot = await builtWeb(() => {});
   const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-"));
   const data = join(folder, "data");
@@ -51,6 +55,7 @@ export async function openDemo(environment: Record<string, string> = withoutMode
   const flags = { data, "http-port": String(port), "grpc-port": "0" };
   const { config } = readConfig({ flags, environment, file: null });
   const node = await openNode({ config, log: () => {}, webRoot });
+  if (withHistory) await seedHistory(node.kernel, { password: demoPassword, now: Date.now() });
   const addresses = await node.listen();
   if (addresses === null) throw new Error("the demo's node listens");
   node.start();

@@ -10,6 +10,8 @@ import type { Kernel } from "#kernel/kernel.ts";
 import { isSetUp } from "../lifecycle/is-set-up.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import { historyCourse } from "./history/class.ts";
+import { seedHistory } from "./history/seed-history.ts";
 import { seedDemoSchool } from "./seed.ts";
 
 /** Deletes an unfinished demo school in the data folder. Call it before the node opens. */
@@ -41,6 +43,8 @@ export async function ensureDemo(kernel: Kernel, config: Config, say: (line: str
   say("Creating the demo school…");
   try {
     await seedDemoSchool(kernel, { password, now: Date.now(), progress: (line) => say(`  ${line}`) });
+    say(`  ${historyCourse.title}`);
+    await seedHistory(kernel, { password, now: Date.now() });
     await writeFile(demoPassword, `${password}\n`, { mode: 0o600 });
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;

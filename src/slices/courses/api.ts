@@ -121,7 +121,14 @@ export {
   type StudentWork,
   WorkState,
 } from "./contributions/work.ts";
-export { courseCopied, courseDeleted, courseStateChanged, enrolmentStarted, modulesShown, outlineChanged } from "./events.ts";
+export {
+  courseCopied,
+  courseDeleted,
+  courseStateChanged,
+  enrolmentStarted,
+  modulesShown,
+  outlineChanged,
+} from "./events.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {
   type GroupFacts,

@@ -25,10 +25,7 @@ const pagePassagesMax = 2_000;
 export const indexedMaterials = searchable({
   kind,
   path: materialSubject.path,
-  changed: on(
-    materialChanges,
-    ({ materialId }) => materialId,
-  ),
+  changed: on(materialChanges, ({ materialId }) => materialId),
   async changes(database, sourceIds) {
     const rows = await tablesOf<MaterialsTables>(database)
       .selectFrom("materials")

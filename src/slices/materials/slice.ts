@@ -20,7 +20,6 @@ import { datedMaterials } from "./dated.ts";
 import { getMaterialDocument } from "./documents/get-material-document.ts";
 import { keepDocuments } from "./documents/keep-documents.ts";
 import { readDocument } from "./documents/read-document.ts";
-import { readingEvidence } from "./reading/evidence.ts";
 import { indexedMaterials } from "./indexed.ts";
 import { addLink } from "./material/add-link.ts";
 import { changeLink } from "./material/change-link.ts";
@@ -41,6 +40,7 @@ import { getPage } from "./pages/get-page.ts";
 import { discardPageDraft, getPageDraft, savePageDraft } from "./pages/page-drafts.ts";
 import { savePage } from "./pages/save-page.ts";
 import { materialsPerson } from "./personal-data/person-life.ts";
+import { readingEvidence } from "./reading/evidence.ts";
 import { listMaterialReaders, listReaders, listStudentReading } from "./reading/list-readers.ts";
 import { listRecentReading } from "./reading/list-recent-reading.ts";
 import {

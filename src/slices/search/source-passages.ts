@@ -53,8 +53,6 @@ export async function passagesOfSources(
       { ...source, versions: versionsOf(found) },
       { offset: 0, limit: passagesMax - passages.length },
     );
-    // Even an empty material has an entry for its title, once the index has its current edition.
-    if (entries.length === 0 && passages.length < passagesMax) throw new StillReading();
     for (const { part, place, heading, body: text, markdown = text } of entries)
       if (part !== "about")
         passages.push({ sourceId: source.sourceId, title: found.title, place, heading, text, markdown });

@@ -74,9 +74,22 @@ export const skillsLife = courseLifeFor<SkillsTables>()({
       ["skill_courses", "course_id"],
     ] as const;
     for (const [table, key] of keyed) {
-      const rows = await tx.selectFrom(table).select(`${key} as key`).where("course_id", "=", courseId).limit(rowsAtOnce).execute();
+      const rows = await tx
+        .selectFrom(table)
+        .select(`${key} as key`)
+        .where("course_id", "=", courseId)
+        .limit(rowsAtOnce)
+        .execute();
       if (rows.length === 0) continue;
-      await tx.deleteFrom(table).where("course_id", "=", courseId).where(key, "in", rows.map((row) => row.key)).execute();
+      await tx
+        .deleteFrom(table)
+        .where("course_id", "=", courseId)
+        .where(
+          key,
+          "in",
+          rows.map((row) => row.key),
+        )
+        .execute();
       return true;
     }
     return dropRowsOfCourse(tx, ["skills"], courseId);

@@ -1,8 +1,8 @@
 /** The API's types for skills and mastery, and their limits. */
 import { z } from "zod";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { idField } from "#slices/courses/api.ts";
-import { masteryLevels } from "./mastery/fold.ts";
+import { idField, pathField } from "#slices/courses/api.ts";
+import { answersToTell, masteryLevels } from "./mastery/fold.ts";
 
 /** In one course. All of them must fit in one step. */
 export const skillsMax = 200;
@@ -24,3 +24,33 @@ export const SkillSummary = z
     prerequisiteIds: z.array(z.string()).meta({ description: "The skills to learn first." }),
   })
   .meta({ id: "SkillSummary" });
+
+export const prerequisiteIdsField = z
+  .array(idField("a skill of the same course"))
+  .max(prerequisitesMax)
+  .meta({ description: "The skills to learn first." });
+export const materialIdsField = z
+  .array(idField("a material of the same course"))
+  .max(sourcesMax)
+  .meta({ description: "The materials that teach it. Students see the skill once they can open one of them." });
+
+export const SavedSkill = z.object({ skillId: z.string(), version: z.int() }).meta({ id: "SavedSkill" });
+
+export const SkillMaterial = z
+  .object({ materialId: z.string(), title: z.string(), path: pathField })
+  .meta({ id: "SkillMaterial", description: "Where a skill is taught. The path opens at its section." });
+
+export const chanceField = z
+  .number()
+  .nullable()
+  .meta({ description: `The chance of a right answer, from 0 to 1. Null with fewer than ${answersToTell} answers.` });
+
+export const StudentSkill = SkillSummary.extend({
+  level: MasteryLevel,
+  chance: chanceField,
+  answers: z.int(),
+  right: z.int(),
+  rightInARow: z.int(),
+}).meta({ id: "StudentSkill" });
+
+export const studentIdField = idField("the student").optional().meta({ description: "Default: you." });

@@ -4,19 +4,29 @@ import { trainableModel, trainingOptOuts } from "#slices/predictions/api.ts";
 import { skillsLife } from "./course-life.ts";
 import { deriveSkills } from "./deriving/derive-skills.ts";
 import { recomputeClass } from "./mastery/recompute.ts";
+import { getSkillMap } from "./map/get-skill-map.ts";
+import { createSkill } from "./map/create-skill.ts";
+import { updateSkill } from "./map/update-skill.ts";
+import { setSkillRemoved } from "./map/set-skill-removed.ts";
+import { listSkillTasks } from "./map/list-skill-tasks.ts";
+import { setTaskSkill } from "./map/set-task-skill.ts";
+import { getMastery } from "./mastery/get-mastery.ts";
+import { explainMastery } from "./mastery/explain-mastery.ts";
+import { getPersonalization } from "./personalization/get-personalization.ts";
+import { setPersonalization } from "./personalization/set-personalization.ts";
+import { skills } from "./migrations/0001-skills.ts";
 import { tracingModel } from "./model/tracing-model.ts";
+import { skillsPerson } from "./person-life.ts";
 import { optedOutPeople } from "./personalization/opt-outs.ts";
+import { skillsTables } from "./tables.ts";
 import { onChanges } from "./updates/on-changes.ts";
 import { findOlderCourses, runUpdates } from "./updates/run-updates.ts";
-import { skills } from "./migrations/0001-skills.ts";
-import { skillsPerson } from "./person-life.ts";
-import { skillsTables } from "./tables.ts";
 
 export const skillsSlice = {
   name: "skills",
   grpcService: "SkillsService",
   summary: "The skills of a course, and how well each student has mastered them.",
-  operations: [],
+  operations: [getSkillMap, createSkill, updateSkill, setSkillRemoved, listSkillTasks, setTaskSkill, getMastery, explainMastery, getPersonalization, setPersonalization],
   migrations: [skills],
   tables: skillsTables,
   course: skillsLife,
@@ -26,6 +36,8 @@ export const skillsSlice = {
   jobs: [deriveSkills, recomputeClass],
   contributes: [
     trainableModel(tracingModel),
-    trainingOptOuts(async (database, personIds) => (await optedOutPeople(database)).intersection(new Set(personIds))),
+    trainingOptOuts(async (database, personIds) =>
+      (await optedOutPeople(database)).intersection(new Set(personIds)),
+    ),
   ],
 } as const satisfies Slice;

@@ -13,11 +13,36 @@ export const startedDaysAgo = 34;
 
 /** One module each. The last is still a draft, and the assignment of the fifth isn't due yet. */
 export const weeks = [
-  { file: "1-values.md", title: "Values and variables", assignment: "Split the bill", task: "Calculate what each guest pays, and what is left over." },
-  { file: "2-decisions.md", title: "Making decisions", assignment: "Leap years", task: "Decide whether a year is a leap year." },
-  { file: "3-loops.md", title: "Repeating things", assignment: "Guess the number", task: "Let someone guess until they find your number, then print all guesses." },
-  { file: "4-functions.md", title: "Functions", assignment: "Towers of Hanoi", task: "Write a recursive function that prints each move." },
-  { file: "5-collections.md", title: "Collections", assignment: "Count the words", task: "List the ten most common words of a text." },
+  {
+    file: "1-values.md",
+    title: "Values and variables",
+    assignment: "Split the bill",
+    task: "Calculate what each guest pays, and what is left over.",
+  },
+  {
+    file: "2-decisions.md",
+    title: "Making decisions",
+    assignment: "Leap years",
+    task: "Decide whether a year is a leap year.",
+  },
+  {
+    file: "3-loops.md",
+    title: "Repeating things",
+    assignment: "Guess the number",
+    task: "Let someone guess until they find your number, then print all guesses.",
+  },
+  {
+    file: "4-functions.md",
+    title: "Functions",
+    assignment: "Towers of Hanoi",
+    task: "Write a recursive function that prints each move.",
+  },
+  {
+    file: "5-collections.md",
+    title: "Collections",
+    assignment: "Count the words",
+    task: "List the ten most common words of a text.",
+  },
   { file: "6-errors.md", title: "When things go wrong" },
 ] as const;
 

@@ -26,7 +26,10 @@ export class DemoCaller {
   }
 
   /** Adds a student to the school, and signs them in. */
-  async addStudent(admin: string, { name, email }: { readonly name: string; readonly email: string }): Promise<void> {
+  async addStudent(
+    admin: string,
+    { name, email }: { readonly name: string; readonly email: string },
+  ): Promise<void> {
     const { invitationLink } = await this.call<{ invitationLink: string }>(admin, "identity.addPerson", {
       name,
       email,

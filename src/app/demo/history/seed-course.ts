@@ -27,7 +27,11 @@ export interface SeededWeek {
 }
 
 /** Returns the weeks that students can see. */
-export async function seedWeeks(caller: DemoCaller, courseId: string, startedAt: number): Promise<SeededWeek[]> {
+export async function seedWeeks(
+  caller: DemoCaller,
+  courseId: string,
+  startedAt: number,
+): Promise<SeededWeek[]> {
   const bank = await readQuestions();
   const seeded: SeededWeek[] = [];
   const placements: { courseId: string; moduleId: string; assignmentId: string }[] = [];
@@ -41,7 +45,11 @@ export async function seedWeeks(caller: DemoCaller, courseId: string, startedAt:
     });
     const text = await readFile(join(contentFolder, week.file), "utf8");
     const page = { courseId, moduleId, title, text: text.replace(/^# .*\n+/, ""), published: true };
-    const { materialId } = await caller.call<{ materialId: string }>(instructor, "materials.createPage", page);
+    const { materialId } = await caller.call<{ materialId: string }>(
+      instructor,
+      "materials.createPage",
+      page,
+    );
     if (!published) continue;
     const skills = [...text.matchAll(/^## (.*)$/gm)].map(([, heading = ""]) => heading);
     const questions = [];
@@ -49,7 +57,11 @@ export async function seedWeeks(caller: DemoCaller, courseId: string, startedAt:
       for (const content of bank.get(skill) ?? [])
         questions.push({
           skill,
-          item: await caller.call<StoredItem>(instructor, "items.createItem", { courseId, category: [`Week ${number + 1}`], content }),
+          item: await caller.call<StoredItem>(instructor, "items.createItem", {
+            courseId,
+            category: [`Week ${number + 1}`],
+            content,
+          }),
         });
     const { quizId } = await caller.call<{ quizId: string }>(instructor, "quizzes.createQuiz", {
       courseId,
@@ -62,8 +74,14 @@ export async function seedWeeks(caller: DemoCaller, courseId: string, startedAt:
     });
     const startsAt = startedAt + number * 7 * dayMs;
     const dueAt = startsAt + 9 * dayMs;
-    const assignment = await seedAssignment(caller, { courseId, title: week.assignment, instructions: week.task, dueAt }, skills);
-    placements.push(...[quizId, assignment.assignmentId].map((assignmentId) => ({ courseId, moduleId, assignmentId })));
+    const assignment = await seedAssignment(
+      caller,
+      { courseId, title: week.assignment, instructions: week.task, dueAt },
+      skills,
+    );
+    placements.push(
+      ...[quizId, assignment.assignmentId].map((assignmentId) => ({ courseId, moduleId, assignmentId })),
+    );
     seeded.push({ startsAt, dueAt, materialId, quizId, questions, ...assignment });
   }
   // The course materials learn about new activities from the event log.
@@ -74,14 +92,23 @@ export async function seedWeeks(caller: DemoCaller, courseId: string, startedAt:
 
 async function seedAssignment(
   caller: DemoCaller,
-  settings: { readonly courseId: string; readonly title: string; readonly instructions: string; readonly dueAt: number },
+  settings: {
+    readonly courseId: string;
+    readonly title: string;
+    readonly instructions: string;
+    readonly dueAt: number;
+  },
   skills: readonly string[],
 ): Promise<Pick<SeededWeek, "assignmentId" | "criteria">> {
-  const { assignmentId } = await caller.call<{ assignmentId: string }>(instructor, "assignments.createAssignment", {
-    ...settings,
-    pointsMax: 10,
-    published: true,
-  });
+  const { assignmentId } = await caller.call<{ assignmentId: string }>(
+    instructor,
+    "assignments.createAssignment",
+    {
+      ...settings,
+      pointsMax: 10,
+      published: true,
+    },
+  );
   const { criteria } = await caller.call<Pick<SeededWeek, "criteria">>(instructor, "assignments.setRubric", {
     assignmentId,
     version: 0,
@@ -98,7 +125,11 @@ async function readQuestions() {
       const [skill = "", ...lines] = paragraph.split("\n");
       const questions = lines.map((line) => {
         const [text = "", ...answers] = line.split(" | ");
-        const options = answers.map((answer, at) => ({ id: `o${at}`, text: answer, credit: at === 0 ? 1 : 0 }));
+        const options = answers.map((answer, at) => ({
+          id: `o${at}`,
+          text: answer,
+          credit: at === 0 ? 1 : 0,
+        }));
         return { type: "single_choice", text, options };
       });
       return [skill, questions];

@@ -30,13 +30,19 @@ export async function seedHistory(
   const caller = new DemoCaller(kernel, password);
   for (const { email } of [people.rowan, people.ines, ...knownStudents]) await caller.signIn(email);
   for (const student of newStudents) await caller.addStudent(people.rowan.email, student);
-  const { courseId } = await caller.call<{ courseId: string }>(instructor, "courses.createCourse", historyCourse);
+  const { courseId } = await caller.call<{ courseId: string }>(
+    instructor,
+    "courses.createCourse",
+    historyCourse,
+  );
   const weeks = await seedWeeks(caller, courseId, now - startedDaysAgo * dayMs);
   const students = [...knownStudents, ...newStudents];
   for (const { email } of students)
     await caller.call(instructor, "courses.enrolPerson", { courseId, email, role: "student" });
   // Together, so that their commands share commits.
-  await Promise.all(students.map((student, seed) => new SimulatedStudent(caller, student, seed + 1).study(weeks, now)));
+  await Promise.all(
+    students.map((student, seed) => new SimulatedStudent(caller, student, seed + 1).study(weeks, now)),
+  );
   await kernel.settle();
   const history = { caller, courseId, weeks, now };
   await backdateCourse(history);

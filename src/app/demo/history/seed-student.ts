@@ -34,7 +34,8 @@ export class SimulatedStudent {
       const secondAt = readAt + Math.round((1 + this.#random() * 2.5) * dayMs);
       const isFlawless = await this.#takeQuiz(week, readAt + hourMs, 0);
       if (!isFlawless) await this.#takeQuiz(week, secondAt, learning);
-      const submittedAt = week.dueAt + Math.round((late.includes(number) ? 1.5 : -2.5 * this.#random()) * dayMs);
+      const submittedAt =
+        week.dueAt + Math.round((late.includes(number) ? 1.5 : -2.5 * this.#random()) * dayMs);
       if (week.dueAt < now && !missed.includes(number)) await this.#submit(week, submittedAt);
     }
   }
@@ -55,8 +56,12 @@ export class SimulatedStudent {
   /** Returns whether all answers were right. */
   async #takeQuiz({ quizId, questions }: SeededWeek, at: number, gain: number): Promise<boolean> {
     const { email } = this.#student;
-    const { attemptId } = await this.#caller.call<{ attemptId: string }>(email, "quizzes.startAttempt", { quizId });
-    const choices = questions.map(({ skill }) => (this.#succeeds(skill, gain) ? 0 : 1 + Math.round(this.#random())));
+    const { attemptId } = await this.#caller.call<{ attemptId: string }>(email, "quizzes.startAttempt", {
+      quizId,
+    });
+    const choices = questions.map(({ skill }) =>
+      this.#succeeds(skill, gain) ? 0 : 1 + Math.round(this.#random()),
+    );
     for (const [position, { item }] of questions.entries()) {
       const response = { optionIds: [item.content.options[choices[position] ?? 0]?.id ?? ""] };
       await this.#caller.call(email, "quizzes.saveAnswer", { attemptId, position, sequence: 1, response });
@@ -66,7 +71,11 @@ export class SimulatedStudent {
       const db = tablesOf<QuizzesTables>(database);
       const times = { started_at: at, submitted_at: at + 10 * minuteMs };
       await db.updateTable("quiz_attempts").set(times).where("id", "=", attemptId).execute();
-      await db.updateTable("quiz_answers").set({ saved_at: at }).where("attempt_id", "=", attemptId).execute();
+      await db
+        .updateTable("quiz_answers")
+        .set({ saved_at: at })
+        .where("attempt_id", "=", attemptId)
+        .execute();
     });
     return choices.every((choice) => choice === 0);
   }
@@ -74,23 +83,45 @@ export class SimulatedStudent {
   async #submit({ assignmentId, criteria, dueAt }: SeededWeek, at: number): Promise<void> {
     const { email, name } = this.#student;
     const uploadId = await this.#caller.upload(email, "solution.txt", `# The program of ${name}\n`);
-    const { submissionId } = await this.#caller.call<{ submissionId: string }>(email, "assignments.submitAssignment", {
-      assignmentId,
-      uploadId,
-    });
+    const { submissionId } = await this.#caller.call<{ submissionId: string }>(
+      email,
+      "assignments.submitAssignment",
+      {
+        assignmentId,
+        uploadId,
+      },
+    );
     const levels = criteria.map(({ criterionId, title, levels: offered }) => ({
       criterionId,
-      levelId: offered[Number(this.#succeeds(title, learning)) + Number(this.#succeeds(title, learning))]?.levelId ?? "",
+      levelId:
+        offered[Number(this.#succeeds(title, learning)) + Number(this.#succeeds(title, learning))]?.levelId ??
+        "",
     }));
-    await this.#caller.call(instructor, "assignments.gradeSubmission", { submissionId, version: 1, feedback: "", levels });
-    await this.#caller.call(instructor, "assignments.releaseGrades", { assignmentId, submissionIds: [submissionId] });
+    await this.#caller.call(instructor, "assignments.gradeSubmission", {
+      submissionId,
+      version: 1,
+      feedback: "",
+      levels,
+    });
+    await this.#caller.call(instructor, "assignments.releaseGrades", {
+      assignmentId,
+      submissionIds: [submissionId],
+    });
     await this.#caller.kernel.store.write(async ({ database }) => {
       const db = tablesOf<AssignmentsTables>(database);
       const gradedAt = dueAt + 2 * dayMs;
       // The signed receipt would have today's date.
       const attempt = { received_at: at, late: at > dueAt ? 1 : 0, receipt_text: null } as const;
-      await db.updateTable("submission_attempts").set(attempt).where("submission_id", "=", submissionId).execute();
-      await db.updateTable("submissions").set({ updated_at: gradedAt }).where("id", "=", submissionId).execute();
+      await db
+        .updateTable("submission_attempts")
+        .set(attempt)
+        .where("submission_id", "=", submissionId)
+        .execute();
+      await db
+        .updateTable("submissions")
+        .set({ updated_at: gradedAt })
+        .where("id", "=", submissionId)
+        .execute();
       await db
         .updateTable("grades")
         .set({ graded_at: gradedAt, released_at: gradedAt })

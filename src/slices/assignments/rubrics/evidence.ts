@@ -33,7 +33,9 @@ export const rubricEvidence = learningEvidence({
     const grades = await db
       .selectFrom("grades")
       .innerJoin("submission_attempts as attempt", (join) =>
-        join.onRef("attempt.submission_id", "=", "grades.submission_id").onRef("attempt.attempt", "=", "grades.attempt"),
+        join
+          .onRef("attempt.submission_id", "=", "grades.submission_id")
+          .onRef("attempt.attempt", "=", "grades.attempt"),
       )
       .select(["student_id", "assignment_id", "levels", "rubric_version", "released_at", "received_at"])
       .where("grades.course_id", "=", courseId)

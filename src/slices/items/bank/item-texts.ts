@@ -5,10 +5,8 @@ import { splitNames } from "./rows.ts";
 
 export interface ItemText {
   readonly itemId: string;
-  readonly title: string;
   /** Its category, tags, text and answers, folded. It has the key, so it's never for students. */
   readonly text: string;
-  readonly isArchived: boolean;
 }
 
 /** The next questions after the id `after`, including archived ones. */
@@ -19,7 +17,7 @@ export async function itemTexts(
 ): Promise<ItemText[]> {
   const rows = await tablesOf<ItemsTables>(database)
     .selectFrom("items")
-    .select(["id", "title", "excerpt", "category", "tags", "search_key", "archived_at"])
+    .select(["id", "category", "tags", "search_key"])
     .where("course_id", "=", courseId)
     .where("id", ">", after)
     .orderBy("id")
@@ -27,8 +25,6 @@ export async function itemTexts(
     .execute();
   return rows.map((row) => ({
     itemId: row.id,
-    title: row.title || row.excerpt,
     text: [...splitNames(row.category), ...splitNames(row.tags), row.search_key].join(" "),
-    isArchived: row.archived_at !== null,
   }));
 }

@@ -21,17 +21,25 @@ export const quizEvidence = learningEvidence({
   kind: "quiz",
   about: quizSubject,
   changes: [
-    on([attemptSubmitted, attemptRescored], ({ courseId, studentId }) => ({ courseId, studentIds: [studentId] })),
-    on([quizUpdated, resultsReleased, resultsHidden, accommodationGranted, outlineChanged], ({ courseId }) => ({
+    on([attemptSubmitted, attemptRescored], ({ courseId, studentId }) => ({
       courseId,
+      studentIds: [studentId],
     })),
+    on(
+      [quizUpdated, resultsReleased, resultsHidden, accommodationGranted, outlineChanged],
+      ({ courseId }) => ({
+        courseId,
+      }),
+    ),
   ],
   async ofStudents(database, { courseId, studentIds }) {
     const db = tablesOf<QuizzesTables>(database);
     const rows = await db
       .selectFrom("quiz_attempts as attempt")
       .innerJoin("quiz_answers as answer", (join) =>
-        join.onRef("answer.attempt_id", "=", "attempt.id").onRef("answer.course_id", "=", "attempt.course_id"),
+        join
+          .onRef("answer.attempt_id", "=", "attempt.id")
+          .onRef("answer.course_id", "=", "attempt.course_id"),
       )
       .select(["answer.id", "answer.student_id", "answer.quiz_id", "item_id", "saved_at", "submitted_at"])
       .select(["fraction", "manual_hundredths", "answer.points_max_hundredths"])
@@ -45,7 +53,10 @@ export const quizEvidence = learningEvidence({
     const facts = new Map(
       quizzes.map((quiz) => [
         quiz.id,
-        { shownFrom: isVisible(quiz) ? answersShownFrom(quiz, rules) : Infinity, corrections: correctionsOf(quiz) },
+        {
+          shownFrom: isVisible(quiz) ? answersShownFrom(quiz, rules) : Infinity,
+          corrections: correctionsOf(quiz),
+        },
       ]),
     );
     // As in the review, earlier results would give away the answer to what is being asked right now.
@@ -63,7 +74,8 @@ export const quizEvidence = learningEvidence({
         taskId: row.item_id,
         at: row.saved_at,
         credit,
-        shownFrom: open.length > 0 && beingAsked.has(row.student_id + row.item_id) ? Infinity : quiz.shownFrom,
+        shownFrom:
+          open.length > 0 && beingAsked.has(row.student_id + row.item_id) ? Infinity : quiz.shownFrom,
         subjectId: row.quiz_id,
       };
     });

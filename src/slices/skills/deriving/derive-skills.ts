@@ -3,13 +3,19 @@ import { z } from "zod";
 import { type JobRun, lanes } from "#kernel/declare/job.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
 import { listMaterialOutline, openToAllStudents } from "#slices/materials/api.ts";
-import { passagesOfSources, StillReading } from "#slices/search/api.ts";
+import { indexProgress, passagesOfSources, StillReading } from "#slices/search/api.ts";
 import { skillsDerived } from "../events.ts";
 import { courseSkills, materialEdition, moduleTitles, skillRows } from "../map/skills.ts";
 import { job, type SkillsTables } from "../tables.ts";
 import { requestUpdate } from "../updates/requests.ts";
 import { matchTasks } from "./match-tasks.ts";
-import { type ProposedSkill, proposeSkills, type ReadMaterial, sectionsOf, wholeText } from "./propose-skills.ts";
+import {
+  type ProposedSkill,
+  proposeSkills,
+  type ReadMaterial,
+  sectionsOf,
+  wholeText,
+} from "./propose-skills.ts";
 import { saveLikelyPrerequisites, saveProposedSkills } from "./save-skills.ts";
 import { compareByWords, type DescribedSkill, likelyPrerequisites } from "./similarity.ts";
 
@@ -28,10 +34,15 @@ export const deriveSkills = job({
     if (!(await run.read((db) => isLiveCourse(db, courseId)))) return { skills: 0 };
     const materials = await readMaterials(run);
     if (materials === null) {
-      await run.write(({ tx, now }) => requestUpdate(tx, { courseId, kind: "skills", dueAt: now + indexWaitMs }));
+      await run.write(({ tx, now }) =>
+        requestUpdate(tx, { courseId, kind: "skills", dueAt: now + indexWaitMs }),
+      );
       return { skills: 0 };
     }
-    const proposed = proposeSkills(await run.read((db) => moduleTitles(db, courseId, { drafts: true })), materials);
+    const proposed = proposeSkills(
+      await run.read((db) => moduleTitles(db, courseId, { drafts: true })),
+      materials,
+    );
     const haveSkillsChanged = await run.write(
       async (step) => (await isLiveCourse(step.tx, courseId)) && saveProposedSkills(step, courseId, proposed),
     );
@@ -66,6 +77,8 @@ async function readMaterials(run: Run): Promise<ReadMaterial[] | null> {
     const materialIds = listed.map(({ materialId }) => materialId);
     return { outline: listed, open: await openToAllStudents(db, courseId, { materialIds, now }) };
   });
+  const { isCurrent } = await indexProgress({ read: run.read, textIndex: run.services.textIndex }, { wait: true });
+  if (!isCurrent) return null;
   const materials: ReadMaterial[] = [];
   try {
     for (const material of outline) {
@@ -94,8 +107,12 @@ async function describeSkills(
   }));
   const byOrigin = new Map(proposed.map(({ origin, text }) => [origin, text]));
   const derivedTexts = new Map(rows.map(({ id, origin }) => [id, byOrigin.get(origin)]));
-  return skills.map(({ skillId, moduleId, title, sources }) => {
-    const own = materials.filter(({ materialId }) => sources.some((source) => source.materialId === materialId));
-    return { skillId, moduleId, title, text: derivedTexts.get(skillId) ?? own.map(wholeText).join(" ") };
+  return skills.map(({ skillId, moduleId, moduleTitle, title, sources }) => {
+    const own = materials.filter(({ materialId }) =>
+      sources.some((source) => source.materialId === materialId),
+    );
+    const text = derivedTexts.get(skillId) ?? own.map(wholeText).join(" ");
+    // Questions are often filed under the name of their module.
+    return { skillId, moduleId, title, text: `${moduleTitle}. ${text}` };
   });
 }

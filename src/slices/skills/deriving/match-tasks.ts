@@ -3,7 +3,12 @@ import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
-import { activityPositions, type GradedCriterion, isLiveCourse, learningEvidence } from "#slices/courses/api.ts";
+import {
+  activityPositions,
+  type GradedCriterion,
+  isLiveCourse,
+  learningEvidence,
+} from "#slices/courses/api.ts";
 import { itemTexts } from "#slices/items/api.ts";
 import type { SkillMatchesTable, SkillsTables } from "../tables.ts";
 import { createMatcher, type DescribedSkill, type MatchedText, type WordScores } from "./similarity.ts";
@@ -25,7 +30,11 @@ export async function courseCriteria(
 }
 
 /** Only looks at tasks that are new or changed, or all of them if the skills are. Returns whether a match has changed. */
-export async function matchTasks(run: Run, skills: readonly DescribedSkill[], byWords: WordScores): Promise<boolean> {
+export async function matchTasks(
+  run: Run,
+  skills: readonly DescribedSkill[],
+  byWords: WordScores,
+): Promise<boolean> {
   const { courseId } = run.input;
   const matcher = await createMatcher(run.services.embedder, skills, byWords);
   const skillsEdition = editionOf(...skills.flatMap(({ skillId, title }) => [skillId, title]));
@@ -38,7 +47,11 @@ export async function matchTasks(run: Run, skills: readonly DescribedSkill[], by
         .selectFrom("skill_matches")
         .selectAll()
         .where("course_id", "=", courseId)
-        .where("task_id", "in", tasks.map(({ id }) => id))
+        .where(
+          "task_id",
+          "in",
+          tasks.map(({ id }) => id),
+        )
         .execute(),
     );
     const known = new Map(rows.map((row) => [row.task_id, row]));
@@ -65,7 +78,10 @@ export async function matchTasks(run: Run, skills: readonly DescribedSkill[], by
         .onConflict((conflict) =>
           conflict
             .columns(["course_id", "task_id"])
-            .doUpdateSet(({ ref }) => ({ skill_id: ref("excluded.skill_id"), fingerprint: ref("excluded.fingerprint") }))
+            .doUpdateSet(({ ref }) => ({
+              skill_id: ref("excluded.skill_id"),
+              fingerprint: ref("excluded.fingerprint"),
+            }))
             .where("skill_matches.is_manual", "=", 0),
         )
         .execute();
@@ -81,7 +97,11 @@ async function* taskPages(run: Run, skills: readonly DescribedSkill[]): AsyncGen
     const items = await run.read((db) => itemTexts(db, courseId, { after, limit: tasksPerStep }));
     const last = items.at(-1);
     if (last === undefined) break;
-    yield items.map(({ itemId, text }) => ({ id: itemId, kind: "question", text: text.slice(0, taskCharactersMax) }));
+    yield items.map(({ itemId, text }) => ({
+      id: itemId,
+      kind: "question",
+      text: text.slice(0, taskCharactersMax),
+    }));
     after = last.itemId;
   }
   const { criteria, positions } = await run.read(async (db) => ({

@@ -65,11 +65,14 @@ export function proposeSkills(
     const texts = own.filter((material) => wholeText(material).length >= charactersMin);
     const byHeading = merged(texts.flatMap((material) => skillsOfHeadings(material, isTopic)));
     // The general contents may be the whole course.
-    if (moduleId === "") return byHeading.length <= 3 * skillsPerModuleMax ? byHeading : texts.map(skillOfMaterial);
+    if (moduleId === "")
+      return byHeading.length <= 3 * skillsPerModuleMax ? byHeading : texts.map(skillOfMaterial);
     const fitting = [byHeading, merged(texts.map(skillOfMaterial))].find(
       ({ length }) => length > 0 && length <= skillsPerModuleMax,
     );
-    const sources = own.slice(0, sourcesMax).map(({ materialId }) => ({ materialId, place: "", heading: "" }));
+    const sources = own
+      .slice(0, sourcesMax)
+      .map(({ materialId }) => ({ materialId, place: "", heading: "" }));
     const text = own.map((material) => `${material.title} ${wholeText(material)}`).join(" ");
     return fitting ?? [{ origin: `module:${moduleId}`, moduleId, title: shortened(title), sources, text }];
   });
@@ -88,7 +91,10 @@ function topicTest(materials: readonly ReadMaterial[]): (section: Section) => bo
     const terms = termsOf(title);
     // Slides and notes of one module can share a topic.
     return same.every(
-      (each) => each.moduleId !== "" && each.moduleId === same[0]?.moduleId && shareIn(terms, termsOf(each.text)) >= 0.5,
+      (each) =>
+        each.moduleId !== "" &&
+        each.moduleId === same[0]?.moduleId &&
+        shareIn(terms, termsOf(each.text)) >= 0.5,
     );
   };
 }

@@ -77,9 +77,14 @@ export async function saveLikelyPrerequisites(
   const graph = new Map(rows.filter(isEdited).map((row) => [row.id, prerequisitesOf(row)]));
   for (const row of rows.filter((each) => !isEdited(each))) {
     const requiredId = likely.get(row.id);
-    const ids = requiredId === undefined || cycleThrough(graph, row.id, requiredId) !== null ? [] : [requiredId];
+    const ids =
+      requiredId === undefined || cycleThrough(graph, row.id, requiredId) !== null ? [] : [requiredId];
     graph.set(row.id, ids);
     if (!isDeepStrictEqual(ids, prerequisitesOf(row)))
-      await tx.updateTable("skills").set({ prerequisites: JSON.stringify(ids) }).where("id", "=", row.id).execute();
+      await tx
+        .updateTable("skills")
+        .set({ prerequisites: JSON.stringify(ids) })
+        .where("id", "=", row.id)
+        .execute();
   }
 }

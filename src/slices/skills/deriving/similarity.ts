@@ -47,7 +47,9 @@ export async function compareByWords(skills: readonly DescribedSkill[]): Promise
   const vectors = documents.map(vectorOf);
   return (text) => {
     const asked = [...vectorOf(searchTerms(text))];
-    return vectors.map((vector) => asked.reduce((sum, [term, weight]) => sum + weight * (vector.get(term) ?? 0), 0));
+    return vectors.map((vector) =>
+      asked.reduce((sum, [term, weight]) => sum + weight * (vector.get(term) ?? 0), 0),
+    );
   };
 }
 
@@ -97,7 +99,9 @@ export async function createMatcher(
   async function embed(texts: readonly string[]): Promise<Float32Array[] | null> {
     const vectors: Float32Array[] = [];
     for (let start = 0; start < texts.length; start += textsAtOnce) {
-      const some = texts.slice(start, start + textsAtOnce).map((text) => text.slice(0, embeddedCharactersMax));
+      const some = texts
+        .slice(start, start + textsAtOnce)
+        .map((text) => text.slice(0, embeddedCharactersMax));
       const embedded = await embedder.embed(some, "index");
       if (embedded === null) return null;
       vectors.push(...embedded);

@@ -1,6 +1,6 @@
 /** Reads the skills of a course, and decides which of them a student may see. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { beingUpdated, hasMigration } from "#kernel/declare/has-migration.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
@@ -29,6 +29,14 @@ export interface Skill {
   readonly sources: readonly SkillSource[];
 }
 
+export interface StudentQuestion {
+  readonly courseId: string;
+  readonly studentId: string;
+  readonly now: number;
+  /** Set it if the answer is for staff: a skill that anonymous work has unlocked would tell them who submitted. */
+  readonly isForGraders?: boolean;
+}
+
 export type EditableField = "title" | "sources" | "prerequisites";
 
 /** Changes with a material's title and its text. */
@@ -42,6 +50,10 @@ export const prerequisitesOf = (row: Pick<SkillsTable, "prerequisites">) =>
 /** False during an upgrade, until the tables exist. Older slices call this one's API, and must keep working. */
 export const hasSkillTables = (database: Database): Promise<boolean> =>
   hasMigration(database, migration.name);
+
+export async function requireSkillTables(database: Database): Promise<void> {
+  if (!(await hasSkillTables(database))) throw beingUpdated();
+}
 
 /** All rows of a course, including removed skills. */
 export async function skillRows(database: Database, courseId: string): Promise<SkillsTable[]> {
@@ -78,11 +90,11 @@ export async function courseSkills(database: Database, courseId: string): Promis
  */
 export async function skillsOfStudent(
   database: Database,
-  question: { readonly courseId: string; readonly studentId: string; readonly now: number },
+  question: StudentQuestion,
 ): Promise<Skill[]> {
   const rows = await skillRows(database, question.courseId);
   if (rows.length === 0) return [];
-  const reading = await readingOfStudent(database, { ...question, isForGraders: false });
+  const reading = await readingOfStudent(database, { isForGraders: false, ...question });
   const open = new Set(reading.filter(({ locks }) => locks.length === 0).map(({ id }) => id));
   const hasDrafts = rows.some((row) => sourcesOf(row).some((source) => source.draftEdition !== undefined));
   const materials = hasDrafts ? await listMaterialOutline(database, question.courseId) : [];

@@ -26,15 +26,23 @@ export async function* classAnswers(
   });
   for (let start = 0; start < all.length; start += studentsAtOnce) {
     const studentIds = all.slice(start, start + studentsAtOnce);
-    const students = await read((database) => shownEvidence(database, { slices, courseId, studentIds, now: asOf }));
+    const students = await read((database) =>
+      shownEvidence(database, { slices, courseId, studentIds, now: asOf }),
+    );
     for (const [studentId, { evidence }] of students)
-      yield { studentId, answers: assign(evidence).filter((piece): piece is SkillAnswer => piece.credit !== null) };
+      yield {
+        studentId,
+        answers: assign(evidence).filter((piece): piece is SkillAnswer => piece.credit !== null),
+      };
     await setImmediate();
   }
 }
 
 /** The class's answers in each skill that enough students have answered. */
-export async function countClassAnswers(source: ExampleSource, courseId: string): Promise<Map<string, AnswerCounts>> {
+export async function countClassAnswers(
+  source: ExampleSource,
+  courseId: string,
+): Promise<Map<string, AnswerCounts>> {
   const counts = new Map<string, AnswerCounts>();
   for await (const { answers } of classAnswers(source, courseId)) countAnswers(counts, answers);
   return new Map([...counts].filter(([, { students }]) => students >= countedStudentsMin));

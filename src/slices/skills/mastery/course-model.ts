@@ -1,9 +1,9 @@
 /** What the fold needs besides evidence: the school's weights and the course's difficulties. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { activeVersion } from "#slices/predictions/api.ts";
 import { hasSkillTables } from "../map/skills.ts";
 import { type AnswerCounts, difficultiesOf } from "../model/difficulty.ts";
 import { tracingModel } from "../model/tracing-model.ts";
-import { activeVersion } from "#slices/predictions/api.ts";
 import type { SkillsTables } from "../tables.ts";
 import type { MasteryModel } from "./fold.ts";
 

@@ -1,6 +1,7 @@
 /** Mastery is a pure fold over a student's evidence. What its numbers and levels mean is decided here. */
-import type { Difficulties } from "../model/difficulty.ts";
+
 import { isRight } from "../model/counters.ts";
+import type { Difficulties } from "../model/difficulty.ts";
 import { Learner } from "../model/learner.ts";
 import { chanceOf, type Weights } from "../model/weights.ts";
 

@@ -20,7 +20,10 @@ interface CalculatedStudent {
   readonly nextAt: number;
 }
 
-export async function calculateStudents(database: Database, question: StudentsQuestion): Promise<CalculatedStudent[]> {
+export async function calculateStudents(
+  database: Database,
+  question: StudentsQuestion,
+): Promise<CalculatedStudent[]> {
   const { courseId, now } = question;
   if (!(await isLiveCourse(database, courseId))) return [];
   const model = await loadCourseModel(database, courseId);
@@ -65,7 +68,9 @@ export async function saveStudents(
     await tx
       .insertInto("student_mastery")
       .values(row)
-      .onConflict((conflict) => conflict.columns(["course_id", "person_id"]).doUpdateSet({ skills, days, calculated_at }))
+      .onConflict((conflict) =>
+        conflict.columns(["course_id", "person_id"]).doUpdateSet({ skills, days, calculated_at }),
+      )
       .execute();
     changed.push(studentId);
   }

@@ -120,7 +120,10 @@ function dayOf(at: number, timeZone: string) {
   let known = knownDays.get(key);
   if (known === undefined) {
     const date = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();
-    known = { day: date.toString(), endsAt: date.add({ days: 1 }).toZonedDateTime(timeZone).epochMilliseconds };
+    known = {
+      day: date.toString(),
+      endsAt: date.add({ days: 1 }).toZonedDateTime(timeZone).epochMilliseconds,
+    };
     if (knownDays.size >= knownDaysMax) knownDays.clear();
     knownDays.set(key, known);
   }

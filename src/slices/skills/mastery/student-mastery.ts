@@ -1,7 +1,7 @@
 /** Mastery calculated from the evidence itself, so it includes an answer as soon as that is committed. */
 import { present } from "#base/assert.ts";
 import type { Database } from "#engines/store/port.ts";
-import { type Skill, skillsOfStudent } from "../map/skills.ts";
+import { type Skill, type StudentQuestion, skillsOfStudent } from "../map/skills.ts";
 import { loadCourseModel } from "./course-model.ts";
 import { loadSkillAssigner, type SkillEvidence, type StudentsQuestion, shownEvidence } from "./evidence.ts";
 import { type FoldedMastery, foldMastery, notStarted, type SkillMastery } from "./fold.ts";
@@ -37,13 +37,10 @@ export interface StudentMastery extends Omit<TracedMastery, "skills"> {
 /** One student's map. Everything in it may be shown to them, except the ids of questions. */
 export async function masteryOfStudent(
   database: Database,
-  { studentId, ...question }: Omit<StudentsQuestion, "studentIds"> & { readonly studentId: string },
+  question: StudentQuestion & Pick<StudentsQuestion, "slices">,
 ): Promise<StudentMastery> {
-  const skills = await skillsOfStudent(database, {
-    courseId: question.courseId,
-    studentId,
-    now: question.now,
-  });
+  const { studentId } = question;
+  const skills = await skillsOfStudent(database, question);
   const all = await masteryOfStudents(database, { ...question, studentIds: [studentId] });
   const own = present(all.get(studentId), "each student has a result");
   const ids = new Set(skills.map(({ skillId }) => skillId));

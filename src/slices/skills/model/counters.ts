@@ -46,7 +46,10 @@ export class Counters {
     this.recentSurprise = new DecayingMean(3, recentPriorWeight);
   }
 
-  add(credit: number, { surprise, lead, ratingStep }: { surprise: number; lead: number; ratingStep: number }): void {
+  add(
+    credit: number,
+    { surprise, lead, ratingStep }: { surprise: number; lead: number; ratingStep: number },
+  ): void {
     this.answers++;
     this.wrong += 1 - credit;
     this.rating += surprise * ratingStep;

@@ -11,7 +11,8 @@ import { chanceOf, shippedWeights, trainWeights, Weights } from "./weights.ts";
 export const tracingModel: TrainableModel<Weights> = {
   name: "skill-mastery",
   title: "Skill mastery",
-  description: "Forecasts whether a student's next answer will be right, for their skill map and the class dashboard.",
+  description:
+    "Forecasts whether a student's next answer will be right, for their skill map and the class dashboard.",
   exampleNoun: "answers",
   format: 1,
   featureNames: features.map(({ name }) => name),

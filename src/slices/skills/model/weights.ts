@@ -1,6 +1,12 @@
 /** The logistic regression that turns a learner's features into the chance of a right answer, and its training. */
 import { z } from "zod";
-import { dotProduct, type Example, fitLogisticRegression, type ModelInput, sigmoid } from "#slices/predictions/api.ts";
+import {
+  dotProduct,
+  type Example,
+  fitLogisticRegression,
+  type ModelInput,
+  sigmoid,
+} from "#slices/predictions/api.ts";
 import { features } from "./features.ts";
 
 const WeightList = z.array(z.number()).length(features.length);
@@ -11,10 +17,16 @@ export const Weights = z.object({
 });
 export type Weights = z.output<typeof Weights>;
 
-export const shippedWeights: Weights = { common: features.map(({ shipped = 0 }) => shipped), corrections: {} };
+export const shippedWeights: Weights = {
+  common: features.map(({ shipped = 0 }) => shipped),
+  corrections: {},
+};
 
 /** `key` is the id of the skill. */
-export function chanceOf({ common, corrections }: Weights, { features: values, key = "" }: ModelInput): number {
+export function chanceOf(
+  { common, corrections }: Weights,
+  { features: values, key = "" }: ModelInput,
+): number {
   const correction = Object.hasOwn(corrections, key) ? corrections[key] : undefined;
   return sigmoid(dotProduct(common, values) + dotProduct(correction ?? [], values));
 }
@@ -27,7 +39,9 @@ const correctedAnswersMin = 100;
 const correctedSkillsMax = 1_000;
 
 /** Fits the common weights with the shipped ones as the prior, then a small correction for each well-known skill. */
-export async function trainWeights(examples: readonly Pick<Example, "features" | "key" | "outcome">[]): Promise<Weights> {
+export async function trainWeights(
+  examples: readonly Pick<Example, "features" | "key" | "outcome">[],
+): Promise<Weights> {
   const signs = features.map(({ sign = 0 }) => sign);
   const common = rounded(
     await fitLogisticRegression(examples, { prior: shippedWeights.common, penalty: commonPenalty, signs }),
@@ -44,4 +58,5 @@ export async function trainWeights(examples: readonly Pick<Example, "features" |
   return { common, corrections: Object.fromEntries(corrections) };
 }
 
-const rounded = (weights: readonly number[]) => weights.map((weight) => Math.round(weight * 10_000) / 10_000 || 0);
+const rounded = (weights: readonly number[]) =>
+  weights.map((weight) => Math.round(weight * 10_000) / 10_000 || 0);

@@ -38,22 +38,31 @@ export const runUpdates = schedule({
   },
 });
 
-async function updateStudents(run: Run, courseId: string, updates: readonly SkillUpdatesTable[]): Promise<void> {
+async function updateStudents(
+  run: Run,
+  courseId: string,
+  updates: readonly SkillUpdatesTable[],
+): Promise<void> {
   const studentIds = updates.map((update) => update.person_id);
   const { slices } = run.services;
-  const calculated = await run.read((db) => calculateStudents(db, { slices, courseId, studentIds, now: run.now }));
+  const calculated = await run.read((db) =>
+    calculateStudents(db, { slices, courseId, studentIds, now: run.now }),
+  );
   await run.write(async (step) => {
     for (const update of updates) await completeUpdate(step.tx, update);
     const changed = await saveStudents(step, courseId, calculated);
     for (const studentId of changed) step.emit(masteryUpdated, { courseId, studentId });
     // The difficulties follow the class's answers once a day.
-    if (changed.length > 0) await requestUpdate(step.tx, { courseId, kind: "class", dueAt: step.now + dayMs });
+    if (changed.length > 0)
+      await requestUpdate(step.tx, { courseId, kind: "class", dueAt: step.now + dayMs });
   });
 }
 
 async function startJob(step: Step<SkillsTables>, update: SkillUpdatesTable): Promise<void> {
   if (await completeUpdate(step.tx, update))
-    await step.enqueue(update.kind === "skills" ? deriveSkills : recomputeClass, { courseId: update.course_id });
+    await step.enqueue(update.kind === "skills" ? deriveSkills : recomputeClass, {
+      courseId: update.course_id,
+    });
 }
 
 async function updateSchool(run: Run, update: SkillUpdatesTable): Promise<void> {
@@ -78,8 +87,14 @@ export const findOlderCourses = schedule({
 });
 
 /** Newest first, and ten a second, so that an answer's update doesn't wait behind thousands of courses. */
-async function requestForCourses(run: Run, kind: "skills" | "class", courseIds: readonly string[]): Promise<void> {
-  const requests = courseIds.toReversed().map((courseId, at) => ({ courseId, kind, dueAt: run.now + at * 100 }));
+async function requestForCourses(
+  run: Run,
+  kind: "skills" | "class",
+  courseIds: readonly string[],
+): Promise<void> {
+  const requests = courseIds
+    .toReversed()
+    .map((courseId, at) => ({ courseId, kind, dueAt: run.now + at * 100 }));
   for (let start = 0; start < requests.length; start += requestsPerStep)
     await run.write(async ({ tx }) => {
       for (const request of requests.slice(start, start + requestsPerStep)) await requestUpdate(tx, request);

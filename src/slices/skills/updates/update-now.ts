@@ -5,7 +5,10 @@ import type { SkillsTables } from "../tables.ts";
 import { requestUpdate } from "./requests.ts";
 
 /** Derives the skills of a course, then recomputes its class. */
-export async function updateSkillsNow(kernel: Pick<Kernel, "store" | "settle">, courseId: string): Promise<void> {
+export async function updateSkillsNow(
+  kernel: Pick<Kernel, "store" | "settle">,
+  courseId: string,
+): Promise<void> {
   // The search index must have the materials first.
   await kernel.settle();
   for (const kind of ["skills", "class"] as const) {

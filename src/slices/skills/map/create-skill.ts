@@ -1,0 +1,55 @@
+import { z } from "zod";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { changedBy, courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { materialIdsField, prerequisiteIdsField, SavedSkill, skillsMax, skillTitleField } from "../schema.ts";
+import { operation, type SkillsTable } from "../tables.ts";
+import { requestCourseUpdates } from "../updates/requests.ts";
+import { changedColumns } from "./skill-changes.ts";
+import { moduleTitles, requireSkillTables, skillRows } from "./skills.ts";
+
+/** Questions that fit it better than their current skill move to it a moment later. */
+export const createSkill = operation({
+  name: "skills.createSkill",
+  summary: "Adds a skill to the end of a module.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    moduleId: idField("the module").nullable().default(null),
+    title: skillTitleField,
+    prerequisiteIds: prerequisiteIdsField.default([]),
+    materialIds: materialIdsField.default([]),
+  }),
+  output: SavedSkill,
+  policy: teachesCourse,
+  refusals: { too_many_skills: "failed_precondition" },
+  async handle({ input, actor, tx, now, newId }) {
+    const { courseId, title } = input;
+    const moduleId = input.moduleId ?? "";
+    await requireSkillTables(tx);
+    if (!(await moduleTitles(tx, courseId, { drafts: true })).has(moduleId))
+      throw invalidField("moduleId", "This module isn't in the course.");
+    if ((await skillRows(tx, courseId)).length >= skillsMax)
+      throw new Refusal("too_many_skills", `A course can have at most ${skillsMax} skills. Restore or rename one instead.`);
+    const row: SkillsTable = {
+      id: newId(),
+      course_id: courseId,
+      origin: "",
+      module_id: moduleId,
+      position: skillsMax,
+      title,
+      sources: "[]",
+      prerequisites: "[]",
+      edited: JSON.stringify(["prerequisites"]),
+      removed_at: null,
+      version: 1,
+      updated_by: changedBy(actor),
+      updated_at: now,
+    };
+    await tx
+      .insertInto("skills")
+      .values({ ...row, ...(await changedColumns(tx, row, input)) })
+      .execute();
+    await requestCourseUpdates(tx, courseId, now);
+    return { skillId: row.id, version: row.version };
+  },
+});

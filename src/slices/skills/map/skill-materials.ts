@@ -1,0 +1,19 @@
+/** Links to where skills are taught. */
+import type { z } from "zod";
+import { placeAddress } from "#base/place-address.ts";
+import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
+import type { SkillMaterial } from "../schema.ts";
+import type { SkillSource } from "./skills.ts";
+
+/** Sources whose material has been removed are left out. */
+export function skillMaterials(
+  courseId: string,
+  sources: readonly SkillSource[],
+  outline: readonly OutlinedMaterial[],
+): z.output<typeof SkillMaterial>[] {
+  return sources.flatMap(({ materialId, place }) => {
+    const title = outline.find((material) => material.materialId === materialId)?.title;
+    const path = placeAddress(materialSubject.path({ courseId, id: materialId }), place);
+    return title === undefined ? [] : { materialId, title, path };
+  });
+}
