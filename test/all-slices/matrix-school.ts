@@ -23,6 +23,7 @@ import { practiceInputs } from "./matrix-practice.ts";
 import { predictionInputs } from "./matrix-predictions.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
+import { skillInputs } from "./matrix-skills.ts";
 
 export interface MatrixSchool {
   /** By the name of the column. */
@@ -653,6 +654,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     quizzes: await quizInputs(kernel, school, courseId),
     games: await gameInputs(kernel, school, courseId),
     practice: await practiceInputs(kernel, school, { courseId, materialId }),
+    skills: await skillInputs(kernel, school, courseId),
   } satisfies Record<string, Record<string, JsonObject>>;
 
   const inputs: Record<string, () => JsonObject> = {};

@@ -347,6 +347,11 @@ export async function makeMarkedCourse(
   await school.settle();
   for (const assignmentId of [hiddenAssignmentId, hiddenQuizId])
     await must("teacher", "materials.placeAssignment", { courseId, assignmentId, moduleId: draftModuleId });
+  const addSkill = (state: string, readers: readonly Role[], where: JsonObject = {}) =>
+    must("teacher", "skills.createSkill", { courseId, title: mark("skill", state, "title", readers), ...where });
+  await addSkill("open", learners);
+  await addSkill("in a draft module", staff, { moduleId: draftModuleId });
+  await addSkill("of a hidden page", staff, { materialIds: [inDraftModule] });
   await makeMarkedGames(school, { courseId, later, mark, staff });
   await makeMarkedPractice(school, { courseId, mark, staff });
   return { courseId, markers };

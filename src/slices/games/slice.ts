@@ -2,8 +2,8 @@
 
 import type { Slice } from "#kernel/declare/slice.ts";
 import { gameParts } from "./contributions/course-parts.ts";
-import { itemsInGames } from "./contributions/item-uses.ts";
 import { gameEvidence } from "./contributions/evidence.ts";
+import { itemsInGames } from "./contributions/item-uses.ts";
 import { datedGames, gameActs, gameNotifications, gameThing, indexedGames } from "./contributions/places.ts";
 import { dueHomework, gameColumns, lastPlayed } from "./contributions/work.ts";
 import { gamesLife } from "./course-life.ts";

@@ -1,14 +1,14 @@
 /** What other slices may use from items. Everything else in this folder is private. */
 
 export { imagesByIds, imagesFor } from "./bank/images.ts";
-export { currentItems, excerptsInBank, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
 export { type ItemText, itemTexts } from "./bank/item-texts.ts";
+export { currentItems, excerptsInBank, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
 export { itemsInPools, type PoolItems, poolHasAny } from "./bank/pools.ts";
 export { excerptOf } from "./bank/rows.ts";
 export { fitTogether, leadingItems } from "./bank/total-size.ts";
 export { type ItemUse, itemUses, type UseState } from "./bank/uses.ts";
-export { contentOf as contentOfQuestion } from "./generation/writing/content-of.ts";
 export { itemsChanged } from "./events.ts";
+export { contentOf as contentOfQuestion } from "./generation/writing/content-of.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";

@@ -3,7 +3,6 @@ export { searchTerms, stopWords } from "#engines/text-index/ranking/terms.ts";
 export type { Search } from "./access.ts";
 export { closedAmong, closedBookRefusals, requireOpenBook } from "./closed-books.ts";
 export { embedNext } from "./embed-passages.ts";
-export { progressOf as indexProgress } from "./find.ts";
 export {
   neighborsOf,
   type Passage,

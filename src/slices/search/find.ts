@@ -26,7 +26,7 @@ export interface Found {
 
 /** How far the index is behind this read. Can wait a while for it. */
 export async function progressOf(
-  { read, textIndex }: Pick<Search, "read" | "textIndex">,
+  { read, textIndex }: Search,
   { wait }: { readonly wait: boolean },
 ): Promise<{ readonly isCurrent: boolean; readonly isReading: boolean }> {
   const end = await read(eventLogEnd);

@@ -10,12 +10,17 @@ export const editsSkill = skillRow.policy("teaches the skill's course", onlyStaf
 });
 export const removesSkill = skillRow.policy("teaches the skill's course, also if it's removed", onlyStaff);
 
-export const seesMastery = coursePolicy<{ readonly courseId: string; readonly studentId?: string | undefined }>(
+export const seesMastery = coursePolicy<{
+  readonly courseId: string;
+  readonly studentId?: string | undefined;
+}>(
   "is a student of the course, for their own skills; teaches it, for any student's",
   async ({ access, courseId }, { actor, database, input: { studentId } }) => {
     const isOwn = actor.kind === "person" && (studentId ?? actor.personId) === actor.personId;
     const decision = decideResults(access, "skills", { isOwn, studentId });
     if (!decision.allowed || isOwn) return decision;
-    return (await roleOf(database, courseId, studentId ?? "")) === "student" ? decision : denyNotFound("student");
+    return (await roleOf(database, courseId, studentId ?? "")) === "student"
+      ? decision
+      : denyNotFound("student");
   },
 );

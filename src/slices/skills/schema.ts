@@ -32,7 +32,9 @@ export const prerequisiteIdsField = z
 export const materialIdsField = z
   .array(idField("a material of the same course"))
   .max(sourcesMax)
-  .meta({ description: "The materials that teach it. Students see the skill once they can open one of them." });
+  .meta({
+    description: "The materials that teach it. Students see the skill once they can open one of them.",
+  });
 
 export const SavedSkill = z.object({ skillId: z.string(), version: z.int() }).meta({ id: "SavedSkill" });
 
@@ -43,7 +45,9 @@ export const SkillMaterial = z
 export const chanceField = z
   .number()
   .nullable()
-  .meta({ description: `The chance of a right answer, from 0 to 1. Null with fewer than ${answersToTell} answers.` });
+  .meta({
+    description: `The chance of a right answer, from 0 to 1. Null with fewer than ${answersToTell} answers.`,
+  });
 
 export const StudentSkill = SkillSummary.extend({
   level: MasteryLevel,

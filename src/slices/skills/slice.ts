@@ -3,21 +3,21 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { trainableModel, trainingOptOuts } from "#slices/predictions/api.ts";
 import { skillsLife } from "./course-life.ts";
 import { deriveSkills } from "./deriving/derive-skills.ts";
-import { recomputeClass } from "./mastery/recompute.ts";
-import { getSkillMap } from "./map/get-skill-map.ts";
 import { createSkill } from "./map/create-skill.ts";
-import { updateSkill } from "./map/update-skill.ts";
-import { setSkillRemoved } from "./map/set-skill-removed.ts";
+import { getSkillMap } from "./map/get-skill-map.ts";
 import { listSkillTasks } from "./map/list-skill-tasks.ts";
+import { setSkillRemoved } from "./map/set-skill-removed.ts";
 import { setTaskSkill } from "./map/set-task-skill.ts";
-import { getMastery } from "./mastery/get-mastery.ts";
+import { updateSkill } from "./map/update-skill.ts";
 import { explainMastery } from "./mastery/explain-mastery.ts";
-import { getPersonalization } from "./personalization/get-personalization.ts";
-import { setPersonalization } from "./personalization/set-personalization.ts";
+import { getMastery } from "./mastery/get-mastery.ts";
+import { recomputeClass } from "./mastery/recompute.ts";
 import { skills } from "./migrations/0001-skills.ts";
 import { tracingModel } from "./model/tracing-model.ts";
 import { skillsPerson } from "./person-life.ts";
+import { getPersonalization } from "./personalization/get-personalization.ts";
 import { optedOutPeople } from "./personalization/opt-outs.ts";
+import { setPersonalization } from "./personalization/set-personalization.ts";
 import { skillsTables } from "./tables.ts";
 import { onChanges } from "./updates/on-changes.ts";
 import { findOlderCourses, runUpdates } from "./updates/run-updates.ts";
@@ -26,7 +26,18 @@ export const skillsSlice = {
   name: "skills",
   grpcService: "SkillsService",
   summary: "The skills of a course, and how well each student has mastered them.",
-  operations: [getSkillMap, createSkill, updateSkill, setSkillRemoved, listSkillTasks, setTaskSkill, getMastery, explainMastery, getPersonalization, setPersonalization],
+  operations: [
+    getSkillMap,
+    createSkill,
+    updateSkill,
+    setSkillRemoved,
+    listSkillTasks,
+    setTaskSkill,
+    getMastery,
+    explainMastery,
+    getPersonalization,
+    setPersonalization,
+  ],
   migrations: [skills],
   tables: skillsTables,
   course: skillsLife,

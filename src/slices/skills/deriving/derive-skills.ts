@@ -3,7 +3,7 @@ import { z } from "zod";
 import { type JobRun, lanes } from "#kernel/declare/job.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
 import { listMaterialOutline, openToAllStudents } from "#slices/materials/api.ts";
-import { indexProgress, passagesOfSources, StillReading } from "#slices/search/api.ts";
+import { passagesOfSources, StillReading } from "#slices/search/api.ts";
 import { skillsDerived } from "../events.ts";
 import { courseSkills, materialEdition, moduleTitles, skillRows } from "../map/skills.ts";
 import { job, type SkillsTables } from "../tables.ts";
@@ -19,7 +19,9 @@ import {
 import { saveLikelyPrerequisites, saveProposedSkills } from "./save-skills.ts";
 import { compareByWords, type DescribedSkill, likelyPrerequisites } from "./similarity.ts";
 
-type Run = JobRun<SkillsTables, { readonly courseId: string }>;
+/** `position` is the end of the event log when the job was started. The search index must have come this far. */
+const Input = z.object({ courseId: z.string(), position: z.int() });
+type Run = JobRun<SkillsTables, z.output<typeof Input>>;
 
 /** How long to wait for this node's index, such as for a scanned book, or after an upgrade. */
 const indexWaitMs = 20_000;
@@ -28,7 +30,7 @@ export const deriveSkills = job({
   name: "skills.deriveSkills",
   title: "Update the skills of a course",
   lane: lanes.documents,
-  inputSchema: z.object({ courseId: z.string() }),
+  inputSchema: Input,
   async run(run) {
     const { courseId } = run.input;
     if (!(await run.read((db) => isLiveCourse(db, courseId)))) return { skills: 0 };
@@ -71,14 +73,13 @@ export const deriveSkills = job({
 /** Null while the index doesn't have all of them yet. */
 async function readMaterials(run: Run): Promise<ReadMaterial[] | null> {
   const { input, now } = run;
-  const { courseId } = input;
+  const { courseId, position } = input;
+  if (run.services.textIndex.knownPosition < position) return null;
   const { outline, open } = await run.read(async (db) => {
     const listed = await listMaterialOutline(db, courseId);
     const materialIds = listed.map(({ materialId }) => materialId);
     return { outline: listed, open: await openToAllStudents(db, courseId, { materialIds, now }) };
   });
-  const { isCurrent } = await indexProgress({ read: run.read, textIndex: run.services.textIndex }, { wait: true });
-  if (!isCurrent) return null;
   const materials: ReadMaterial[] = [];
   try {
     for (const material of outline) {

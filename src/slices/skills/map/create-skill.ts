@@ -29,7 +29,10 @@ export const createSkill = operation({
     if (!(await moduleTitles(tx, courseId, { drafts: true })).has(moduleId))
       throw invalidField("moduleId", "This module isn't in the course.");
     if ((await skillRows(tx, courseId)).length >= skillsMax)
-      throw new Refusal("too_many_skills", `A course can have at most ${skillsMax} skills. Restore or rename one instead.`);
+      throw new Refusal(
+        "too_many_skills",
+        `A course can have at most ${skillsMax} skills. Restore or rename one instead.`,
+      );
     const row: SkillsTable = {
       id: newId(),
       course_id: courseId,

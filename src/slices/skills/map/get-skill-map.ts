@@ -25,7 +25,9 @@ export const getSkillMap = operation({
     removed: z.array(NamedChoice).meta({ description: "Skills that can be restored." }),
     modules: z.array(NamedChoice),
     materials: z.array(NamedChoice),
-    isUpdating: z.boolean().meta({ description: "Whether recent changes to the course are still to be read." }),
+    isUpdating: z
+      .boolean()
+      .meta({ description: "Whether recent changes to the course are still to be read." }),
   }),
   policy: teachesCourse,
   async handle({ input: { courseId }, db }) {
@@ -58,7 +60,10 @@ export const getSkillMap = operation({
         questions: questions.get(skill.skillId) ?? 0,
       })),
       removed: rows.filter((row) => row.removed_at !== null).map(({ id, title }) => ({ id, title })),
-      modules: [...(await moduleTitles(db, courseId, { drafts: true }))].map(([id, title]) => ({ id, title })),
+      modules: [...(await moduleTitles(db, courseId, { drafts: true }))].map(([id, title]) => ({
+        id,
+        title,
+      })),
       materials: outline.map(({ materialId: id, title }) => ({ id, title })),
       isUpdating: waiting !== undefined,
     };

@@ -44,9 +44,18 @@ export const listSkillTasks = operation({
       .orderBy("task_id")
       .limit(limit + 1)
       .execute();
-    const items = await listedItems(db, courseId, rows.map((row) => row.task_id));
+    const items = await listedItems(
+      db,
+      courseId,
+      rows.map((row) => row.task_id),
+    );
     const criteria = new Map((await courseCriteria(db, slices, courseId)).map((each) => [each.id, each]));
-    const page = cutPage(rows, limit, (row) => [row.task_id], (row) => row);
+    const page = cutPage(
+      rows,
+      limit,
+      (row) => [row.task_id],
+      (row) => row,
+    );
     return {
       ...page,
       items: page.items.flatMap(({ task_id: taskId, kind, is_manual }) => {

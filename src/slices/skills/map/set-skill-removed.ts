@@ -13,7 +13,9 @@ export const setSkillRemoved = operation({
   output: SavedSkill,
   policy: removesSkill,
   async handle({ input, found: { row, courseId }, actor, tx, now }) {
-    const { version } = await skillRow.update({ tx, actor, now }, row, { removed_at: input.isRemoved ? now : null });
+    const { version } = await skillRow.update({ tx, actor, now }, row, {
+      removed_at: input.isRemoved ? now : null,
+    });
     await requestCourseUpdates(tx, courseId, now);
     return { skillId: row.id, version };
   },

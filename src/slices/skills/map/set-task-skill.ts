@@ -15,7 +15,11 @@ export const setTaskSkill = operation({
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
-    taskId: z.string().min(1).max(100).meta({ description: "The id of a question, or a `taskId` from `listSkillTasks`." }),
+    taskId: z
+      .string()
+      .min(1)
+      .max(100)
+      .meta({ description: "The id of a question, or a `taskId` from `listSkillTasks`." }),
     skillId: skillIdField.nullable().meta({ description: "Null if it should count toward no skill." }),
   }),
   output: z.object({}),
@@ -30,7 +34,12 @@ export const setTaskSkill = operation({
     const choice = { skill_id: skillId, is_manual: 1, fingerprint: "" } as const;
     await tx
       .insertInto("skill_matches")
-      .values({ course_id: courseId, task_id: taskId, kind: isQuestion ? "question" : "criterion", ...choice })
+      .values({
+        course_id: courseId,
+        task_id: taskId,
+        kind: isQuestion ? "question" : "criterion",
+        ...choice,
+      })
       .onConflict((conflict) => conflict.columns(["course_id", "task_id"]).doUpdateSet(choice))
       .execute();
     await requestUpdate(tx, { courseId, kind: "class", dueAt: now + settlingMs });

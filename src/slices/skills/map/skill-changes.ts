@@ -26,7 +26,12 @@ export async function changedColumns(
     prerequisites = JSON.stringify([...new Set(prerequisiteIds)]);
     edited.add("prerequisites");
   }
-  if (differ(materialIds, sourcesOf(row).map(({ materialId }) => materialId))) {
+  if (
+    differ(
+      materialIds,
+      sourcesOf(row).map(({ materialId }) => materialId),
+    )
+  ) {
     sources = JSON.stringify(await sourcesFor(tx, row, materialIds));
     edited.add("sources");
   }
@@ -55,11 +60,17 @@ async function requirePrerequisites(tx: Kysely<SkillsTables>, skill: SkillsTable
 }
 
 /** A material that the skill has already keeps its section. */
-async function sourcesFor(tx: Kysely<SkillsTables>, row: SkillsTable, ids: readonly string[]): Promise<SkillSource[]> {
+async function sourcesFor(
+  tx: Kysely<SkillsTables>,
+  row: SkillsTable,
+  ids: readonly string[],
+): Promise<SkillSource[]> {
   const known = new Set((await listMaterialOutline(tx, row.course_id)).map(({ materialId }) => materialId));
-  if (ids.some((id) => !known.has(id))) throw invalidField("materialIds", "One of these materials isn't in the course.");
+  if (ids.some((id) => !known.has(id)))
+    throw invalidField("materialIds", "One of these materials isn't in the course.");
   return [...new Set(ids)].map((materialId) => {
-    const { place = "", heading = "" } = sourcesOf(row).find((source) => source.materialId === materialId) ?? {};
+    const { place = "", heading = "" } =
+      sourcesOf(row).find((source) => source.materialId === materialId) ?? {};
     return { materialId, place, heading };
   });
 }

@@ -88,10 +88,7 @@ export async function courseSkills(database: Database, courseId: string): Promis
  * The skills that this student may see, in the order of the outline: those of shown modules, with at least one material
  * that the student can open, or with no materials at all. Everything that shows a skill to a student starts here.
  */
-export async function skillsOfStudent(
-  database: Database,
-  question: StudentQuestion,
-): Promise<Skill[]> {
+export async function skillsOfStudent(database: Database, question: StudentQuestion): Promise<Skill[]> {
   const rows = await skillRows(database, question.courseId);
   if (rows.length === 0) return [];
   const reading = await readingOfStudent(database, { isForGraders: false, ...question });

@@ -1,7 +1,13 @@
 import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
 import { editsSkill, skillRow } from "../policy.ts";
-import { materialIdsField, prerequisiteIdsField, SavedSkill, skillIdField, skillTitleField } from "../schema.ts";
+import {
+  materialIdsField,
+  prerequisiteIdsField,
+  SavedSkill,
+  skillIdField,
+  skillTitleField,
+} from "../schema.ts";
 import { operation } from "../tables.ts";
 import { requestCourseUpdates } from "../updates/requests.ts";
 import { changedColumns } from "./skill-changes.ts";
@@ -13,7 +19,7 @@ export const updateSkill = operation({
   kind: "command",
   input: z.strictObject({
     skillId: skillIdField,
-    version: versionField,
+    version: versionField("the skill"),
     title: skillTitleField,
     prerequisiteIds: prerequisiteIdsField,
     materialIds: materialIdsField,

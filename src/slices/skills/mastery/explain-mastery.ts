@@ -18,7 +18,10 @@ const sessionGapMs = 30 * 60_000;
 const EvidenceSession = z
   .object({
     kind: z.string().meta({ description: "Such as `quiz`, `game`, `assignment`, `practice` or `reading`." }),
-    title: z.string().nullable().meta({ description: "Of the quiz or material. Null if there is none to open." }),
+    title: z
+      .string()
+      .nullable()
+      .meta({ description: "Of the quiz or material. Null if there is none to open." }),
     path: pathField.nullable(),
     at: z.int().meta({ description: "When it ended, in milliseconds UTC." }),
     answers: z.int(),
@@ -53,12 +56,16 @@ export const explainMastery = operation({
     const { student, skills, evidence } = await viewedMastery(context);
     const skill = skills.find((each) => each.skillId === skillId);
     if (skill === undefined) throw refusalOfDecision(denyNotFound("skill"));
-    const sessions = sessionsOf(evidence.filter((piece) => piece.skillId === skillId)).slice(-sessionsMax).reverse();
+    const sessions = sessionsOf(evidence.filter((piece) => piece.skillId === skillId))
+      .slice(-sessionsMax)
+      .reverse();
     const links = await linksOf({ database: db, actor, now }, { slices, courseId, sessions });
     return {
       student,
       skill: studentSkillOf(skill),
-      prerequisites: skills.filter((each) => skill.prerequisiteIds.includes(each.skillId)).map(studentSkillOf),
+      prerequisites: skills
+        .filter((each) => skill.prerequisiteIds.includes(each.skillId))
+        .map(studentSkillOf),
       materials: skillMaterials(courseId, skill.sources, await listMaterialOutline(db, courseId)),
       sessions: sessions.map(({ kind, subjectId, at, answers, right, after }) => ({
         ...(links.get(subjectId) ?? { title: null, path: null }),
@@ -97,9 +104,12 @@ async function linksOf(
 ): Promise<Map<string, { title: string; path: string }>> {
   const links = new Map<string, { title: string; path: string }>();
   for (const { kind, about } of await learningEvidence.ready(viewing.database, slices)) {
-    const ids = sessions.filter((each) => each.kind === kind && each.subjectId !== "").map((each) => each.subjectId);
+    const ids = sessions
+      .filter((each) => each.kind === kind && each.subjectId !== "")
+      .map((each) => each.subjectId);
     if (about === undefined || ids.length === 0) continue;
-    for (const [id, { title }] of await about.seenBy(viewing, ids)) links.set(id, { title, path: about.path({ courseId, id }) });
+    for (const [id, { title }] of await about.seenBy(viewing, ids))
+      links.set(id, { title, path: about.path({ courseId, id }) });
   }
   return links;
 }

@@ -92,21 +92,17 @@ function afterAnswer(
   const wasRight = isRight(credit);
   // Other skills may have moved the estimate since. Still, a right answer must never lower it, nor a wrong one raise it.
   const chance = (wasRight ? Math.max : Math.min)(estimate, before.chance ?? estimate);
-  const answers = before.answers + 1;
-  const rightInARow = wasRight ? before.rightInARow + 1 : 0;
-  const level = levelOf({ chance, answers, rightInARow });
-  return {
-    level,
-    chance,
-    answers,
-    right: before.right + (wasRight ? 1 : 0),
-    rightInARow,
-    lastAt: at,
-    masteredAt: level === "mastered" ? (before.masteredAt ?? at) : null,
+  const counts = {
+    answers: before.answers + 1,
+    right: before.right + Number(wasRight),
+    rightInARow: wasRight ? before.rightInARow + 1 : 0,
   };
+  const level = levelOf(chance, counts);
+  return { ...counts, level, chance, lastAt: at, masteredAt: level === "mastered" ? (before.masteredAt ?? at) : null };
 }
 
-function levelOf({ chance, answers, rightInARow }: { chance: number; answers: number; rightInARow: number }) {
-  if (chance < weakBelow) return answers >= answersToTell ? "needs_practice" : "learning";
-  return rightInARow >= rightInARowToMaster ? "mastered" : "learning";
+/** One slip never makes a skill weak. */
+function levelOf(chance: number, { answers, right, rightInARow }: Pick<SkillMastery, "answers" | "right" | "rightInARow">) {
+  if (chance >= weakBelow) return rightInARow >= rightInARowToMaster ? "mastered" : "learning";
+  return answers >= answersToTell && answers - right > 1 ? "needs_practice" : "learning";
 }

@@ -13,15 +13,36 @@ type Context = ReadContext<SkillsTables, { readonly studentId?: string | undefin
 
 export async function viewedMastery({ input, found: { courseId, access }, actor, db, slices, now }: Context) {
   const studentId = input.studentId ?? personOf(actor).personId;
-  const mastery = await masteryOfStudent(db, { slices, courseId, studentId, now, isForGraders: teaches(access) });
-  return { ...mastery, student: { personId: studentId, name: (await personById(db, studentId))?.name ?? "" } };
+  const mastery = await masteryOfStudent(db, {
+    slices,
+    courseId,
+    studentId,
+    now,
+    isForGraders: teaches(access),
+  });
+  return {
+    ...mastery,
+    student: { personId: studentId, name: (await personById(db, studentId))?.name ?? "" },
+  };
 }
 
 /** A percentage after one or two answers would claim more than we know. */
-export const toldChance = ({ chance, answers }: SkillMastery): number | null => (answers < answersToTell ? null : chance);
+export const toldChance = ({ chance, answers }: SkillMastery): number | null =>
+  answers < answersToTell ? null : chance;
 
 export function studentSkillOf(skill: StudentMastery["skills"][number]): z.output<typeof StudentSkill> {
   const { skillId, title, moduleId, moduleTitle, level, answers, right, rightInARow } = skill;
   const prerequisiteIds = [...skill.prerequisiteIds];
-  return { skillId, title, moduleId, moduleTitle, prerequisiteIds, level, chance: toldChance(skill), answers, right, rightInARow };
+  return {
+    skillId,
+    title,
+    moduleId,
+    moduleTitle,
+    prerequisiteIds,
+    level,
+    chance: toldChance(skill),
+    answers,
+    right,
+    rightInARow,
+  };
 }

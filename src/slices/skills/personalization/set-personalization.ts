@@ -16,7 +16,11 @@ export const setPersonalization = operation({
     const { personId } = personOf(actor);
     await tx.deleteFrom("personalization_opt_outs").where("person_id", "=", personId).execute();
     // Only turning it off has a row, so that choice survives when two accounts are merged.
-    if (!isOn) await tx.insertInto("personalization_opt_outs").values({ person_id: personId, since_at: now }).execute();
+    if (!isOn)
+      await tx
+        .insertInto("personalization_opt_outs")
+        .values({ person_id: personId, since_at: now })
+        .execute();
     return { isOn };
   },
 });

@@ -43,6 +43,11 @@ export async function completeUpdate(tx: Kysely<SkillsTables>, seen: SkillUpdate
 }
 
 /** After an instructor has edited a skill: questions are matched again, and the class is recomputed. */
-export async function requestCourseUpdates(tx: Kysely<SkillsTables>, courseId: string, now: number): Promise<void> {
-  for (const kind of ["skills", "class"] as const) await requestUpdate(tx, { courseId, kind, dueAt: now + settlingMs });
+export async function requestCourseUpdates(
+  tx: Kysely<SkillsTables>,
+  courseId: string,
+  now: number,
+): Promise<void> {
+  for (const kind of ["skills", "class"] as const)
+    await requestUpdate(tx, { courseId, kind, dueAt: now + settlingMs });
 }

@@ -2,6 +2,7 @@
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { liveCourseIds } from "#slices/courses/api.ts";
 import { deriveSkills } from "../deriving/derive-skills.ts";
 import { masteryUpdated } from "../events.ts";
@@ -59,10 +60,10 @@ async function updateStudents(
 }
 
 async function startJob(step: Step<SkillsTables>, update: SkillUpdatesTable): Promise<void> {
-  if (await completeUpdate(step.tx, update))
-    await step.enqueue(update.kind === "skills" ? deriveSkills : recomputeClass, {
-      courseId: update.course_id,
-    });
+  if (!(await completeUpdate(step.tx, update))) return;
+  const courseId = update.course_id;
+  if (update.kind === "class") await step.enqueue(recomputeClass, { courseId });
+  else await step.enqueue(deriveSkills, { courseId, position: await eventLogEnd(step.tx) });
 }
 
 async function updateSchool(run: Run, update: SkillUpdatesTable): Promise<void> {

@@ -1,0 +1,33 @@
+/** A skill, and a student who has turned personalization off, in the school for the authorization matrix. */
+import type { JsonObject } from "#base/json.ts";
+import type { TestKernel } from "#kernel/testing.ts";
+import type { BuiltPerson } from "#slices/identity/fixtures.ts";
+import { updateSkillsNow } from "#slices/skills/api.ts";
+
+/** Fills every table of skills, and returns an input for each operation. */
+export async function skillInputs(
+  kernel: TestKernel,
+  { instructor, student }: Readonly<Record<"instructor" | "student", BuiltPerson>>,
+  courseId: string,
+): Promise<Record<string, JsonObject>> {
+  const createSkill = { courseId, title: "Cells" };
+  const { skillId } = await kernel.must<{ skillId: string }>(
+    instructor.token,
+    "skills.createSkill",
+    createSkill,
+  );
+  await kernel.must(student.token, "skills.setPersonalization", { isOn: false });
+  await updateSkillsNow(kernel.kernel, courseId);
+  return {
+    createSkill,
+    getSkillMap: { courseId },
+    updateSkill: { skillId, version: 1, title: "The cell", prerequisiteIds: [], materialIds: [] },
+    setSkillRemoved: { skillId, isRemoved: true },
+    listSkillTasks: { courseId },
+    setTaskSkill: { courseId, taskId: "any", skillId },
+    getMastery: { courseId, studentId: student.id },
+    explainMastery: { courseId, skillId, studentId: student.id },
+    getPersonalization: {},
+    setPersonalization: { isOn: true },
+  };
+}
