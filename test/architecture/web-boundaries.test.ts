@@ -18,7 +18,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   assignments: ["courses", "materials", "proposals", "tutor"],
   grades: ["courses", "progress"],
   observers: ["courses", "grades", "progress"],
-  identity: ["courses", "models", "observers", "predictions"],
+  identity: ["courses", "skills", "models", "observers", "predictions"],
   cluster: ["search", "system"],
   decks: ["materials", "models"],
   items: ["games", "materials", "models"],

@@ -136,6 +136,8 @@ export async function pagesOf(
       who: "mira",
       path: `${at}/queries/new?materialId=${contents.items[0]?.materialId}&page=2`,
     },
+    { name: "skills-student", who: "mira", path: `${at}/skills` },
+    { name: "skills-instructor", who: "ines", path: `${at}/skills` },
     { name: "decks", who: "ines", path: `${at}/slides` },
     { name: "deck-new", who: "ines", path: `${at}/slides/new` },
     { name: "deck-outline", who: "ines", path: `${at}/slides/${outline}` },

@@ -22,6 +22,7 @@ import { proposalsRoutes } from "../proposals/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
 import { quizzesRoutes } from "../quizzes/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
+import { skillsRoutes } from "../skills/routes.ts";
 import { systemRoutes } from "../system/routes.ts";
 import { tutorRoutes } from "../tutor/routes.ts";
 import { ErrorNotice } from "../ui/notice.tsx";
@@ -58,6 +59,7 @@ const routes = [
   ...queriesRoutes,
   ...quizzesRoutes,
   ...searchRoutes,
+  ...skillsRoutes,
   ...systemRoutes,
   ...tutorRoutes,
   ...decksRoutes,

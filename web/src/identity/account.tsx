@@ -6,6 +6,7 @@ import { useMe } from "../frame/me.ts";
 import { ConsentSection } from "../models/set-consent.tsx";
 import { ObserversSection } from "../observers/get-observers.tsx";
 import { ResearchConsentSection } from "../predictions/set-research-consent.tsx";
+import { PersonalizationSection } from "../skills/set-personalization.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/dialog.tsx";
 import { Select } from "../ui/forms/choices.tsx";
@@ -38,6 +39,7 @@ export function AccountPage() {
       <ObserversSection />
       <AccessTokensSection />
       <ConsentSection />
+      {isStudent && <PersonalizationSection />}
       {isStudent && <ResearchConsentSection />}
       <OwnDataSection />
     </>

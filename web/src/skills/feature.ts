@@ -1,0 +1,8 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../feature.ts";
+
+export const feature: Feature = {
+  tabs: {
+    skills: { path: "/skills", place: "study", order: 40, shownTo: "participants", needs: ["materials", "quizzes"] },
+  },
+};
