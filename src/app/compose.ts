@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import type { RateLimits } from "#api/http/rate-limits.ts";
-import type { HttpAddress } from "#api/http/server.ts";
+import type { HttpAddress, HttpDoor } from "#api/http/server.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
@@ -16,11 +16,9 @@ import { callBack, callBackProof } from "#engines/peer/call-back.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
-import { createAttemptLimiter } from "#kernel/access/limiter.ts";
 import { createTokenSealer } from "#kernel/access/tokens.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
 import { type Kernel, openKernel } from "#kernel/kernel.ts";
 import { admit, sealedAuthorityIn } from "#slices/cluster/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
@@ -36,10 +34,12 @@ import { openMembership } from "./cluster/membership.ts";
 import { handOver, logLeadership, openGroup } from "./cluster/open-group.ts";
 import { keepCertificateFresh } from "./cluster/renewal.ts";
 import { openControlSocket } from "./control-socket.ts";
+import { joinFleet } from "./fleet/join-fleet.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
+import { jobFigures, type Load, loadOf } from "./load.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
-import { openOwnBus, openSharedBus } from "./open-bus.ts";
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
+import { openLimiter, openOwnBus, openSharedBus } from "./open-bus.ts";
 import { openDestinations } from "./open-destinations.ts";
 import { openDoors } from "./open-doors.ts";
 import { openSchoolEmbedder } from "./open-embedder.ts";
@@ -50,7 +50,7 @@ import { type Helpers, startHelpers } from "./processes/supervisor.ts";
 import { daysLeft, openServedCertificate, type ServedCertificate } from "./served-certificate.ts";
 import type { Config } from "./settings/config.ts";
 import { type DataPaths, dataPathsOf } from "./settings/data-paths.ts";
-import { needsOfRoles } from "./settings/roles.ts";
+import { drainMsOf, needsOfRoles } from "./settings/roles.ts";
 import { slices } from "./slices.ts";
 import { version } from "./version.ts";
 
@@ -77,7 +77,9 @@ export interface Node {
   readonly publicUrl: () => string;
   /** Resolves once this node has left its cluster and should stop. */
   readonly left: Promise<void>;
-  /** Opens the doors that its roles need. Null if they need none. */
+  /** How long `close` waits for the load balancer before it closes the ports. */
+  readonly drainMs: number;
+  /** Opens the doors that its roles need. Null without the role web: then it has no address for people or programs. */
   listen(): Promise<Addresses | null>;
   /** Starts background work if its roles include it. */
   start(): void;
@@ -149,8 +151,10 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     }
 
     let address: HttpAddress | null = null;
+    let isDraining = false;
     let certificate: ServedCertificate | null = null;
     const publicUrl = () => config.publicUrl ?? address?.url ?? "";
+    const diskSpace = () => diskSpaceOf(paths.data);
     const tokens = createTokenSealer({ keyring: createKeyring({ store, masterKey, clock, random }), random });
     const heavyReaders = createHeavyReaders({
       source:
@@ -194,7 +198,9 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       slices: parts.slices ?? slices,
       authenticator: createAuthenticator(tokens),
       tokens,
-      limiter: createAttemptLimiter(),
+      limiter: openLimiter(config, bus, clock),
+      hasSearchAndModels: needs.searchAndModels,
+      isDraining: () => isDraining,
       clock,
       random,
       publicUrl,
@@ -202,7 +208,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       languageModels: modelsOn(modelHost, { config, clock, log, nodeFiles: modelFiles }),
       heavyReader: heavyReaders.read,
       group,
-      diskSpace: () => diskSpaceOf(paths.data),
+      diskSpace,
       certificateExpiresAt: () => certificate?.expiresAt() ?? null,
       lastBackupAt: () => lastBackupAt(paths),
       logArchive: config.logArchive === null ? null : { keepMs: logArchiveKeepMs(config) },
@@ -249,23 +255,29 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       });
       if (control !== null) opened.push(() => control.close());
     }
+    const fleet = sharedBus && (await joinFleet({ config, kernel, bus: sharedBus, clock, log, diskSpace }));
+    let helpers: Helpers | null = null;
+    let httpPort: number | null = null;
+    const load = (): Load => loadOf(kernel, helpers);
+    if (fleet !== null) opened.push(() => fleet.close());
+    const drainMs = drainMsOf(config);
 
     return {
       kernel,
       publicUrl,
+      drainMs,
       left: left.promise,
       async listen() {
-        if (!needs.doors) return null;
-        if (config.tlsCert !== null && config.tlsKey !== null) {
+        if (needs.serves !== "monitoring" && config.tlsCert !== null && config.tlsKey !== null) {
           const files = { cert: config.tlsCert, key: config.tlsKey };
           certificate = await openServedCertificate({ files, clock, log });
           opened.push(() => certificate?.close());
         }
         const tls = () => certificate?.pair ?? null;
         const { webRoot, limits } = parts;
-        let helpers: Helpers | null = null;
         const doors = await openDoors({
           kernel,
+          bus,
           config,
           log,
           clock,
@@ -276,19 +288,18 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           // Many schools never use gRPC. But in a cluster, a pause at the first call could cause an election.
           isGrpcLazy: membership === null,
           async figures() {
-            const jobs = (await unlessUnavailable(store.read(countOpenJobs)))?.value;
             const predictions = await unlessUnavailable(
               store.read((database) => predictionMetrics(database, kernel.services.slices)),
             );
+            const { sockets, socketsMax } = load();
             return {
-              ...(jobs && {
-                jobs_waiting: jobs.waiting,
-                jobs_running: jobs.running,
-                jobs_parked: jobs.parked,
-              }),
+              sockets,
+              sockets_max: socketsMax,
+              ...(await jobFigures(store, clock.now())),
+              ...(await fleet?.figures()),
               ...predictions?.value,
               ...helpers?.figures(),
-              ...(cluster === null ? {} : await clusterFigures(kernel, await diskSpaceOf(paths.data))),
+              ...(cluster === null ? {} : await clusterFigures(kernel, await diskSpace())),
               ...(certificate === null
                 ? {}
                 : { tls_certificate_days_left: daysLeft(certificate.expiresAt(), clock.now()) }),
@@ -296,8 +307,13 @@ export async function openNode(parts: NodeParts): Promise<Node> {
           },
         });
         opened.push(async () => void (await Promise.all([helpers?.close(), doors.close()])));
+        if (needs.serves === "monitoring") {
+          httpPort = await listenForMonitoring(doors.http, log);
+          return null;
+        }
         address = await doors.http.listen();
-        const grpc = await doors.grpc.start();
+        httpPort = address.port;
+        const grpc = needs.serves === "everything" ? await doors.grpc.start() : null;
         certificate?.onChange(doors.setCertificate);
         const count = (config.processes ?? 1) - 1;
         const setup = {
@@ -316,9 +332,20 @@ export async function openNode(parts: NodeParts): Promise<Node> {
             doors,
             heavyRead: heavyReaders.read,
             tls,
+            isDraining: () => isDraining,
             clock,
             log,
           });
+        if (drainMs > 0)
+          opened.push(async () => {
+            isDraining = true;
+            fleet?.drain();
+            await new Promise<void>((resolve) => void clock.after(drainMs, resolve));
+          });
+        if (grpc === null) {
+          log("info", "listening for live updates and rooms", { http: address });
+          return null;
+        }
         const listening = { httpUrl: address.url, grpc };
         announcer?.announce(membership?.listensAt(listening) ?? aboutAlone(config, listening));
         // Runs first when the node closes, so that its last requests still find a leader.
@@ -327,7 +354,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       },
       start() {
         if (needs.background) kernel.start();
-        else kernel.startLocalWork();
+        else if (needs.searchAndModels) kernel.startLocalWork();
+        fleet?.start({ port: httpPort, load });
       },
       async reload() {
         await certificate?.reload();
@@ -337,6 +365,19 @@ export async function openNode(parts: NodeParts): Promise<Node> {
   } catch (error) {
     await closeAll();
     throw error;
+  }
+}
+
+/** Returns the port. A worker that shares its settings with a web node on the same machine works without one. */
+async function listenForMonitoring(door: HttpDoor, log: Log): Promise<number | null> {
+  try {
+    const http = await door.listen();
+    log("info", "listening for health checks and metrics", { http });
+    return http.port;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
+    log("warn", "this worker has no health checks or metrics, because its http-port is in use");
+    return null;
   }
 }
 

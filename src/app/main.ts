@@ -17,6 +17,7 @@ import { readCommandLine, type Takes } from "./command-line.ts";
 import { NodeRefused } from "./control-socket.ts";
 import { exits } from "./lifecycle/run-node.ts";
 import { type Config, ConfigError, describeConfig, type Provenance, readConfig } from "./settings/config.ts";
+import { isTutoringServer } from "./settings/roles.ts";
 import { WebBuildFailed, WebNotBuilt } from "./web-build.ts";
 
 interface NodeCommand {
@@ -43,7 +44,7 @@ const nodeCommands: readonly NodeCommand[] = [
     name: "serve",
     summary: "Runs the school in the data folder.",
     run: async (config) =>
-      config.roles.includes("tutor")
+      isTutoringServer(config)
         ? (await import("./lifecycle/serve-tutor.ts")).serveTutor(config)
         : (await import("./lifecycle/serve.ts")).serve(config),
   },

@@ -7,7 +7,10 @@ import { createPeerBus } from "#engines/bus/peers.ts";
 import { type Bus, BusCredentialsRefused, type SharedBus } from "#engines/bus/port.ts";
 import type { Peers } from "#engines/peer/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
+import { createAttemptLimiter } from "#kernel/access/limiter.ts";
+import { shareAttempts } from "#kernel/access/shared-limiter.ts";
 import type { Log } from "#kernel/declare/log.ts";
+import type { AttemptLimiter } from "#kernel/declare/services.ts";
 import { type Config, ConfigError } from "./settings/config.ts";
 
 export interface SharedBusOptions {
@@ -35,6 +38,11 @@ export async function openSharedBus(options: SharedBusOptions): Promise<SharedBu
 export function openOwnBus(cluster: Cluster | null, peers: Peers | null): Bus {
   if (cluster === null || peers === null) return createMemoryBus();
   return createPeerBus(cluster.view().selfId, peers, () => cluster.view().nodes.map(({ id }) => id));
+}
+
+/** The limits against guessing. In a Raft cluster they need no sharing, because the leader runs every command. */
+export function openLimiter({ databaseUrl }: Config, bus: Bus, clock: Clock): AttemptLimiter {
+  return databaseUrl === null ? createAttemptLimiter() : shareAttempts(createAttemptLimiter(), bus, clock);
 }
 
 async function connect(url: string, options: Omit<BrokerBusOptions, "broker">): Promise<SharedBus> {

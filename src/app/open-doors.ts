@@ -2,12 +2,16 @@
 import { createGrpcDoor, type GrpcDoor } from "#api/grpc/door.ts";
 import { countCall, defaultRateLimits, type RateLimits } from "#api/http/rate-limits.ts";
 import { createHttpDoor, type HttpDoor, type HttpDoorOptions, type TlsPair } from "#api/http/server.ts";
+import type { Bus } from "#engines/bus/port.ts";
 import { sessionOperations } from "./session-operations.ts";
 import type { Config } from "./settings/config.ts";
 import { isLoopback } from "./settings/exposure.ts";
+import { needsOfRoles } from "./settings/roles.ts";
 import { version } from "./version.ts";
 
-export interface DoorsOptions extends Omit<HttpDoorOptions, "settings" | "version" | "sessions"> {
+export interface DoorsOptions
+  extends Omit<HttpDoorOptions, "settings" | "version" | "sessions" | "limitsBus"> {
+  readonly bus: Bus;
   readonly config: Config;
   readonly tls: TlsPair | null;
   readonly limits: RateLimits | undefined;
@@ -26,17 +30,22 @@ export interface Doors {
 /** Both doors, ready to listen. */
 export async function openDoors({
   config,
+  bus,
   tls,
   limits = defaultRateLimits,
   isGrpcLazy,
   ...options
 }: DoorsOptions): Promise<Doors> {
   const { kernel, log, clock } = options;
+  const { serves } = needsOfRoles(config.roles);
   const http = await createHttpDoor({
     ...options,
+    webRoot: serves === "everything" ? options.webRoot : null,
+    limitsBus: config.databaseUrl === null ? null : bus,
     version,
     sessions: sessionOperations,
     settings: {
+      serves,
       host: config.host,
       port: config.httpPort,
       publicUrl: config.publicUrl,

@@ -96,6 +96,10 @@ export interface KernelParts {
   /** When this node was last backed up, in milliseconds UTC. Null if never. */
   readonly lastBackupAt?: () => Promise<number | null>;
   readonly logArchive?: Services["logArchive"];
+  /** False on a node that only holds sockets. Default: true. */
+  readonly hasSearchAndModels?: boolean;
+  /** Whether the node is about to stop, and waits for the load balancer to notice. */
+  readonly isDraining?: () => boolean;
   /** Only in a helper process, which runs no commands and no background work. */
   readonly mainProcess?: MainProcess;
 }
@@ -274,7 +278,10 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
         }),
       ),
     forHelpers: { command: (asked) => command(kernel, callParts, asked), nodeReports },
-    unready: () => readiness?.unready() ?? (restoredCopy.closedSince() === null ? null : closedMessage),
+    unready() {
+      if (parts.isDraining?.() === true) return "This node is stopping. Use another one.";
+      return readiness?.unready() ?? (restoredCopy.closedSince() === null ? null : closedMessage);
+    },
     start() {
       for (const each of background) each.start();
     },

@@ -76,6 +76,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "grade_columns.title": "course content",
   "assignments.instructions": "course content",
   "assignment_attachment_versions.file_name": "course content",
+  "cluster_nodes.name": "the name of a machine",
   "submission_files.place": "its place among the files of an attempt",
 };
 

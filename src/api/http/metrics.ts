@@ -1,5 +1,6 @@
 /** Metrics of this node in the OpenMetrics format: requests by operation, the store and the process. */
 import type { Store } from "#engines/store/port.ts";
+import { helpOf } from "./metric-help.ts";
 
 /** The upper limits of the histogram's buckets, in seconds. */
 const bucketBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10] as const;
@@ -104,7 +105,9 @@ function storeLines(store: Store): string[] {
     ...figure("lyceum_store_position", "Position of the last commit.", position),
     ...figure("lyceum_store_queued_commands", "Commands waiting to be run.", queued),
     ...figure("lyceum_store_read_only", "1 while commands are refused.", readOnlyBecause === null ? 0 : 1),
-    ...Object.entries(figures).flatMap(([name, value]) => figure(`lyceum_store_${name}`, null, value)),
+    ...Object.entries(figures).flatMap(([name, value]) =>
+      figure(`lyceum_store_${name}`, helpOf(`store_${name}`), value),
+    ),
   ];
 }
 
@@ -112,20 +115,18 @@ function storeLines(store: Store): string[] {
 function moreLines(more: Readonly<Record<string, number>>): string[] {
   const metrics = Map.groupBy(Object.entries(more), ([sample]) => sample.replace(/\{.*/, ""));
   return [...metrics].flatMap(([name, samples]) => [
-    ...heading(`lyceum_${name}`, null),
+    ...heading(`lyceum_${name}`, helpOf(name)),
     ...samples.map(([sample, value]) => `lyceum_${sample} ${value}`),
   ]);
 }
 
-function figure(name: string, help: string | null, value: number): string[] {
+function figure(name: string, help: string, value: number): string[] {
   return [...heading(name, help), `${name} ${value}`];
 }
 
 /** In this format, names that end in `_total` are counters. */
-function heading(name: string, help: string | null): string[] {
+function heading(name: string, help: string): string[] {
   const isCounter = name.endsWith("_total");
   const family = isCounter ? name.slice(0, -"_total".length) : name;
-  const head = [`# TYPE ${family} ${isCounter ? "counter" : "gauge"}`];
-  if (help !== null) head.push(`# HELP ${family} ${help}`);
-  return head;
+  return [`# TYPE ${family} ${isCounter ? "counter" : "gauge"}`, `# HELP ${family} ${help}`];
 }

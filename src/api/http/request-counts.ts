@@ -1,13 +1,18 @@
 /**
  * Counts requests for the rate limits. The processes of a node tell each other what they have counted, so that a limit
- * applies to the whole node without any request waiting for another process.
+ * applies to the whole node without any request waiting for another process. Nodes on PostgreSQL do the same
+ * over the bus, but only about busy callers, who are the only ones that can reach a limit.
  */
 import { LRUCache } from "lru-cache";
 import type { Clock } from "#base/clock.ts";
+import { type Bus, everyNode, nodeOf } from "#engines/bus/port.ts";
 
 export const windowMs = 60_000;
 /** How many sessions and addresses are remembered. */
 const callersMax = 40_000;
+/** A process tells other nodes after this many requests of a caller. So each process adds less than this to a limit. */
+export const sharedBatch = 25;
+const requestsTopic = everyNode("requests");
 
 /** The number of requests by caller. */
 export type Counted = ReadonlyMap<string, number>;
@@ -21,9 +26,11 @@ export interface RequestCounts {
   add(counted: Counted): void;
 }
 
-/** Each caller's window starts with their first request. */
-export function createRequestCounts(clock: Clock): RequestCounts {
-  const windows = new LRUCache<string, { current: number; readonly endsAt: number }>({ max: callersMax });
+/** Each caller's window starts with their first request. With a bus, other nodes' requests count too, while it works. */
+export function createRequestCounts(clock: Clock, bus: Bus | null = null): RequestCounts {
+  const windows = new LRUCache<string, { current: number; own: number; readonly endsAt: number }>({
+    max: callersMax,
+  });
   /** Null until someone takes it, so that it doesn't grow in a single process. */
   let fresh: Map<string, number> | null = null;
 
@@ -31,16 +38,21 @@ export function createRequestCounts(clock: Clock): RequestCounts {
     const now = Math.floor(clock.monotonic());
     let window = windows.get(caller);
     if (window === undefined || window.endsAt <= now) {
-      window = { current: 0, endsAt: now + windowMs };
+      window = { current: 0, own: 0, endsAt: now + windowMs };
       windows.set(caller, window);
     }
     window.current += by;
-    return { current: window.current, ttl: window.endsAt - now };
+    return { window, ttl: window.endsAt - now };
   }
+  bus?.listen(requestsTopic, (caller, from) => {
+    if (nodeOf(from) !== bus.node) raise(caller as string, sharedBatch);
+  });
   return {
     count(caller) {
       if (fresh !== null && fresh.size < callersMax) fresh.set(caller, (fresh.get(caller) ?? 0) + 1);
-      return raise(caller, 1);
+      const { window, ttl } = raise(caller, 1);
+      if (++window.own % sharedBatch === 0) bus?.send(`${bus.node}/requests`, requestsTopic, caller);
+      return { current: window.current, ttl };
     },
     take() {
       const taken = fresh ?? new Map();

@@ -11,6 +11,7 @@ import Fastify, { type FastifyInstance, type FastifyRequest } from "fastify";
 import type { Clock } from "#base/clock.ts";
 import { uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
+import type { Bus } from "#engines/bus/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -31,7 +32,7 @@ import { addRateLimits, defaultRateLimits, type RateLimits } from "./rate-limits
 import { addDocs } from "./reference/docs-page.ts";
 import { openApiDocument } from "./reference/openapi.ts";
 import { createRequestCounts, type RequestCounts } from "./request-counts.ts";
-import { addOperationRoutes, publicOperations } from "./routes.ts";
+import { addOperationRoutes, publicOperations, type RouteParts } from "./routes.ts";
 import { type Headers, securityHeaders } from "./security-headers.ts";
 import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
 import { addSisterNodes, connectingTo, sisterNodes } from "./sister-nodes.ts";
@@ -58,7 +59,12 @@ export interface TlsPair {
   readonly key: string | Buffer;
 }
 
+/** Every node answers `/healthz`, `/readyz` and `/metrics`. "sockets" adds live updates and rooms. */
+export type Serves = "everything" | "sockets" | "monitoring";
+
 export interface HttpSettings {
+  /** Default: everything. */
+  readonly serves?: Serves;
   readonly host: string;
   /** 0 picks a free one. */
   readonly port: number;
@@ -81,6 +87,8 @@ export interface HttpDoorOptions {
   /** The folder of the built web app. Null for a node without pages. */
   readonly webRoot: string | null;
   readonly sessions: SessionOperations;
+  /** Set if the rate limits apply to all nodes together. */
+  readonly limitsBus?: Bus | null;
   /** More metrics for /metrics, by name. */
   readonly figures?: () => Promise<Readonly<Record<string, number>>>;
   /** The whole metrics page, if another process makes it. */
@@ -129,7 +137,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     isSister: (origin) => sisters.has(origin),
   });
   const metrics = createMetrics();
-  const requests = createRequestCounts(clock);
+  const requests = createRequestCounts(clock, options.limitsBus);
   const metricsText =
     options.metricsText ??
     (async () =>
@@ -152,7 +160,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     return reply;
   });
   await addSisterNodes(app, sisters);
-  const { limits = defaultRateLimits, trustedProxies } = settings;
+  const { limits = defaultRateLimits, trustedProxies, serves = "everything" } = settings;
   await addRateLimits(app, limits, cookies, requests);
   await app.register(compress, {
     globalDecompression: false,
@@ -168,7 +176,69 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     isDraining: () => draining,
   });
   const positions = positionCookies({ store: kernel.store, tls });
-  const live = addLive(app, { kernel, cookies, positions, clock, sisters, requests, limits, trustedProxies });
+  const live =
+    serves === "monitoring"
+      ? null
+      : addLive(app, { kernel, cookies, positions, clock, sisters, requests, limits, trustedProxies });
+  if (serves === "everything")
+    await addApiAndPages(app, options, { cookies, positions, metrics, headers, webApp, publicUrl });
+  else
+    app.setNotFoundHandler(() => {
+      const message =
+        "This node doesn't have the role web. The load balancer must send this request to one that does.";
+      throw new HttpRefusal(421, { code: "wrong_node", message, headers: {} });
+    });
+
+  await app.ready();
+
+  return {
+    server: app.server,
+    requests,
+    metrics,
+    metricsText,
+    async listen() {
+      await app.listen({ host: settings.host, port: settings.port, backlog });
+      listening = addressOf(app, settings);
+      return listening;
+    },
+    setCertificate(tls) {
+      if (app.server instanceof TlsServer) app.server.setSecureContext({ ...tls });
+    },
+    async close() {
+      draining = true;
+      live?.drain();
+      let stop = () => {};
+      const stopSilent = clock.after(silenceMsMax, () => silent.closeAll());
+      // A connection can become idle after the door has started to close.
+      const sweep = () => {
+        app.server.closeIdleConnections();
+        stop = clock.after(idleSweepMs, sweep);
+      };
+      sweep();
+      try {
+        await app.close();
+      } finally {
+        stop();
+        stopSilent();
+      }
+    },
+  };
+}
+
+interface ApiParts extends Pick<RouteParts, "cookies" | "positions" | "metrics"> {
+  readonly headers: { readonly page: Headers };
+  readonly webApp: Awaited<ReturnType<typeof addWebApp>>;
+  readonly publicUrl: () => string;
+}
+
+/** The routes that only a web node has. */
+async function addApiAndPages(
+  app: FastifyInstance,
+  options: HttpDoorOptions,
+  parts: ApiParts,
+): Promise<void> {
+  const { kernel, log, clock } = options;
+  const { cookies, positions, metrics, headers, webApp, publicUrl } = parts;
   addOperationRoutes(app, {
     kernel,
     cookies,
@@ -218,41 +288,6 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     if (method !== undefined) throw wrongMethod(request, path, method === "GET" ? "GET, HEAD" : method);
     return webApp.page(request, reply) ?? notFound(path);
   });
-
-  await app.ready();
-
-  return {
-    server: app.server,
-    requests,
-    metrics,
-    metricsText,
-    async listen() {
-      await app.listen({ host: settings.host, port: settings.port, backlog });
-      listening = addressOf(app, settings);
-      return listening;
-    },
-    setCertificate(tls) {
-      if (app.server instanceof TlsServer) app.server.setSecureContext({ ...tls });
-    },
-    async close() {
-      draining = true;
-      live.drain();
-      let stop = () => {};
-      const stopSilent = clock.after(silenceMsMax, () => silent.closeAll());
-      // A connection can become idle after the door has started to close.
-      const sweep = () => {
-        app.server.closeIdleConnections();
-        stop = clock.after(idleSweepMs, sweep);
-      };
-      sweep();
-      try {
-        await app.close();
-      } finally {
-        stop();
-        stopSilent();
-      }
-    },
-  };
 }
 
 function openFastify({ settings, clock, random, log }: HttpDoorOptions, data: Headers): FastifyInstance {

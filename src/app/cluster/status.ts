@@ -2,6 +2,7 @@
 import type { z } from "zod";
 import { bytesText, render } from "#api/cli/render.ts";
 import type { ClusterNode, ClusterState as StateSchema } from "#slices/cluster/schema.ts";
+import { fleetText, problemText } from "../fleet/fleet-text.ts";
 
 /** The result of `cluster.getCluster`. */
 export type ClusterState = z.output<typeof StateSchema>;
@@ -13,7 +14,7 @@ const lagEntriesMax = 10_000;
 
 /** Problems for the admin, one sentence each. Empty if all is well. */
 export function healthOf(state: ClusterState): readonly string[] {
-  if (state.kind === "database") return [];
+  if (state.kind === "database") return state.fleet?.problems.map(problemText) ?? [];
   const voters = state.nodes.filter(({ role }) => role === "voter");
   const reachable = voters.filter(({ isReachable }) => isReachable);
   const problems: string[] = [];
@@ -91,8 +92,7 @@ function updateText(versions: ReturnType<typeof versionsOf>, problems: readonly 
 }
 
 export function statusText(state: ClusterState, problems: readonly string[], now: number): string {
-  if (state.kind === "database")
-    return "This school's data is in PostgreSQL. Use its own tools to check it.\n";
+  if (state.fleet !== undefined) return fleetText(state.fleet);
   const leader = state.nodes.find(({ id }) => id === state.leaderId);
   const since = state.leaderSince === null ? "" : `, for ${durationText(now - state.leaderSince)}`;
   const table = render(

@@ -11,6 +11,7 @@ import { diskFreeBytesMin } from "#slices/cluster/api.ts";
 import { clusterFindings } from "../cluster/folder-findings.ts";
 import { askRunningNode, isNodeRunning } from "../control-socket.ts";
 import type { Finding } from "../finding.ts";
+import { fleetFindings } from "../fleet/findings.ts";
 import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { unreadableFiles } from "../lifecycle/service-user.ts";
@@ -58,12 +59,7 @@ export async function examine(config: Config): Promise<Finding[]> {
               message: `There is no school in ${paths.data}. Choose its folder with --data, or create a new school there with lyceum serve.`,
             },
           ]
-      : [
-          {
-            level: "ok" as const,
-            message: "This school uses PostgreSQL. Check the database with its own tools.",
-          },
-        ]),
+      : await fleetFindings(config, () => readSchool(config))),
     ...(config.logArchive !== null && config.databaseUrl === null && existsSync(paths.store)
       ? [archiveFinding(paths.store, config.logArchive)]
       : []),

@@ -6,8 +6,8 @@ import type { Log } from "#kernel/declare/log.ts";
 import type { Addresses, Node } from "../compose.ts";
 import { onStopSignals } from "./stop-signals.ts";
 
-/** How long requests can take to finish after the first signal. Then the process ends. Nothing confirmed is lost. */
-const drainMsMax = 15_000;
+/** How long requests can take to finish once the ports are closed. Then the process ends. Nothing confirmed is lost. */
+const finishMsMax = 15_000;
 
 /** Exit statuses in addition to `failureTable` (sysexits.h). */
 export const exits = { ok: 0, unavailable: 69, fault: 70, folderRefused: 73, badConfig: 78 } as const;
@@ -27,7 +27,7 @@ export async function goLive(
 
 /** Resolves with an exit status once the node has stopped. A second signal stops it immediately. */
 export function untilStopped(
-  node: Pick<Node, "close" | "reload"> & Partial<Pick<Node, "left">>,
+  node: Pick<Node, "close" | "reload"> & Partial<Pick<Node, "left" | "drainMs">>,
   log: Log,
 ): Promise<number> {
   // Node would keep the compiled code in memory, and only save it at a clean exit.
@@ -38,10 +38,11 @@ export function untilStopped(
       if (stopping) return;
       stopping = true;
       log("info", "stopping", { why });
+      const waitedMs = (node.drainMs ?? 0) + finishMsMax;
       const impatient = setTimeout(() => {
-        log("warn", "some requests didn't finish in time", { waitedMs: drainMsMax });
+        log("warn", "some requests didn't finish in time", { waitedMs });
         process.exit(exits.unavailable);
-      }, drainMsMax);
+      }, waitedMs);
       impatient.unref();
       node.close().then(
         () => {

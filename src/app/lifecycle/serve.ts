@@ -8,6 +8,7 @@ import { createLog } from "../log.ts";
 import { defaultProcessCount } from "../processes/process-count.ts";
 import type { Config } from "../settings/config.ts";
 import { refuseClearText, refuseLonelyRoles } from "../settings/exposure.ts";
+import { needsOfRoles } from "../settings/roles.ts";
 import { installedWeb } from "../web-build.ts";
 import { isSetUp } from "./is-set-up.ts";
 import { goLive } from "./run-node.ts";
@@ -17,7 +18,7 @@ const againMs = 1_000;
 
 /** Runs until a signal arrives. Returns the exit status. */
 export async function serve(config: Config): Promise<number> {
-  refuseClearText(config);
+  if (needsOfRoles(config.roles).serves !== "monitoring") refuseClearText(config);
   refuseLonelyRoles(config);
   // In a container, root often serves a folder that belongs to someone else.
   requireReadable(config, ownUser());

@@ -8,16 +8,17 @@ import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
-import { createAttemptLimiter } from "#kernel/access/limiter.ts";
 import { createTokenSealer } from "#kernel/access/tokens.ts";
 import { openKernel } from "#kernel/kernel.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { createLog } from "../log.ts";
+import { openLimiter } from "../open-bus.ts";
 import { openDoors } from "../open-doors.ts";
 import { openMailer } from "../open-mailer.ts";
 import { modelFilesIn, modelsOn } from "../open-models.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import { needsOfRoles } from "../settings/roles.ts";
 import { slices } from "../slices.ts";
 import { version } from "../version.ts";
 import { openChannel } from "./channel.ts";
@@ -67,7 +68,9 @@ const kernel = await openKernel({
   slices,
   authenticator: createAuthenticator(tokens),
   tokens,
-  limiter: createAttemptLimiter(),
+  limiter: openLimiter(config, bus, clock),
+  hasSearchAndModels: needsOfRoles(config.roles).searchAndModels,
+  isDraining: () => state().isDraining,
   clock,
   random,
   publicUrl: () => config.publicUrl ?? "",
@@ -81,6 +84,7 @@ const kernel = await openKernel({
 });
 const doors = await openDoors({
   kernel,
+  bus,
   config,
   log,
   clock,

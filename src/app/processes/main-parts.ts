@@ -17,10 +17,11 @@ export interface MainOptions {
   readonly doors: Doors;
   readonly heavyRead: HeavyReader;
   readonly tls: () => TlsPair | null;
+  readonly isDraining: () => boolean;
 }
 
 /** The node as the main process sees it now. */
-export function stateOf({ kernel, tls }: MainOptions): NodeState {
+export function stateOf({ kernel, tls, isDraining }: MainOptions): NodeState {
   const { store, services } = kernel;
   return {
     history: store.history,
@@ -29,6 +30,7 @@ export function stateOf({ kernel, tls }: MainOptions): NodeState {
     view: store.cluster?.view() ?? null,
     reports: kernel.forHelpers.nodeReports(),
     indexPosition: services.textIndex.knownPosition,
+    isDraining: isDraining(),
     tls: tls(),
   };
 }

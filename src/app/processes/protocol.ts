@@ -38,6 +38,7 @@ export interface NodeState extends Pick<Store, "history" | "origin"> {
   readonly view: ClusterView | null;
   readonly reports: ReadonlyMap<string, NodeReport>;
   readonly indexPosition: number;
+  readonly isDraining: boolean;
   readonly tls: TlsPair | null;
 }
 

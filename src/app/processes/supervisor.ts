@@ -104,7 +104,8 @@ export function startHelpers(options: HelpersOptions): Helpers {
     // Messages arrive in order: it has the current state before the ports, and the ports before the second answer.
     void sync(helper, stateOf(options));
     for (const door of ["http", "grpc"] as const)
-      helper.child.send({ type: "port", door } satisfies PortMessage, doors[door].server, () => {});
+      if (doors[door].server.listening)
+        helper.child.send({ type: "port", door } satisfies PortMessage, doors[door].server, () => {});
     await sync(helper, stateOf(options));
     log("info", "a helper process is ready", { pid: helper.child.pid });
   }

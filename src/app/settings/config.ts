@@ -287,10 +287,18 @@ export const settings = {
   roles: setting<readonly Role[]>({
     name: "roles",
     summary:
-      "What this node does: web serves people and programs, worker runs background jobs, tutor only runs language models for a school.",
-    takes: "web, worker or both, separated by a comma, or tutor alone",
-    fallback: ["web", "worker"],
+      "What this node does: web serves people and programs, live only holds their connections for live updates and games, worker runs background jobs. With only tutor, it runs language models for a school on other nodes.",
+    takes: "any of web, live, worker and tutor, separated by commas",
+    fallback: ["web", "live", "worker"],
     parse: rolesOf,
+  }),
+  drainSeconds: setting<number | null>({
+    name: "drain-seconds",
+    summary:
+      "How long a stopping node keeps answering after /readyz has begun to fail, so that the load balancer notices in time. Default: 5 with database-url and trusted-proxies, otherwise 0.",
+    takes: "a whole number from 0 to 300",
+    fallback: null,
+    parse: wholeNumber(0, 300),
   }),
   processes: setting<number | null>({
     name: "processes",
@@ -391,7 +399,7 @@ export const settings = {
   }),
 } as const;
 
-export const roles = ["web", "worker", "tutor"] as const;
+export const roles = ["web", "live", "worker", "tutor"] as const;
 export type Role = (typeof roles)[number];
 
 export const logLevels = ["info", "warn", "error"] as const;
@@ -459,6 +467,8 @@ function* modelFaults(config: Config): Iterable<string> {
   if (modelAdapter !== null && modelFile === null) yield "LYCEUM_MODEL_ADAPTER also needs LYCEUM_MODEL_FILE.";
   if ([modelUrl, modelFile, tutorUrl].filter((each) => each !== null).length > 1)
     yield "Set only one of LYCEUM_MODEL_URL, LYCEUM_MODEL_FILE and LYCEUM_TUTOR_URL.";
+  if (tutorUrl !== null && config.roles.includes("tutor") && config.roles.length > 1)
+    yield "A node with the role tutor runs its language models itself. Leave out that role, or LYCEUM_TUTOR_URL.";
   if (tutorUrl !== null && tutorToken === null) yield "LYCEUM_TUTOR_URL also needs LYCEUM_TUTOR_TOKEN.";
   if (modelName !== null && (modelUrl === null || looksHosted(modelUrl, modelName)))
     yield "LYCEUM_MODEL_NAME must be a model that runs at LYCEUM_MODEL_URL.";
@@ -670,6 +680,5 @@ function isNetwork(text: string): boolean {
 function rolesOf(text: string): readonly Role[] | null {
   const parts = text.split(",").map((part) => part.trim());
   const known = roles.filter((role) => parts.includes(role));
-  if (known.includes("tutor") && known.length > 1) return null;
   return known.length > 0 && parts.every((part) => known.some((role) => role === part)) ? known : null;
 }

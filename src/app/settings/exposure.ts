@@ -30,7 +30,8 @@ export function refuseOpenDemo(config: Config): void {
 
 /** Refuses separate roles on nodes that don't share a database. */
 export function refuseLonelyRoles(config: Config): void {
-  if (config.databaseUrl !== null || config.roles.length === 2) return;
+  if (config.databaseUrl !== null || (config.roles.includes("web") && config.roles.includes("worker")))
+    return;
   throw new ConfigError(
     "A node that isn't both web and worker needs other nodes with the same database: " +
       "set LYCEUM_DATABASE_URL, or leave out LYCEUM_ROLES.",

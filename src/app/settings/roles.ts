@@ -1,24 +1,48 @@
 /** What each role of a node needs, in one table, so that splitting the roles only takes a setting. */
+import type { Serves } from "#api/http/server.ts";
 import type { Config, Role } from "./config.ts";
 
 export interface Needs {
-  /** HTTP and gRPC for people and programs. */
-  readonly doors: boolean;
-  /** Subscribers, jobs and schedules of the whole school. Every node looks after its own index and models. */
+  /** What its HTTP port answers. A node that serves everything also has a gRPC port. */
+  readonly serves: Serves;
+  /** Subscribers, jobs and schedules of the whole school. */
   readonly background: boolean;
+  /** Its own search index and models, and the work that keeps them up to date. */
+  readonly searchAndModels: boolean;
 }
 
 const needsOf: Readonly<Record<Role, Needs>> = {
-  web: { doors: true, background: false },
-  worker: { doors: false, background: true },
-  // It has no school: see `lifecycle/serve-tutor.ts`.
-  tutor: { doors: false, background: false },
+  // It accepts sockets too, so a load balancer that can't tell them from requests works without live nodes.
+  web: { serves: "everything", background: false, searchAndModels: true },
+  live: { serves: "sockets", background: false, searchAndModels: false },
+  worker: { serves: "monitoring", background: true, searchAndModels: true },
+  // Alone, it has no school: see `lifecycle/serve-tutor.ts`. With other roles, it's a node without `tutor-url`.
+  tutor: { serves: "monitoring", background: false, searchAndModels: false },
 };
+
+const widestFirst = ["everything", "sockets"] as const;
 
 /** Everything that a node with these roles must open. */
 export function needsOfRoles(roles: Config["roles"]): Needs {
+  const all = roles.map((role) => needsOf[role]);
   return {
-    doors: roles.some((role) => needsOf[role].doors),
-    background: roles.some((role) => needsOf[role].background),
+    serves: widestFirst.find((wanted) => all.some(({ serves }) => serves === wanted)) ?? "monitoring",
+    background: all.some(({ background }) => background),
+    searchAndModels: all.some(({ searchAndModels }) => searchAndModels),
   };
+}
+
+/** Whether the node is a tutoring server for a school on other nodes. */
+export function isTutoringServer({ roles }: Pick<Config, "roles">): boolean {
+  return roles.every((role) => role === "tutor");
+}
+
+/** Longer than the usual interval of a load balancer's health checks, times the failures that it waits for. */
+const drainSecondsDefault = 5;
+
+/** How long a stopping node keeps answering after it has begun to say that it isn't ready. */
+export function drainMsOf(config: Config): number {
+  if (needsOfRoles(config.roles).serves === "monitoring") return 0;
+  const isBalanced = config.databaseUrl !== null && config.trustedProxies.length > 0;
+  return 1_000 * (config.drainSeconds ?? (isBalanced ? drainSecondsDefault : 0));
 }

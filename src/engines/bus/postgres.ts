@@ -132,7 +132,7 @@ export async function openPostgresBus({
   function newClient(): pg.Client {
     return new pg.Client({
       connectionString: url,
-      application_name: "lyceum",
+      application_name: "Lyceum",
       connectionTimeoutMillis: queryMsMax,
       query_timeout: queryMsMax,
     });

@@ -71,6 +71,8 @@ export interface StoreStatus {
   readonly queued: number;
   /** Why commands are refused right now, such as a full disk. Null if they are accepted. */
   readonly readOnlyBecause: string | null;
+  /** What an admin should fix although the store works, such as a read replica that is behind. Only PostgreSQL has any. */
+  readonly warnings?: readonly string[];
   /** Figures for the metrics page, by name. The unit comes last (`log_bytes`, `wal_bytes`). */
   readonly figures: Readonly<Record<string, number>>;
 }

@@ -1,6 +1,7 @@
 /**
  * Counts attempts to slow down guessing. The counts are in memory, in a cluster on the leader, where all commands run.
- * Saving them would cost a write for every guess, and losing them in a restart only gives an attacker one more round.
+ * Nodes on PostgreSQL share them (`shared-limiter.ts`). Saving them would cost a write for every guess, and losing them
+ * in a restart only gives an attacker one more round.
  */
 import { assert } from "#base/assert.ts";
 import type { AttemptLimiter } from "../declare/services.ts";
@@ -15,7 +16,7 @@ const keysMaxDefault = 20_000;
  */
 export function createAttemptLimiter({ keysMax = keysMaxDefault } = {}): AttemptLimiter {
   // A Map keeps the order of insertion, so the first key was counted longest ago.
-  const timesByKey = new Map<string, number[]>();
+  const timesByKey = new Map<string, { readonly at: number; readonly countedAt: number }[]>();
 
   return {
     wait(key, { attemptsMax, windowMs }, now) {
@@ -24,7 +25,7 @@ export function createAttemptLimiter({ keysMax = keysMaxDefault } = {}): Attempt
         "a limit is between 1 and attemptsPerKeyMax",
       );
       // Only the last `attemptsMax` count. When the oldest of them leaves the window, another attempt is allowed.
-      const oldest = timesByKey.get(key)?.at(-attemptsMax);
+      const oldest = timesByKey.get(key)?.at(-attemptsMax)?.at;
       if (oldest === undefined || oldest + windowMs <= now) return null;
       return oldest + windowMs - now;
     },
@@ -33,8 +34,8 @@ export function createAttemptLimiter({ keysMax = keysMaxDefault } = {}): Attempt
       const times = timesByKey.get(key) ?? [];
       timesByKey.delete(key);
       timesByKey.set(key, times);
-      // Keeps the times in order, even if the clock was set back.
-      times.push(Math.max(now, times.at(-1) ?? now));
+      // Keeps the times in order, even if the clock was set back, or another node's is ahead.
+      times.push({ at: Math.max(now, times.at(-1)?.at ?? now), countedAt: now });
       if (times.length > attemptsPerKeyMax) times.shift();
       if (timesByKey.size > keysMax) {
         const [oldestKey] = timesByKey.keys();
@@ -44,7 +45,7 @@ export function createAttemptLimiter({ keysMax = keysMaxDefault } = {}): Attempt
 
     takeBack(key, countedAt) {
       const times = timesByKey.get(key);
-      const index = times?.lastIndexOf(countedAt) ?? -1;
+      const index = times?.findLastIndex((time) => time.countedAt === countedAt) ?? -1;
       if (times === undefined || index < 0) return;
       times.splice(index, 1);
       if (times.length === 0) timesByKey.delete(key);

@@ -53,6 +53,17 @@ export async function countOpenJobs(
   return { waiting: count("waiting"), running: count("running"), parked: count("parked") };
 }
 
+/** The number of jobs that only wait for a worker, not for their time. */
+export async function countDueJobs(database: Database, now: number): Promise<number> {
+  const { due } = await tablesOf<EventLogTables>(database)
+    .selectFrom("jobs")
+    .select(({ fn }) => fn.countAll<number>().as("due"))
+    .where("state", "=", "waiting")
+    .where("due_at", "<=", now)
+    .executeTakeFirstOrThrow();
+  return Number(due);
+}
+
 /** The number of jobs with outside effects that wait until the school is opened. */
 export async function countHeldJobs(database: Database, slices: readonly Slice[]): Promise<number> {
   const jobs = slices.flatMap((slice) => slice.jobs ?? []).filter(({ discard }) => discard !== undefined);

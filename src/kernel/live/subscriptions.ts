@@ -21,6 +21,8 @@ import type { Listener, Topics } from "./topics.ts";
 export const recheckMsMax = 5 * 60_000;
 /** If the client has another answer than we expect, a commit is usually on its way. If not, we look after this time. */
 const disagreeMs = 2_000;
+/** How often a client is told to read again if this node can't repeat its read. */
+const pollMs = 15_000;
 
 /** What all connections of a node share. */
 export interface Hub {
@@ -119,6 +121,7 @@ export abstract class Subscription extends Check {
 export class Watch extends Subscription {
   /** The answer that the client has or was told about. Null for a refusal. */
   digest: string | null = null;
+  #isPolling = false;
 
   /** Continues from an earlier watch if it's the same read. Returns whether it is. */
   takeDigestOf({ operation, input, digest }: Watch): boolean {
@@ -130,6 +133,7 @@ export class Watch extends Subscription {
 
   async read(found: Dependency[]): Promise<void> {
     const { parts, checks } = this.subscriber.hub;
+    if (parts.hasSearchAndModels === false && this.operation.prepareRead !== null) return this.#poll();
     const planned = this.planned();
     const answer = await answerRead(this.tracing(found), this.operation, planned).catch((error: unknown) => {
       const refusal = asRefusal(error);
@@ -143,6 +147,19 @@ export class Watch extends Subscription {
     this.digest = digest;
     const position = positionText(answer?.position ?? parts.store.status().position, parts.store);
     this.subscriber.tell({ type: "changed", id: this.id, digest, position });
+  }
+
+  /**
+   * For reads that need a search index or model files, on a node without them. It goes by the clock alone, so it reveals
+   * nothing. A client whose answer was different says so, and is then asked again after `disagreeMs`.
+   */
+  #poll(): void {
+    const { parts, checks } = this.subscriber.hub;
+    checks.touchAfter(this, this.#isPolling ? pollMs : disagreeMs);
+    const position = positionText(parts.store.status().position, parts.store);
+    if (this.#isPolling)
+      this.subscriber.tell({ type: "changed", id: this.id, digest: this.digest, position });
+    this.#isPolling = true;
   }
 }
 

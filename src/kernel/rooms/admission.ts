@@ -1,6 +1,7 @@
 /** Decides who is connecting, and to which room: a person by the room's policy, or a guest by a code or a token. */
 import { uuidv4 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
+import type { Bus } from "#engines/bus/port.ts";
 import { closedMessage, schoolClosed } from "../access/restored-copy.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Member, Room } from "../declare/room.ts";
@@ -32,6 +33,7 @@ export interface Admitted {
 }
 
 export interface AdmissionParts extends RightsParts {
+  readonly bus: Bus;
   readonly tokens: TokenSealer;
   readonly random: Random;
 }
@@ -42,13 +44,14 @@ export class Admission {
   readonly #rights: Rights;
   readonly #parts: AdmissionParts;
   readonly #rooms: ReadonlyMap<string, Room>;
-  readonly #guesses = new Guesses();
+  readonly #guesses: Guesses;
   readonly #codes: Codes;
 
   constructor(parts: AdmissionParts, rooms: ReadonlyMap<string, Room>) {
     this.#parts = parts;
     this.#rooms = rooms;
     this.#rights = new Rights(parts);
+    this.#guesses = new Guesses(parts);
     this.#codes = new Codes(parts);
   }
 
@@ -64,6 +67,7 @@ export class Admission {
   }
 
   close(): Promise<void> {
+    this.#guesses.close();
     this.#codes.close();
     return this.#rights.close();
   }
@@ -74,7 +78,6 @@ export class Admission {
     { session, address }: Visitor,
     listener: RightsListener,
   ): Promise<Admitted> {
-    const { clock } = this.#parts;
     const guest = token === undefined ? null : await this.#returningGuest(room, token);
     if (guest !== null && code === undefined && (id ?? guest.id) === guest.id) return guest;
 
@@ -82,7 +85,7 @@ export class Admission {
     // A code can end before its room does, and be used again for another one.
     if (guest !== null && found?.id === guest.id) return guest;
     if (code !== undefined) {
-      this.#guesses.count(address, found === null ? null : `${room.name}/${found.id}`, clock.monotonic());
+      this.#guesses.count(address, found === null ? null : `${room.name}/${found.id}`);
       if (found === null && guest !== null) return guest;
       if (found === null) throw new Refusal("wrong_code", "That code doesn't work. Check it and try again.");
     }

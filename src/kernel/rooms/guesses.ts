@@ -1,9 +1,12 @@
 /**
  * Keeps guessing codes slow, although a whole school can join from one address. Right codes cost nothing. After too many
  * wrong ones, an address can only use codes that have worked there before, and only at a slow rate. So one student who
- * guesses can't keep the class out, and no one learns of a code that their neighbors don't have.
+ * guesses can't keep the class out, and no one learns of a code that their neighbors don't have. Processes tell
+ * each other about wrong codes, so more nodes don't mean more guesses.
  */
 import { LRUCache } from "lru-cache";
+import type { Clock } from "#base/clock.ts";
+import { type Bus, everyNode } from "#engines/bus/port.ts";
 import { Refusal } from "../declare/errors.ts";
 
 /** A token bucket. */
@@ -15,6 +18,7 @@ export interface Rate {
 export const wrongCodes: Rate = { burst: 100, everyMs: 1_000 };
 const attemptsWhileLimited: Rate = { burst: 100, everyMs: 50 };
 const addressesMax = 20_000;
+const wrongCodeTopic = everyNode("wrong-codes");
 
 /**
  * Takes a token from a bucket that is full again at `fullAt`, and returns its new `fullAt`. Null if it's empty. This is
@@ -28,6 +32,25 @@ export function takeToken(fullAt: number, { burst, everyMs }: Rate, now: number)
 export class Guesses {
   readonly #buckets = new LRUCache<string, { wrong: number; limited: number }>({ max: addressesMax });
   readonly #known = new LRUCache<string, true>({ max: addressesMax });
+  readonly #clock: Clock;
+  readonly #tellOthers: (network: string) => void;
+  readonly close: () => void;
+
+  constructor({ bus, clock }: { readonly bus: Bus; readonly clock: Clock }) {
+    const self = `${bus.node}/guesses-${bus.process}`;
+    this.#clock = clock;
+    this.#tellOthers = (key) => bus.send(self, wrongCodeTopic, key);
+    this.close = bus.listen(wrongCodeTopic, (key, from) => {
+      if (from === self) return;
+      const buckets = this.#bucketsOf(key as string);
+      const wrong = takeToken(buckets.wrong, wrongCodes, clock.monotonic());
+      if (wrong !== null) this.#buckets.set(key as string, { ...buckets, wrong });
+    });
+  }
+
+  #bucketsOf(key: string) {
+    return this.#buckets.get(key) ?? { wrong: 0, limited: 0 };
+  }
 
   /** Records that someone at this address is allowed in the room, such as its host. */
   know(address: string, roomId: string): void {
@@ -35,13 +58,17 @@ export class Guesses {
   }
 
   /** Counts an attempt that found this room, or none. Throws if the client may not learn which it was. */
-  count(address: string, roomId: string | null, now: number): void {
+  count(address: string, roomId: string | null): void {
+    const now = this.#clock.monotonic();
     const key = network(address);
-    const buckets = this.#buckets.get(key) ?? { wrong: 0, limited: 0 };
+    const buckets = this.#bucketsOf(key);
     const wrong = takeToken(buckets.wrong, wrongCodes, now);
     if (wrong !== null) {
-      if (roomId === null) this.#buckets.set(key, { ...buckets, wrong });
-      else this.know(address, roomId);
+      if (roomId !== null) this.know(address, roomId);
+      else {
+        this.#buckets.set(key, { ...buckets, wrong });
+        this.#tellOthers(key);
+      }
       return;
     }
     const limited = takeToken(buckets.limited, attemptsWhileLimited, now);

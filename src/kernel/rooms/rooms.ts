@@ -1,7 +1,6 @@
 /** Rooms in one process: always a gateway for its clients, and in a node's main process an owner too. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { assert } from "#base/assert.ts";
-import type { Bus } from "#engines/bus/port.ts";
 import type { Leadership } from "../cluster/leadership.ts";
 import type { Log } from "../declare/log.ts";
 import type { Room } from "../declare/room.ts";
@@ -26,7 +25,6 @@ export interface Rooms {
 }
 
 export interface RoomsParts extends AdmissionParts {
-  readonly bus: Bus;
   readonly log: Log;
   readonly leadership: Leadership | null;
   /** False in a helper process, which can't commit. */

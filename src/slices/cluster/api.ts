@@ -6,6 +6,16 @@ import type { Kernel } from "#kernel/kernel.ts";
 import type { ClusterTables } from "./tables.ts";
 
 export { certificateMsMin, diskFreeBytesMin } from "./concerns.ts";
+export { fleetStateOf } from "./fleet/fleet-state.ts";
+export {
+  heartbeatEveryMs,
+  knownNodes,
+  removeNodeRow,
+  saveHeartbeat,
+  silentAfterMs,
+  trimHeartbeats,
+} from "./fleet/heartbeats.ts";
+export type { FleetState, NodeReport } from "./fleet/schema.ts";
 
 const actor = { kind: "system", name: "cluster" } as const;
 

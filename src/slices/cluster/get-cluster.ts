@@ -3,6 +3,8 @@ import type { ClusterSight } from "#kernel/declare/cluster-sight.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { judgeClocks } from "./clocks.ts";
 import { concernsOf } from "./concerns.ts";
+import { fleetStateOf } from "./fleet/fleet-state.ts";
+import { knownNodes } from "./fleet/heartbeats.ts";
 import { ClusterState } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -16,7 +18,8 @@ export const getCluster = operation({
   recheckMs: () => 2_000,
   policy: hasRole("admin"),
   examples: [{ summary: "Get the whole cluster", input: {} }],
-  handle: async ({ cluster, now }) => (cluster === null ? inDatabase : stateOf(cluster, now)),
+  handle: async ({ cluster, now, db }) =>
+    cluster === null ? { ...inDatabase, fleet: fleetStateOf(await knownNodes(db)) } : stateOf(cluster, now),
 });
 
 const inDatabase: z.output<typeof ClusterState> = {

@@ -1,6 +1,7 @@
 /** The API's types for the cluster, and all limits. */
 import { z } from "zod";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { FleetState } from "./fleet/schema.ts";
 
 export const probeKeyLengthMax = 200;
 export const probeValueLengthMax = 65_536;
@@ -119,7 +120,7 @@ export const ClusterState = z
     kind: z.enum(["alone", "group", "database"]).meta({
       id: "ClusterKind",
       description:
-        "alone: a single node that others can join. group: several nodes that share the data. database: the data is in PostgreSQL, which has its own monitoring.",
+        "alone: a single node that others can join. group: several nodes that share the data. database: the data is in PostgreSQL, and the nodes are under fleet.",
     }),
     clusterId: z.string(),
     answeredBy: z.string().meta({ description: "The id of the responding node." }),
@@ -138,6 +139,7 @@ export const ClusterState = z
       .string()
       .nullable()
       .meta({ description: "Why the responding node is rebuilding its data. Otherwise null." }),
+    fleet: FleetState.optional().meta({ description: "The nodes and engines of a school on PostgreSQL." }),
   })
   .meta({ id: "ClusterState" });
 

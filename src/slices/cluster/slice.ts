@@ -7,6 +7,7 @@ import { getCluster } from "./get-cluster.ts";
 import { getLeader } from "./get-leader.ts";
 import { keepAuthority } from "./keep-authority.ts";
 import { cluster0001 } from "./migrations/0001-cluster.ts";
+import { cluster0002 } from "./migrations/0002-nodes.ts";
 import { clusterPerson } from "./person-life.ts";
 import { readProbe } from "./read-probe.ts";
 import { removeNode } from "./remove-node.ts";
@@ -30,7 +31,7 @@ export const clusterSlice = {
     addNode,
     keepAuthority,
   ],
-  migrations: [cluster0001],
+  migrations: [cluster0001, cluster0002],
   tables: clusterTables,
   person: clusterPerson,
 } as const satisfies Slice;

@@ -1,4 +1,4 @@
-/** The tables of the cluster slice. They don't include the members, which are in the log itself. */
+/** The tables of the cluster slice. They don't include the members of a Raft group, which are in the log itself. */
 import { operationFor } from "#kernel/declare/operation.ts";
 import type { TableFacts } from "#kernel/declare/slice.ts";
 
@@ -35,7 +35,17 @@ export interface ClusterAuthorityTable {
   sealed: string;
 }
 
+/** The last heartbeat of each node on PostgreSQL. Empty on other engines. */
+export interface ClusterNodesTable {
+  name: string;
+  /** A `NodeReport` as JSON. */
+  report: string;
+  /** By the database's clock. */
+  seen_at: number;
+}
+
 export interface ClusterTables {
+  cluster_nodes: ClusterNodesTable;
   cluster_probes: ClusterProbesTable;
   cluster_join_tokens: ClusterJoinTokensTable;
   cluster_authority: ClusterAuthorityTable;
@@ -43,6 +53,7 @@ export interface ClusterTables {
 
 /** All tables. None of them contains personal data. */
 export const clusterTables: Readonly<Record<keyof ClusterTables, TableFacts>> = {
+  cluster_nodes: { personal: [] },
   cluster_probes: { personal: [] },
   cluster_join_tokens: { personal: [] },
   cluster_authority: { personal: [] },

@@ -9,9 +9,10 @@ import { SystemPath } from "../shared/system-path.tsx";
 import { CheckFiles } from "../system/check-files.tsx";
 import { Button } from "../ui/button.tsx";
 import { Notice } from "../ui/notice.tsx";
-import { bytesText, DateTime, EmptyState, PageHead } from "../ui/pieces.tsx";
+import { bytesText, DateTime, PageHead } from "../ui/pieces.tsx";
 import { type MessageKey, useText } from "../ui/text.ts";
 import { AddNodeDialog } from "./add-node.tsx";
+import { Fleet } from "./fleet.tsx";
 import { majorityOf } from "./majority.ts";
 import "../system/messages.ts";
 import "../system/system.css";
@@ -29,7 +30,11 @@ export function ClusterPage() {
       <PageHead
         title={text("cluster.title")}
         path={<SystemPath />}
-        lead={<p className="soft prose">{text("cluster.lead")}</p>}
+        lead={
+          <p className="soft prose">
+            {text(cluster.data?.fleet === undefined ? "cluster.lead" : "fleet.lead")}
+          </p>
+        }
         actions={
           cluster.data?.kind === "group" && (
             <Button icon="plus" look="primary" onPress={() => setAdding(true)}>
@@ -40,17 +45,7 @@ export function ClusterPage() {
       />
       <div className="stack-wide">
         <Loaded of={cluster}>
-          {(state) =>
-            state.kind === "database" ? (
-              <EmptyState
-                icon="school"
-                title={text("cluster.databaseTitle")}
-                hint={text("cluster.databaseText")}
-              />
-            ) : (
-              <Group state={state} />
-            )
-          }
+          {(state) => (state.fleet === undefined ? <Group state={state} /> : <Fleet fleet={state.fleet} />)}
         </Loaded>
         {cluster.data !== undefined && <IndexState />}
         {cluster.data !== undefined && <CheckFiles />}

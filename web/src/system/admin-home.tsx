@@ -80,8 +80,17 @@ function useChecks(): Check[] {
     checks.push({ name, href, state, detail });
   const verdict = (isBad: boolean) => (isBad ? "bad" : "good");
 
-  // PostgreSQL has its own tools for nodes, disks and backups.
-  if (cluster !== undefined && cluster.kind !== "database") {
+  // PostgreSQL has its own tools for disks and backups.
+  if (cluster?.fleet !== undefined) {
+    const { nodes, problems } = cluster.fleet;
+    const up = nodes.filter(({ state }) => state !== "silent").length;
+    add(
+      "nodes",
+      "/cluster",
+      verdict(problems.length > 0),
+      problems[0]?.title ?? text("admin.nodes", { up, all: nodes.length }),
+    );
+  } else if (cluster !== undefined) {
     const { nodes, concerns } = cluster;
     const up = nodes.filter(({ isReachable, trouble }) => isReachable && trouble === null).length;
     const hasConcern = cluster.leaderId === null || concerns.some(({ kind }) => kind !== "disk_low");

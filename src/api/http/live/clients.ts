@@ -136,7 +136,7 @@ export class Clients {
 const stopping = "This node is stopping. Use another one.";
 
 /** Leaves some of the process's file descriptors for requests and files. Only Linux tells us how many there are. */
-function clientsMax(): number {
+export function clientsMax(): number {
   const file = "/proc/self/limits";
   const limit = existsSync(file) ? /Max open files\s+(\d+)/.exec(readFileSync(file, "utf8"))?.[1] : undefined;
   return Math.min(100_000, Math.floor(Number(limit ?? 10_240) * 0.85));

@@ -11,13 +11,17 @@ export interface ChildNode extends ChildServer {
   readonly url: string;
 }
 
-/** Starts the node. Its log goes to a file next to its folder. `environment` has more settings. */
-export function startChildNode(folder: NodeFolder, environment: NodeJS.ProcessEnv = {}): ChildNode {
+/** Starts the node. Its log goes to a file next to its folder. `environment` has more settings. With `start`, it creates the demo school if there is none. */
+export function startChildNode(
+  folder: NodeFolder,
+  environment: NodeJS.ProcessEnv = {},
+  command: "serve" | "start" = "serve",
+): ChildNode {
   const { host, httpPort } = folder.config;
   const url = `http://${host}:${httpPort}`;
   const child = startChildServer({
     name: folder.name,
-    command: [process.execPath, program, "serve", "--data", folder.path],
+    command: [process.execPath, program, command, "--data", folder.path],
     logFile: `${folder.path}.log`,
     spawnOptions: { env: { ...environmentOfChild(), ...environment } },
     isReady: () => answers(`${url}/readyz`),

@@ -4,7 +4,8 @@ import { once } from "node:events";
 import { closeSync, openSync, readFileSync } from "node:fs";
 import { connect } from "node:net";
 
-const readyMsMax = 120_000;
+/** Enough to create the demo school on a slow machine. */
+const readyMsMax = 300_000;
 const betweenMs = 50;
 /** Longer than a node needs to finish its requests. */
 const stopMsMax = 25_000;

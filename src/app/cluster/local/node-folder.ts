@@ -10,19 +10,23 @@ import { keepSettings } from "../folder-settings.ts";
 export type SharedSettings = Readonly<Record<string, string>>;
 
 export interface NodeFolder {
-  /** `node-1`, `node-2`, … */
+  /** Such as `node-1`. */
   readonly name: string;
   readonly path: string;
   readonly config: Config;
 }
 
 /** The folder of the node with this number. Creates it if necessary. Its ports never change. */
-export async function nodeFolder(
+export function nodeFolder(parent: string, number: number, shared: SharedSettings): Promise<NodeFolder> {
+  return namedNodeFolder(parent, `node-${number}`, shared);
+}
+
+/** The same for a node with any name. */
+export async function namedNodeFolder(
   parent: string,
-  number: number,
+  name: string,
   shared: SharedSettings,
 ): Promise<NodeFolder> {
-  const name = `node-${number}`;
   const path = resolve(parent, name);
   await mkdir(path, { recursive: true, mode: 0o700 });
   if (!existsSync(join(path, folderFileName))) {

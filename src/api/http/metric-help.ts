@@ -1,0 +1,26 @@
+/** What the metrics of a node mean. Prometheus and its dashboards show these texts. */
+const helpTexts: Readonly<Record<string, string>> = {
+  sockets:
+    "Open connections for live updates and rooms, in all processes of this node. Scale live nodes by it.",
+  sockets_max: "How many connections for live updates and rooms this node accepts.",
+  live_connections: "Open connections for live updates in the main process.",
+  live_checks_total: "Reads that were repeated to find out whether a page has changed.",
+  room_connections: "Open connections to rooms in the main process.",
+  rooms_owned: "Rooms whose state is on this node.",
+  room_commits_total: "Batches that the rooms on this node have saved.",
+  jobs_due: "Jobs of the whole school that could run now, but wait for a worker. Scale workers by it.",
+  jobs_waiting: "Jobs of the whole school that wait, including those for a later time.",
+  jobs_running: "Jobs of the whole school that are running.",
+  jobs_parked: "Jobs that have failed and wait for an admin.",
+  bus_connected: "1 while messages to other nodes get through.",
+  fleet_nodes: "Nodes on the same database that are running.",
+  fleet_problems: "Problems that the cluster page shows.",
+  disk_free_bytes: "Free space on the disk of the data folder.",
+  tls_certificate_days_left: "Days until the TLS certificate expires.",
+};
+
+/** A metric without a text of its own is described by its name, because tools refuse one without any. */
+export function helpOf(name: string): string {
+  const words = name.replaceAll("_", " ");
+  return helpTexts[name] ?? `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
+}
