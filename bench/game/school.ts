@@ -25,6 +25,17 @@ export const question = {
   options: [correctOption, "Venus", "Mars", "Jupiter"],
 };
 
+export const itemContent = {
+  type: "single_choice",
+  text: question.text,
+  options: question.options.map((text, at) => ({
+    id: `o${at}`,
+    text,
+    credit: text === correctOption ? 1 : 0,
+  })),
+};
+export const gameSettings = { scoring: "accuracy", seconds: null, countdownSeconds: 0 };
+
 /** As many as one session may have in one process. With more, hosts try until they reach a process with a place. */
 const gamesPerSessionMin = 50;
 const shared = { "embedding-model": "off" };
@@ -104,7 +115,7 @@ export async function withGameSchool<Result>(
 }
 
 /** A figure from a node's `/metrics`. */
-export async function metric({ url }: ChildNode, name: string): Promise<number> {
+export async function metric({ url }: Pick<ChildNode, "url">, name: string): Promise<number> {
   const text = await (await fetch(`${url}/metrics`)).text();
   return Number(new RegExp(`^lyceum_${name} (\\S+)`, "m").exec(text)?.[1] ?? 0);
 }
@@ -151,13 +162,6 @@ async function createGames(kernel: Kernel, { games: count = 1, questions }: Scho
   const { name, email } = people.rowan;
   const setUp = { setUpToken: await setUpToken(kernel.services.tokens, Date.now()), schoolName: "Games" };
   let { token } = await call(null, "identity.setUpSchool", { ...setUp, name, email, password });
-  const options = question.options.map((text, at) => ({
-    id: `o${at}`,
-    text,
-    credit: text === correctOption ? 1 : 0,
-  }));
-  const content = { type: "single_choice", text: question.text, options };
-  const settings = { scoring: "accuracy", seconds: null, countdownSeconds: 0 };
   // One more session would end the oldest.
   const gamesPerSession = Math.max(gamesPerSessionMin, Math.ceil(count / sessionsPerPersonMax));
   const games: Game[] = [];
@@ -171,11 +175,15 @@ async function createGames(kernel: Kernel, { games: count = 1, questions }: Scho
       const { courseId } = await call(token, "courses.createCourse", course);
       source = { courseId, itemIds: [] };
       while (source.itemIds.length < questions)
-        source.itemIds.push((await call(token, "items.createItem", { courseId, content })).itemId);
+        source.itemIds.push(
+          (await call(token, "items.createItem", { courseId, content: itemContent })).itemId,
+        );
     }
     if (games.length > 0) ({ token } = await call(null, "identity.signIn", { email, password }));
     const created = await Promise.all(
-      Array.from({ length: adding }, () => call(token, "games.createGame", { ...source, settings })),
+      Array.from({ length: adding }, () =>
+        call(token, "games.createGame", { ...source, settings: gameSettings }),
+      ),
     );
     placesInCourse -= adding;
     games.push(...created.map(({ gameId, code }) => ({ gameId, code, session: token })));

@@ -6,20 +6,19 @@
  * Kills a node once per 25 of `count`, at least 6 times, and then finishes the current journey. Needs a browser.
  */
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ChildNode, startChildNode } from "#app/cluster/local/child-node.ts";
 import { startLocalCluster } from "#app/cluster/local/local-cluster.ts";
-import { people } from "#app/demo/school.ts";
 import { openRoundRobin } from "#app/testing/round-robin.ts";
 import { builtWeb } from "#app/web-build.ts";
 import { present } from "#base/assert.ts";
 import { type Chance, chanceOf } from "../../nemesis/chance.ts";
 import { launchBrowser } from "../../web/test/browser.ts";
 import { type Traveled, travel } from "../../web/test/journey.ts";
+import { findAll } from "./browser/find-journeys.ts";
 import type { ProofOptions } from "./run.ts";
 
 /** Even a single kill takes minutes, which is too long for the samples in CI. */
@@ -71,7 +70,7 @@ export async function prove(options: ProofOptions): Promise<void> {
     } finally {
       await killer.stop();
     }
-    for (const child of children) await findAll(child.url, traveled);
+    for (const child of children) await findAll({ node: child.url, password }, traveled);
     const shares = children.map((child) => balancer.served.filter((node) => node === child.url).length);
     const longest = Math.max(...traveled.map(({ longestWait }) => longestWait.ms));
     print(
@@ -148,67 +147,3 @@ async function placeOfLeader(
 }
 
 const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
-
-type Read = <Output>(path: string) => Promise<Output>;
-
-/**
- * Checks on this node what the journeys have created: each course once, with every byte of the work and the released
- * grade.
- */
-async function findAll(node: string, traveled: readonly Traveled[]): Promise<void> {
-  const read = await readerAt(node);
-  const codes: string[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
-    const after: string = cursor === "" ? "" : `?cursor=${encodeURIComponent(cursor)}`;
-    const page: CoursePage = await read(`courses/list-courses${after}`);
-    codes.push(...page.items.map(({ code }) => code));
-    cursor = page.nextCursor;
-  }
-  for (const { courseId, code, sha256 } of traveled) {
-    assert.equal(codes.filter((each) => each === code).length, 1, `${code} is there once`);
-    const { items } = await read<{ items: { assignmentId: string }[] }>(
-      `assignments/list-assignments?courseId=${courseId}`,
-    );
-    assert.equal(items.length, 1, `${code} has its assignment once`);
-    const { blobs } = await read<{ blobs: Record<string, Work> }>(
-      `assignments/get-submitted-assignment?assignmentId=${items[0]?.assignmentId}`,
-    );
-    const [work, ...others] = Object.values(blobs);
-    assert.ok(work !== undefined && others.length === 0, `${code} has one submission`);
-    assert.deepEqual([work.attempt, work.grade?.points, work.files.length], [1, 8.5, 1], code);
-    assert.ok(typeof work.grade?.releasedAt === "number", `the grade of ${code} is released`);
-    const { pathname, search } = new URL(work.files[0]?.url ?? "", node);
-    const file = await fetch(new URL(pathname + search, node));
-    const bytes = Buffer.from(await file.arrayBuffer());
-    assert.equal(createHash("sha256").update(bytes).digest("hex"), sha256, `${code}: the file at ${node}`);
-  }
-}
-
-/** Signs the instructor in on this node. Later reads there include at least that. */
-async function readerAt(node: string): Promise<Read> {
-  const signedIn = await fetch(`${node}/api/v1/identity/sign-in`, {
-    method: "POST",
-    headers: { "content-type": "application/json" },
-    body: JSON.stringify({ email: people.ines.email, password }),
-  });
-  assert.equal(signedIn.status, 200, `signing in at ${node}`);
-  const { token } = (await signedIn.json()) as { token: string };
-  const position = present(signedIn.headers.get("lyceum-position"), "the position of the sign-in");
-  const headers = { authorization: `Bearer ${token}`, "lyceum-position": position };
-  return async <Output>(path: string) => {
-    const response = await fetch(`${node}/api/v1/${path}`, { headers });
-    assert.equal(response.status, 200, `${path} at ${node}`);
-    return (await response.json()) as Output;
-  };
-}
-
-interface CoursePage {
-  readonly items: readonly { readonly code: string }[];
-  readonly nextCursor: string | null;
-}
-
-interface Work {
-  readonly attempt: number;
-  readonly grade: { readonly points: number; readonly releasedAt: number | null } | null;
-  readonly files: readonly { readonly url: string }[];
-}

@@ -237,7 +237,7 @@ async function walk({
 }
 
 /** Signs in as people do: by the page, with one press for the demo account. */
-async function signIn({ browser, url, password }: School, name: string): Promise<Page> {
+export async function signIn({ browser, url, password }: School, name: string): Promise<Page> {
   const context = await browser.newContext({
     baseURL: url,
     locale: "en-GB",

@@ -122,7 +122,7 @@ test("a live node tells pages of changes on a web node, and has them repeat the 
   const messages = on(socket, "message");
   async function changeOf(id: string): Promise<void> {
     for (;;) {
-      const message = JSON.parse(String((await messages.next()).value[0])) as { type: string; id?: string };
+      const message = JSON.parse(String((await messages.next()).value?.[0])) as { type: string; id?: string };
       assert.notEqual(message.type, "refused");
       if (message.type === "changed" && message.id === id) return;
     }
