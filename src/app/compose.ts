@@ -128,7 +128,15 @@ export async function openNode(parts: NodeParts): Promise<Node> {
     if (membership !== null) opened.push(() => membership.transport.close());
     const sharedBus = await openSharedBus({ config, masterKey, clock, random, log });
     if (sharedBus !== null) opened.push(() => sharedBus.close());
-    const store = await openStore({ config, folder: paths.store, membership, clock, random, log });
+    const store = await openStore({
+      config,
+      folder: paths.store,
+      membership,
+      bus: sharedBus,
+      clock,
+      random,
+      log,
+    });
     opened.push(() => store.close());
     const { cluster } = store;
     seen.cluster = cluster;
@@ -160,7 +168,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       source:
         config.databaseUrl === null
           ? { engine: "sqlite", folder: paths.store }
-          : { engine: "postgres", url: config.databaseUrl },
+          : { engine: "postgres", url: config.databaseUrl, replicaUrls: config.databaseReplicaUrls },
       clock,
       log,
     });

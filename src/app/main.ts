@@ -6,6 +6,7 @@
 import { confirm } from "#api/cli/composed-command.ts";
 import { CliFailure } from "#api/cli/failure.ts";
 import { StorageUnavailable } from "#engines/blobs/port.ts";
+import { Unavailable } from "#engines/errors.ts";
 import { JoinRefused } from "#engines/peer/port.ts";
 import { JoinTokenInvalid } from "#engines/peer/trust/join-token.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
@@ -101,6 +102,11 @@ const nodeCommands: readonly NodeCommand[] = [
     },
   },
   {
+    name: "database distribute",
+    summary: "Spreads the largest tables of a school on PostgreSQL over the workers of a Citus cluster.",
+    run: async (config) => (await import("./commands/distribute.ts")).distribute(config, say),
+  },
+  {
     name: "doctor",
     summary: "Checks the disk, database, files, settings and ports, and tells you how to fix problems.",
     takes: { findsSchool: true },
@@ -135,7 +141,8 @@ function explain(error: unknown): { readonly message: string; readonly status: n
   if (error instanceof RestoreRefused || error instanceof ArchiveDamaged)
     return { message: error.message, status: exits.folderRefused };
   if (error instanceof StorageUnavailable) return { message: error.problem, status: exits.unavailable };
-  if (error instanceof NodeRefused) return { message: error.message, status: exits.unavailable };
+  if (error instanceof NodeRefused || error instanceof Unavailable)
+    return { message: error.message, status: exits.unavailable };
   if (error instanceof JoinTokenInvalid || error instanceof JoinRefused)
     return { message: sentence(error.message), status: exits.badConfig };
   if (error instanceof CliFailure)

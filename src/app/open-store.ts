@@ -1,6 +1,7 @@
 /** Opens the store from the settings, as a member of a cluster if the folder belongs to one. */
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
+import type { SharedBus } from "#engines/bus/port.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { GroupTiming } from "#engines/store/replica/group.ts";
 import { type MemberOptions, openSqliteStore } from "#engines/store/sqlite/open.ts";
@@ -13,6 +14,8 @@ export interface StoreParts {
   readonly config: Config;
   readonly folder: string;
   readonly membership: Membership | null;
+  /** Only with PostgreSQL. */
+  readonly bus?: SharedBus | null;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
@@ -22,6 +25,7 @@ export async function openStore({
   config,
   folder,
   membership,
+  bus = null,
   clock,
   random,
   log,
@@ -30,8 +34,13 @@ export async function openStore({
     const { openPostgresStore } = await import("#engines/store/postgres/open.ts");
     return openPostgresStore({
       url: config.databaseUrl,
+      replicaUrls: config.databaseReplicaUrls,
+      bus,
       clock,
-      log: { error: (facts, message) => log("error", message, { ...facts }) },
+      log: {
+        error: (facts, message) => log("error", message, { ...facts }),
+        warn: (facts, message) => log("warn", message, { ...facts }),
+      },
     });
   }
   return openSqliteStore({

@@ -25,9 +25,9 @@ export const kernelMigrations: readonly Migration[] = [
 /** The tables that the kernel creates. Idempotency records can contain names. They are kept for days and erased by actor. */
 export const kernelTables: Readonly<Record<string, TableFacts>> = {
   receipts: { personal: ["outcome"] },
-  audit_entries: { personal: ["address", "agent"] },
-  audit_subjects: { personal: [] },
-  feed_events: { personal: [] },
+  audit_entries: { personal: ["address", "agent"], distributedBy: "id" },
+  audit_subjects: { personal: [], distributedBy: "entry_id" },
+  feed_events: { personal: [], distributedBy: "position" },
   followers: { personal: [] },
   jobs: { personal: [] },
   blobs: { personal: [] },
@@ -45,4 +45,16 @@ export const kernelTables: Readonly<Record<string, TableFacts>> = {
 /** The schema of a kernel with these slices, in the order of its migrations. */
 export function migrationsOf(slices: readonly Slice[]): Slice["migrations"] {
   return [...kernelMigrations, ...slices.flatMap((slice) => slice.migrations)];
+}
+
+/** The tables that are distributed on Citus, each with the column that decides a row's shard. */
+export function distributionOf(slices: readonly Pick<Slice, "tables">[]): Map<string, string> {
+  const tables = [kernelTables, ...slices.map((slice) => slice.tables)].flatMap((each) =>
+    Object.entries(each),
+  );
+  return new Map(
+    tables.flatMap(([table, { distributedBy }]) =>
+      distributedBy === undefined ? [] : [[table, distributedBy]],
+    ),
+  );
 }

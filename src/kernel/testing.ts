@@ -18,6 +18,7 @@ import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
+import { requireCitusRules } from "#engines/store/testing/citus-rules.ts";
 import { openMigratedStore } from "#engines/store/testing/migrated-store.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { Authenticator } from "./access/authenticator.ts";
@@ -32,7 +33,7 @@ import type { Slice } from "./declare/slice.ts";
 import { readEvents } from "./events/event-log.ts";
 import { type Kernel, type KernelParts, openKernel } from "./kernel.ts";
 import type { CallAnswer, CallRequest } from "./run/call.ts";
-import { migrationsOf } from "./tables.ts";
+import { distributionOf, migrationsOf } from "./tables.ts";
 
 /** The result of a call, as a value to compare. */
 export type Result =
@@ -93,6 +94,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const clock = options.clock ?? new ManualClock();
   const random = options.random ?? seededRandom(1);
   const log = () => {};
+  requireCitusRules(distributionOf(options.slices));
   const store = withinBudget(
     options.store ?? (await openMigratedStore(join(folder, "store"), clock, migrationsOf(options.slices))),
   );

@@ -40,9 +40,7 @@ export const heavyReaderLimits: HeavyReaderLimits = {
 };
 
 export interface HeavyReaderOptions {
-  readonly source:
-    | { readonly engine: "sqlite"; readonly folder: string }
-    | { engine: "postgres"; url: string };
+  readonly source: ReadSource;
   readonly log: Log;
   readonly clock?: Clock;
   readonly limits?: Partial<HeavyReaderLimits>;

@@ -9,6 +9,7 @@ export type ReadSource =
   | {
       readonly engine: "postgres";
       readonly url: string;
+      readonly replicaUrls?: readonly string[];
       readonly statementMsMax?: number;
       readonly readersMax?: number;
     };

@@ -9,6 +9,7 @@ import { freePorts } from "#base/free-ports.ts";
 import { openPostgresStore } from "#engines/store/postgres/open.ts";
 import { createTestDatabase, nextTimeline } from "#engines/store/testing/postgres-cluster.ts";
 import { watchRestoredCopy } from "#kernel/access/restored-copy.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { backup } from "../commands/backup.ts";
 import { examine } from "../commands/doctor.ts";
@@ -228,6 +229,7 @@ test("a copy on PostgreSQL is closed and sends no mail until it's opened, on all
 
     const store = await openPostgresStore({ url: database.url, clock: systemClock, log: console });
     try {
+      await store.migrate(migrationsOf(node.kernel.services.slices));
       const otherNode = await watchRestoredCopy(store);
       assert.notEqual(otherNode.closedSince(), null);
       await post("system/open-school", { sendHeldMail: true }, token);

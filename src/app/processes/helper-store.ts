@@ -50,8 +50,9 @@ export function helperStore({ main, reader, state, clock }: HelperStoreOptions):
     async read(work, options = {}) {
       if (clock.monotonic() - heardAt > silenceMsMax)
         throw new Unavailable("This node isn't responding. Use another node, or try again in a moment.");
+      const mayUseReplica = options.mayUseReplica === true && options.strong !== true;
       const mustWait = options.strong === true || (options.atLeast ?? 0) > position;
-      return reader.read(work, mustWait ? { atLeast: await node.reach(options) } : options);
+      return reader.read(work, mustWait ? { atLeast: await node.reach(options), mayUseReplica } : options);
     },
     write: () => Promise.reject(new NotLeader(state.view?.leaderId ?? null)),
     onCommit: on("commit"),

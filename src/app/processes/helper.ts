@@ -46,7 +46,7 @@ const log = createLog(config.logLevel);
 const reader = await openStoreToRead(
   config.databaseUrl === null
     ? { engine: "sqlite", folder: dataPathsOf(config).store }
-    : { engine: "postgres", url: config.databaseUrl, readersMax },
+    : { engine: "postgres", url: config.databaseUrl, replicaUrls: config.databaseReplicaUrls, readersMax },
 );
 const { store, commits, state, update } = helperStore({ main, reader, state: first, clock });
 const { blobs, uploads } = helperBlobs(main, storage, log);

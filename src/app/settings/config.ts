@@ -102,7 +102,8 @@ export const settings = {
   }),
   databaseUrl: setting<string | null>({
     name: "database-url",
-    summary: "A PostgreSQL database to use instead of the one in the data folder.",
+    summary:
+      "A PostgreSQL database to use instead of the one in the data folder. With ?password_file=PATH, the password is read from that file for each new connection.",
     takes: "an address that starts with postgres:// or postgresql://",
     fallback: null,
     parse: (text) => (/^postgres(ql)?:\/\/./.test(text) ? text : null),
@@ -117,6 +118,17 @@ export const settings = {
     fallback: null,
     parse: (text) =>
       /^(nats|tls|rediss?|postgres(ql)?):\/\/./.test(text) && URL.canParse(text) ? text : null,
+  }),
+  databaseReplicaUrls: setting<readonly string[]>({
+    name: "database-replica-urls",
+    summary:
+      "Standbys of the PostgreSQL database that answer reads, as long as they are less than 2 seconds behind.",
+    takes: "addresses that start with postgres:// or postgresql://, separated by commas",
+    fallback: [],
+    parse(text) {
+      const urls = text.split(",").map((url) => url.trim());
+      return urls.every((url) => /^postgres(ql)?:\/\/./.test(url)) ? urls : null;
+    },
     secret: true,
   }),
   blobsUrl: setting<string | null>({
@@ -449,6 +461,8 @@ export function readConfig(sources: ConfigSources): { config: Config; provenance
   }
   if (faults.length === 0 && (config.tlsCert === null) !== (config.tlsKey === null))
     faults.push("Set both LYCEUM_TLS_CERT and LYCEUM_TLS_KEY, or neither.");
+  if (faults.length === 0 && config.databaseUrl === null && (config as Config).databaseReplicaUrls.length > 0)
+    faults.push("LYCEUM_DATABASE_REPLICA_URLS also needs LYCEUM_DATABASE_URL, the address of the primary.");
   if (faults.length === 0 && config.smtpUrl !== null && config.mailFrom === null)
     faults.push("LYCEUM_SMTP_URL also needs LYCEUM_MAIL_FROM, the sender of the school's emails.");
   if (faults.length === 0 && config.busUrl !== null && config.databaseUrl === null)

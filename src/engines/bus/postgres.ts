@@ -6,6 +6,7 @@
 import pg from "pg";
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
+import { applicationName, withCurrentPassword } from "../store/postgres/connections.ts";
 import { createMemoryBus, type Envelope } from "./memory.ts";
 import { allNodes, type BusStatus, type SharedBus } from "./port.ts";
 
@@ -131,8 +132,8 @@ export async function openPostgresBus({
 
   function newClient(): pg.Client {
     return new pg.Client({
-      connectionString: url,
-      application_name: "Lyceum",
+      connectionString: withCurrentPassword(url),
+      application_name: applicationName,
       connectionTimeoutMillis: queryMsMax,
       query_timeout: queryMsMax,
     });

@@ -9,8 +9,8 @@ export type Changes = readonly string[] | null;
 /** The names of columns with ids, such as `course_id` and `merged_into`. PostgreSQL reads this pattern too. */
 export const idColumn = /(^|_)(id|into)$/;
 
-/** Longer ids are cut, so that a row's keys always fit into a notification of PostgreSQL. */
-export const idLengthMax = 64;
+/** Longer ids are cut, to keep the messages between nodes small. */
+const idLengthMax = 64;
 
 /** The key for rows of `table` that have this id in `column`. */
 export function rowKey(table: string, column: string, id: string): string {

@@ -1,4 +1,4 @@
-/** Thrown for a data folder that must not be opened: it is newer, in use or damaged. */
+/** Thrown for a data folder or database that must not be opened: it is newer, in use or damaged. */
 
 /** Nothing was changed. The message is a full sentence that tells the admin what to do. */
 export class DataFolderRefused extends Error {

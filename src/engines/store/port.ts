@@ -6,15 +6,19 @@
 
 import type { CompiledQuery, Kysely, SchemaModule } from "kysely";
 import type { Changes } from "./changes.ts";
+import type { UnorderedEvent } from "./event-log.ts";
 import type { Cluster } from "./replica/cluster.ts";
 
 export const runCompiled = Symbol("runCompiled");
+export const eventLogCompleteTo = Symbol("eventLogCompleteTo");
 
 /** A handle on some tables of the store. `tablesOf` gives it the types of the caller's tables. */
 export interface Database {
   readonly isTransaction: boolean;
   /** A faster way to run a compiled query and get its rows synchronously, if the engine has one. */
   readonly [runCompiled]?: (sql: string, parameters: readonly unknown[]) => unknown[];
+  /** Set if the event log is sharded. Later positions must not be read yet, because some may be missing. */
+  readonly [eventLogCompleteTo]?: number;
 }
 
 /**
@@ -34,11 +38,11 @@ export interface WriteTransaction {
    */
   attempt<T>(work: () => Promise<T>): Promise<T>;
   /**
-   * Takes the next `count` positions of the event log and returns the first. Positions increase in the order of commits on
-   * every engine, so a reader that has seen position n never sees a smaller one appear. On PostgreSQL, this holds a
-   * lock until the commit: call it last.
+   * Adds events to the event log, in this order. A reader that has seen position n never sees a smaller one appear, and
+   * a command's events come after those of every command whose changes it could see. PostgreSQL gives them their
+   * positions just after the commit.
    */
-  takeEventPositions(count: number): Promise<number>;
+  appendEvents(events: readonly UnorderedEvent[]): Promise<void>;
 }
 
 export interface ReadOptions {
@@ -46,6 +50,8 @@ export interface ReadOptions {
   readonly atLeast?: number;
   /** The snapshot must include everything that was acknowledged anywhere before this read began. */
   readonly strong?: boolean;
+  /** A read replica of PostgreSQL may answer, with data that is up to two seconds old. `work` may then run twice. */
+  readonly mayUseReplica?: boolean;
 }
 
 export interface Answer<T> {
@@ -97,7 +103,7 @@ export interface Store {
    * Runs `work` as one command. Resolves when it is durable. If `work` throws, everything it wrote is undone and this
    * rejects with its error. `work` may run twice (PostgreSQL retries conflicts), may only await the transaction, and
    * must not catch database errors. Rejects with `Unavailable` if the queue or the disk is full, with `NotLeader` if
-   * another node runs commands, and with `OutcomeUnknown` if leadership was lost on the way.
+   * another node runs commands, and with `OutcomeUnknown` if the leader or the database was lost on the way.
    */
   write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<Answer<T>>;
   /** Runs `work` on one snapshot of committed data. `work` may only await `database`. */

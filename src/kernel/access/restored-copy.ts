@@ -66,7 +66,7 @@ export async function watchRestoredCopy(
   await look().catch(() => undefined);
 
   const closedSince = () => (opening === null ? (store.origin?.restoredAt ?? null) : null);
-  // On PostgreSQL, `onCommit` misses an opening on another node, because it adds no event.
+  // On PostgreSQL, `onCommit` only hears of an opening on another node at the next poll.
   const stopListening = closedSince() === null ? null : store.onChange(lookAgain);
   return {
     closedSince,

@@ -13,9 +13,14 @@ import type { Subscriber } from "./subscriber.ts";
 import type { ThingKind } from "./things.ts";
 import type { Topic } from "./topic.ts";
 
-/** Which columns of a table have personal data, so that exports and erasures are complete. */
 export interface TableFacts {
+  /** The columns with personal data, so that exports and erasures are complete. */
   readonly personal: readonly string[];
+  /**
+   * Only for tables that grow with activity: the column that decides a row's shard on Citus. CONTRIBUTING.md has the
+   * rules for their keys and queries.
+   */
+  readonly distributedBy?: string;
 }
 
 export interface Slice {

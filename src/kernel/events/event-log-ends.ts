@@ -1,18 +1,28 @@
 /** Where the event log starts and ends, and how far its subscribers have come. */
-import { type Database, tablesOf } from "#engines/store/port.ts";
-import { prepared } from "../declare/prepared.ts";
+import { type Database, eventLogCompleteTo, tablesOf } from "#engines/store/port.ts";
+import { type Parameter, prepared } from "../declare/prepared.ts";
 import type { EventLogTables } from "./event-log-tables.ts";
 
 /** A row among the subscribers with the last trimmed position. No subscriber can have this name. */
 export const trimmedMark = "(trimmed)";
 
-const lastEvent = prepared<EventLogTables>()((db) =>
-  db.selectFrom("feed_events").select("position").orderBy("position", "desc").limit(1),
+const lastEvent = prepared<EventLogTables>()((db, p: Parameter<{ last: number }>) =>
+  db
+    .selectFrom("feed_events")
+    .select("position")
+    .where("position", "<=", p("last"))
+    .orderBy("position", "desc")
+    .limit(1),
 );
+
+/** No event beyond this position may be read on this snapshot. */
+export function lastReadable(database: Database): number {
+  return database[eventLogCompleteTo] ?? Number.MAX_SAFE_INTEGER;
+}
 
 /** The last position of the event log on this snapshot, or 0. */
 export async function eventLogEnd(database: Database): Promise<number> {
-  const [row] = await lastEvent(database, {});
+  const [row] = await lastEvent(database, { last: lastReadable(database) });
   return row?.position ?? (await eventLogStart(database));
 }
 

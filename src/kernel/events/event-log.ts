@@ -5,7 +5,7 @@
 import type { JsonObject } from "#base/json.ts";
 import { type Database, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
 import type { LoggedEvent } from "../declare/event.ts";
-import { type Parameter, prepared } from "../declare/prepared.ts";
+import { lastReadable } from "./event-log-ends.ts";
 import type { EventLogTables } from "./event-log-tables.ts";
 
 /** How long events are kept. A subscriber on a node that was away for longer rebuilds from the source tables. */
@@ -16,22 +16,9 @@ export interface NewEvent {
   readonly data: JsonObject;
 }
 
-const insert = prepared<EventLogTables>()(
-  (db, p: Parameter<{ position: number; type: string; data: string; at: number }>) =>
-    db
-      .insertInto("feed_events")
-      .values({ position: p("position"), type: p("type"), data: p("data"), at: p("at") }),
-);
-
-/** Appends `events` at the end of a command. With PostgreSQL, this locks the event log until the commit. */
-export async function appendEvents(
-  tx: WriteTransaction,
-  events: readonly NewEvent[],
-  now: number,
-): Promise<void> {
-  let position = await tx.takeEventPositions(events.length);
-  for (const { type, data } of events)
-    await insert(tx.database, { position: position++, type, data: JSON.stringify(data), at: now });
+/** Appends `events` at the end of a command. */
+export function appendEvents(tx: WriteTransaction, events: readonly NewEvent[], now: number): Promise<void> {
+  return tx.appendEvents(events.map(({ type, data }) => ({ type, data: JSON.stringify(data), at: now })));
 }
 
 /** The next events after `after`, in order, up to `limit`. Of all types, unless `types` names some. */
@@ -47,6 +34,7 @@ export async function readEvents(
     .selectFrom("feed_events")
     .selectAll()
     .where("position", ">", after)
+    .where("position", "<=", lastReadable(database))
     .$if(types.length > 0, (query) => query.where("type", "in", types))
     .orderBy("position")
     .limit(limit)

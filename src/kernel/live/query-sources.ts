@@ -4,13 +4,8 @@
  */
 import {
   AliasNode,
-  AndNode,
-  BinaryOperationNode,
-  ColumnNode,
   FunctionNode,
-  IdentifierNode,
   type OperationNode,
-  OperatorNode,
   ParensNode,
   PrimitiveValueListNode,
   RawNode,
@@ -19,6 +14,7 @@ import {
   TableNode,
   ValueNode,
 } from "kysely";
+import { equalities, nameOf, nodesIn } from "#engines/store/query-tree.ts";
 
 /** The columns with ids, by table. */
 export type IdColumns = ReadonlyMap<string, ReadonlySet<string>>;
@@ -118,22 +114,6 @@ export function sourcesOf(query: OperationNode, idColumns: IdColumns): readonly 
   return isUnusual ? sources.map(({ table }) => ({ table, values: [], links: [] })) : sources;
 }
 
-/** The comparisons with `=` or `in` that must all be true, in both directions. */
-function equalities(node: OperationNode | undefined): (readonly [OperationNode, OperationNode])[] {
-  if (node === undefined) return [];
-  if (ParensNode.is(node)) return equalities(node.node);
-  if (AndNode.is(node)) return [...equalities(node.left), ...equalities(node.right)];
-  if (!BinaryOperationNode.is(node) || !OperatorNode.is(node.operator)) return [];
-  const { leftOperand: left, rightOperand: right } = node;
-  if (node.operator.operator === "in") return [[left, right]];
-  return node.operator.operator === "="
-    ? [
-        [left, right],
-        [right, left],
-      ]
-    : [];
-}
-
 function alternatives(node: OperationNode): readonly OperationNode[] {
   return FunctionNode.is(node) && node.func === "coalesce" ? node.arguments : [node];
 }
@@ -144,17 +124,4 @@ function columnIn(node: OperationNode, scope: Scope, own: Scope): Column | undef
   const name = nameOf(node);
   if (node.table !== undefined) return scope.get(nameOf(node.table))?.get(name);
   return [...own.values()].find((relation) => relation.has(name))?.get(name);
-}
-
-function nameOf(node: OperationNode): string {
-  if (AliasNode.is(node)) return nameOf(node.alias);
-  if (TableNode.is(node)) return node.table.identifier.name;
-  if (ReferenceNode.is(node) || ColumnNode.is(node)) return nameOf(node.column);
-  return IdentifierNode.is(node) ? node.name : "";
-}
-
-function nodesIn(parent: object): OperationNode[] {
-  return Object.values(parent)
-    .flat()
-    .filter((value) => typeof value === "object" && value !== null && "kind" in value);
 }

@@ -50,13 +50,14 @@ async function mergeSlice(parts: MergeParts, slice: Slice): Promise<MergedShare>
   for (const [table, plan] of plansOf(slice)) {
     const theirs = plan.whenMerged === "stays" ? [] : (plan.theirs ?? []);
     const columns = [...theirs, ...(plan.authored ?? [])];
+    const target = { table, plan, columns, merge, distributedBy: slice.tables[table]?.distributedBy };
     const found = rowsNaming(steps.read as Read, { table, key: plan.key, columns, personIds: [merge.from] });
     for await (const keys of found)
       for (let start = 0; start < keys.length; start += rowsPerStep) {
         signal.throwIfAborted();
         const piece = keys.slice(start, start + rowsPerStep);
         const counted = await steps.write(({ tx }) =>
-          mergeRows(tablesOf<Record<string, AnyRow>>(tx as Database), { table, plan, columns, merge }, piece),
+          mergeRows(tablesOf<Record<string, AnyRow>>(tx as Database), target, piece),
         );
         if (plan.isPrivate) continue;
         share.moved += counted.moved;
@@ -71,6 +72,7 @@ interface MergeTarget {
   readonly plan: Plan;
   readonly columns: readonly string[];
   readonly merge: AccountMerge;
+  readonly distributedBy: string | undefined;
 }
 
 async function mergeRows(db: Kysely<Record<string, AnyRow>>, place: MergeTarget, keys: readonly Key[]) {
@@ -85,7 +87,7 @@ async function mergeRows(db: Kysely<Record<string, AnyRow>>, place: MergeTarget,
 /** Null if the row is gone or no longer names the account. */
 async function mergeRow(
   db: Kysely<Record<string, AnyRow>>,
-  { table, plan, columns, merge }: MergeTarget,
+  { table, plan, columns, merge, distributedBy }: MergeTarget,
   key: Key,
 ): Promise<"moved" | "ended" | null> {
   const row = await db.selectFrom(table).selectAll().where(isRow(plan.key, key)).executeTakeFirst();
@@ -98,7 +100,14 @@ async function mergeRow(
     await db.deleteFrom(table).where(isRow(plan.key, key)).execute();
     return "ended";
   }
-  await db.updateTable(table).set(changes).where(isRow(plan.key, key)).execute();
+  if (distributedBy !== undefined && distributedBy in changes) {
+    // Citus can't update the column that decides a row's shard.
+    await db.deleteFrom(table).where(isRow(plan.key, key)).execute();
+    await db
+      .insertInto(table)
+      .values({ ...row, ...changes })
+      .execute();
+  } else await db.updateTable(table).set(changes).where(isRow(plan.key, key)).execute();
   return "moved";
 }
 

@@ -251,8 +251,10 @@ async function answer(parts: CallParts, one: Call): Promise<CallAnswer> {
   const { origin, signal } = request;
   const { membership } = parts;
   membership?.readiness.demandReadable();
-  const read = { operation: operation.name, input, claims, internalActor, now, origin };
   const isStrong = request.strong === true || operation.strong(input as never);
+  // Lyceum's own calls send no position, and expect to see what they have just written.
+  const mayUseReplica = !isStrong && internalActor === null;
+  const read = { operation: operation.name, input, claims, internalActor, now, origin, mayUseReplica };
   const attempt = async ({ atLeast = null, strong = false }: Freshness): Promise<CallAnswer> => {
     if (!operation.heavy || parts.heavyReader === null)
       return answerRead(parts, operation, { ...read, atLeast }, strong);

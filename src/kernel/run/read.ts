@@ -36,6 +36,8 @@ export interface PlannedRead extends Asker {
   readonly input: JsonObject;
   /** The position that the answer must include, or null. */
   readonly atLeast: number | null;
+  /** Whether a read replica may answer (see `ReadOptions`). */
+  readonly mayUseReplica?: boolean;
   readonly origin: Origin;
 }
 
@@ -72,7 +74,7 @@ export async function answerRead(
   const { input, origin, now } = read;
   const options = {
     ...(read.atLeast === null ? {} : { atLeast: read.atLeast }),
-    ...(strong ? { strong } : {}),
+    ...(strong ? { strong } : { mayUseReplica: read.mayUseReplica === true }),
   };
   const refuse = (error: unknown) => refuseIfUpdating(parts, error);
   const facts = await factsOf(parts, operation, read, options).catch(refuse);

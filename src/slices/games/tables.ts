@@ -92,7 +92,7 @@ export interface GamesTables {
 export const gamesTables: Readonly<Record<keyof GamesTables, TableFacts>> = {
   games: { personal: ["updated_by"] },
   game_players: { personal: ["person_id", "name", "time_percent"] },
-  game_answers: { personal: ["person_id", "response", "fraction", "points"] },
+  game_answers: { personal: ["person_id", "response", "fraction", "points"], distributedBy: "game_id" },
 };
 
 /** Declares an operation with these tables. */

@@ -10,24 +10,23 @@ export async function mergeInNotices(
   { tx }: Step<NoticesTables>,
   { from, into }: AccountMerge,
 ): Promise<boolean> {
-  const both = await tx
-    .selectFrom("notices as theirs")
-    .innerJoin("notices as kept", (join) =>
-      join.onRef("kept.event_key", "=", "theirs.event_key").on("kept.person_id", "=", into),
-    )
-    .select([
-      "theirs.id as id",
-      "theirs.read_at as readAt",
-      "kept.id as keptId",
-      "kept.read_at as keptReadAt",
-    ])
-    .where("theirs.person_id", "=", from)
+  const noticesOf = (personId: string) => tx.selectFrom("notices").where("person_id", "=", personId);
+  // No join, because on Citus the two accounts can be on different shards.
+  const both = await noticesOf(from)
+    .select(["id", "event_key", "read_at"])
+    .where("event_key", "in", noticesOf(into).select("event_key"))
     .limit(rowsPerStep)
     .execute();
-  for (const { id, readAt, keptId, keptReadAt } of both) {
-    await tx.deleteFrom("notices").where("id", "=", id).execute();
-    if (readAt !== null && keptReadAt === null)
-      await tx.updateTable("notices").set({ read_at: readAt }).where("id", "=", keptId).execute();
+  for (const { id, event_key, read_at } of both) {
+    await tx.deleteFrom("notices").where("person_id", "=", from).where("id", "=", id).execute();
+    if (read_at !== null)
+      await tx
+        .updateTable("notices")
+        .set({ read_at })
+        .where("person_id", "=", into)
+        .where("event_key", "=", event_key)
+        .where("read_at", "is", null)
+        .execute();
   }
   return both.length === rowsPerStep;
 }

@@ -67,7 +67,7 @@ export interface NoticesTables {
 
 /** All tables, with the columns that contain personal data. */
 export const noticesTables: Readonly<Record<keyof NoticesTables, TableFacts>> = {
-  notices: { personal: ["person_id"] },
+  notices: { personal: ["person_id"], distributedBy: "person_id" },
   notice_mails: { personal: ["person_id"] },
   notice_preferences: { personal: ["person_id"] },
   notice_settings: { personal: ["person_id", "digest_minute", "quiet_from", "quiet_to"] },

@@ -124,10 +124,10 @@ export const practiceTables: Readonly<Record<keyof PracticeTables, TableFacts>> 
   practice_rules: { personal: [] },
   practice_sources: { personal: [] },
   practice_extracts: { personal: [] },
-  practice_rounds: { personal: ["person_id"] },
-  practice_answers: { personal: ["person_id", "response", "credit"] },
-  practice_cards: { personal: ["person_id", "reviews"] },
-  practice_suggestions: { personal: ["person_id", "reason", "outcome"] },
+  practice_rounds: { personal: ["person_id"], distributedBy: "course_id" },
+  practice_answers: { personal: ["person_id", "response", "credit"], distributedBy: "course_id" },
+  practice_cards: { personal: ["person_id", "reviews"], distributedBy: "course_id" },
+  practice_suggestions: { personal: ["person_id", "reason", "outcome"], distributedBy: "course_id" },
   learner_profiles: { personal: ["person_id", "goal", "interests", "minutes_per_week"] },
 };
 

@@ -171,7 +171,10 @@ export const quizzesTables: Readonly<Record<keyof QuizzesTables, TableFacts>> = 
   quizzes: { personal: ["updated_by"] },
   quiz_accommodations: { personal: ["student_id", "time_percent", "extra_minutes", "updated_by"] },
   quiz_attempts: { personal: ["student_id", "points_hundredths"] },
-  quiz_answers: { personal: [...ofGrade, "response", "tries", "key_scores", "points_hundredths"] },
+  quiz_answers: {
+    personal: [...ofGrade, "response", "tries", "key_scores", "points_hundredths"],
+    distributedBy: "attempt_id",
+  },
   quiz_answer_files: { personal: ["student_id", "file_name"] },
   quiz_grade_history: { personal: ofGrade },
 };

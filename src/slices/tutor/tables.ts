@@ -110,6 +110,7 @@ export const tutorTables: Readonly<Record<keyof TutorTables, TableFacts>> = {
   course_answers: { personal: ["updated_by"] },
   tutor_conversations: { personal: ["person_id", "title"] },
   tutor_turns: {
+    distributedBy: "conversation_id",
     personal: ["person_id", "question", "selection", "pieces", "source_place", "rating", "rating_comment"],
   },
   tutor_attachments: { personal: ["added_by", "file_name", "text"] },

@@ -15,7 +15,7 @@ export const postgresMutants: readonly Mutant[] = [
   },
   {
     name: "positions-without-lock",
-    file: `${folder}/transactions.ts`,
+    file: `${folder}/event-sequencer.ts`,
     right: "select pg_advisory_xact_lock(",
     wrong: "select pg_advisory_xact_lock_shared(",
     outcome: open,
@@ -35,10 +35,17 @@ export const postgresMutants: readonly Mutant[] = [
     outcome: engines,
   },
   {
+    name: "replica-ignores-position",
+    file: `${folder}/replicas.ts`,
+    right: "position < atLeast ? null",
+    wrong: "position < 0 ? null",
+    outcome: { caughtBy: `${folder}/replicas.test.ts` },
+  },
+  {
     name: "deleted-rows-not-announced",
     file: `${folder}/changed-rows.ts`,
-    right: "after insert or update or delete on",
-    wrong: "after insert or update on",
+    right: "if (result.rowCount === 0) return result;",
+    wrong: 'if (result.command === "DELETE") return result;',
     outcome: engines,
   },
 ];

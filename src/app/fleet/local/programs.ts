@@ -11,6 +11,9 @@ const sources = {
   haproxy: "apt install haproxy, or brew install haproxy",
   mlflow: "pip install mlflow",
   "kafka-server-start.sh": "download Kafka from kafka.apache.org",
+  pgbouncer: "apt install pgbouncer, or brew install pgbouncer",
+  patroni: "apt install patroni, or pip install 'patroni[etcd3]' 'psycopg[binary]'",
+  etcd: "apt install etcd-server, or brew install etcd",
 } as const;
 
 export type ProgramName = keyof typeof sources;

@@ -1,89 +1,177 @@
 /**
- * Finds out which rows any node has changed. A trigger on each table sends the ids of a row as a notification, which
- * PostgreSQL delivers to all nodes after the commit.
+ * Finds out which rows a command changes, by adding their ids to the RETURNING clause of each statement. That needs no
+ * trigger, so it also works on Citus. RETURNING only has new values, so ids that a statement overwrites are read first.
  */
-import pg from "pg";
-import type { Clock } from "#base/clock.ts";
-import { type Changes, idColumn, idLengthMax, rowKey } from "../changes.ts";
+import {
+  AliasNode,
+  AndNode,
+  BinaryOperationNode,
+  ColumnNode,
+  type CompiledQuery,
+  DeleteQueryNode,
+  InsertQueryNode,
+  type OperationNode,
+  OperatorNode,
+  PrimitiveValueListNode,
+  ReferenceNode,
+  SelectionNode,
+  SelectQueryNode,
+  TableNode,
+  UpdateQueryNode,
+  ValueListNode,
+  ValueNode,
+  ValuesNode,
+  WhereNode,
+} from "kysely";
+import type pg from "pg";
+import { type Changes, idColumn, rowKey } from "../changes.ts";
+import { nameOf } from "../query-tree.ts";
+import { changesRows, type RunQuery, SharedTypesCompiler } from "./dialect.ts";
 
-const name = "store_changed";
-const retryMs = 1_000;
-/** A connection that only listens would never notice that its server is gone. */
-const probeEveryMs = 10_000;
+/** With more keys than this, it's cheaper to say that anything may have changed. */
+const keysMax = 20_000;
+/** Marks the columns that we add to a result. */
+const addedPrefix = "changed:";
 
-const createFunction = `create or replace function ${name}() returns trigger language plpgsql as $body$ begin
-  perform pg_notify('${name}', jsonb_build_array(tg_table_name, array(
-    select distinct jsonb_build_array(key, left(value, ${idLengthMax}))
-    from unnest(array[to_jsonb(old), to_jsonb(new)]) as version, jsonb_each_text(version)
-    where key ~ '${idColumn.source}' and value is not null))::text);
-  return null;
-end $body$`;
+/** The text columns with ids, by table. */
+export type IdColumns = ReadonlyMap<string, readonly string[]>;
 
-const tablesWithoutTrigger = `select c.oid::regclass::text as "table" from pg_class c
-  join pg_class ours on ours.oid = 'store_migrations'::regclass and ours.relnamespace = c.relnamespace
-  where c.relkind = 'r' and pg_has_role(c.relowner, 'usage')
-    and not exists (select from pg_trigger where tgrelid = c.oid and tgname = '${name}')`;
+type Write = InsertQueryNode | UpdateQueryNode | DeleteQueryNode;
 
-/** Adds the trigger to new tables, one at a time, so that it can't deadlock with the commands of other nodes. */
-export async function addChangeTriggers(client: pg.PoolClient): Promise<void> {
-  const { rows } = await client.query<{ table: string }>(tablesWithoutTrigger);
-  if (rows.length > 0) await client.query(createFunction);
-  for (const { table } of rows)
-    await client.query(
-      `create trigger ${name} after insert or update or delete on ${table} for each row execute function ${name}()`,
-    );
+export async function readIdColumns(client: pg.ClientBase): Promise<IdColumns> {
+  const { rows } = await client.query<{ name: string; columns: string[] }>(
+    `select relname as name, array(select attname::text from pg_attribute
+       where attrelid = c.oid and atttypid = 'text'::regtype and attname ~ $1 order by attnum) as columns
+     from pg_class c where relkind = 'r' and relnamespace = current_schema()::regnamespace`,
+    [idColumn.source],
+  );
+  return new Map(rows.map(({ name, columns }) => [name, columns]));
 }
 
-export interface ListenOptions {
-  readonly connection: pg.ClientConfig;
-  readonly clock: Clock;
-  readonly listener: (changes: Changes) => void;
-  readonly onError: (error: unknown) => void;
-}
+/** Collects the keys of `changes.ts`. */
+export class ChangeSet {
+  #keys: Set<string> | null = new Set();
 
-/** Listens on its own connection, and connects again if that breaks. Returns a function that stops it. */
-export function listenForChanges({ connection, clock, listener, onError }: ListenOptions): () => void {
-  let current: pg.Client | null = null;
-  let cancel = () => {};
-
-  function stop(): void {
-    cancel();
-    void current?.end();
-    current = null;
+  add(changes: Changes): void {
+    if (changes === null) this.#keys = null;
+    for (const key of changes ?? []) this.#keys?.add(key);
+    if ((this.#keys?.size ?? 0) > keysMax) this.#keys = null;
   }
 
-  function connect(): void {
-    const client = new pg.Client({ ...connection, query_timeout: probeEveryMs });
-    current = client;
-    const failed = (error: unknown) => {
-      if (current !== client) return;
-      stop();
-      cancel = clock.after(retryMs, connect);
-      onError(error);
+  get changes(): Changes {
+    return this.#keys === null ? null : [...this.#keys];
+  }
+}
+
+/** Runs queries like `run`, and adds what they change to `changed`. */
+export function notingChanges(run: RunQuery, idColumns: IdColumns, changed: ChangeSet): RunQuery {
+  return async (query) => {
+    const node = query.query;
+    const target = isWrite(node) ? targetOf(node) : null;
+    const columns = target === null ? undefined : idColumns.get(target.table);
+    if (!isWrite(node) || target === null || columns === undefined) {
+      const result = await run(query);
+      if (changesRows.has(result.command) || writesInWithClause(node)) changed.add(null);
+      return result;
+    }
+    const { table, alias } = target;
+    const overwritten = columns.filter((column) => overwrites(node, column));
+    const rowsBefore = overwritten.length === 0 ? undefined : selectRowsBefore(node, target);
+    if (rowsBefore === null || writesInWithClause(node)) changed.add(null);
+    const before =
+      rowsBefore == null ? [] : (await run(selecting(overwritten, alias, rowsBefore, query))).rows;
+
+    const added = columns.map((column) => `"${alias}"."${column}" as "${addedPrefix}${column}"`).join(", ");
+    const clause = added === "" ? "" : `${node.returning === undefined ? " returning" : ","} ${added}`;
+    const result = await run({ ...query, sql: query.sql + clause });
+    if (result.rowCount === 0) return result;
+    const keys = [table];
+    for (const column of columns) {
+      const name = addedPrefix + column;
+      for (const id of [...before.map((row) => row[column]), ...result.rows.map((row) => row[name])])
+        if (typeof id === "string") keys.push(rowKey(table, column, id));
+      for (const row of result.rows) delete row[name];
+    }
+    changed.add(keys);
+    return node.returning === undefined ? { ...result, rows: [] } : result;
+  };
+}
+
+function isWrite(node: OperationNode): node is Write {
+  return InsertQueryNode.is(node) || UpdateQueryNode.is(node) || DeleteQueryNode.is(node);
+}
+
+function writesInWithClause(node: OperationNode): boolean {
+  const expressions = isWrite(node) || SelectQueryNode.is(node) ? (node.with?.expressions ?? []) : [];
+  return expressions.some(({ expression }) => isWrite(expression));
+}
+
+interface Target {
+  readonly node: OperationNode;
+  readonly table: string;
+  readonly alias: string;
+}
+
+/** The table that a statement writes to. Null if it isn't a plain table. */
+function targetOf(write: Write): Target | null {
+  const node = InsertQueryNode.is(write)
+    ? write.into
+    : UpdateQueryNode.is(write)
+      ? write.table
+      : write.from.froms[0];
+  if (node === undefined) return null;
+  const named = AliasNode.is(node) ? node.node : node;
+  if (!TableNode.is(named)) return null;
+  return { node, table: nameOf(named), alias: nameOf(node) };
+}
+
+/** Whether the statement may give an existing row another value in `column`. */
+function overwrites(write: Write, column: string): boolean {
+  if (DeleteQueryNode.is(write)) return false;
+  const updates = (UpdateQueryNode.is(write) ? write.updates : write.onConflict?.updates) ?? [];
+  // A column without a name is raw SQL, and could be any.
+  return updates.some((update) => [column, ""].includes(nameOf(update.column)));
+}
+
+/** A query for at least the rows that `write` is about to update. Null if we can't tell which they are. */
+function selectRowsBefore(write: Write, target: Target): SelectQueryNode | null {
+  if (UpdateQueryNode.is(write)) {
+    const select = SelectQueryNode.createFrom([target.node, ...(write.from?.froms ?? [])], write.with);
+    return {
+      ...select,
+      ...(write.joins && { joins: write.joins }),
+      ...(write.where && { where: write.where }),
     };
-    const listen = async () => {
-      await client.query(`listen ${name}`);
-      if (current === client) cancel = clock.after(probeEveryMs, () => void listen().catch(failed));
-    };
-    client.on("error", failed);
-    client.on("notification", ({ payload = "" }) => listener(changesIn(payload)));
-    client
-      .connect()
-      .then(listen)
-      // No one has heard what was committed until now.
-      .then(() => listener(null), failed);
   }
-
-  connect();
-  return stop;
+  if (!InsertQueryNode.is(write) || write.values === undefined || !ValuesNode.is(write.values)) return null;
+  const rows = write.values.values.map((row) =>
+    PrimitiveValueListNode.is(row) ? row.values.map(ValueNode.create) : row.values,
+  );
+  const conditions: OperationNode[] = [];
+  for (const key of write.onConflict?.columns ?? []) {
+    const index = write.columns?.findIndex((column) => nameOf(column) === nameOf(key)) ?? -1;
+    const values = rows.map((row) => row[index]);
+    if (!values.every((value) => value !== undefined && ValueNode.is(value))) return null;
+    conditions.push(BinaryOperationNode.create(key, OperatorNode.create("in"), ValueListNode.create(values)));
+  }
+  if (conditions.length === 0) return null;
+  const where = WhereNode.create(conditions.reduce((all, each) => AndNode.create(all, each)));
+  return { ...SelectQueryNode.createFrom([target.node]), where };
 }
 
-function changesIn(payload: string): Changes {
-  try {
-    const [table, ids] = JSON.parse(payload) as [string, [string, string][]];
-    return [table, ...ids.map(([column, id]) => rowKey(table, column, id))];
-  } catch {
-    // Every user of the database can send notifications.
-    return null;
-  }
+/** Compiles `rows` for these columns. A prepared query has placeholders in its tree, which get the values of `write`. */
+function selecting(
+  columns: readonly string[],
+  alias: string,
+  rows: SelectQueryNode,
+  write: CompiledQuery,
+): CompiledQuery {
+  const compiler = new SharedTypesCompiler();
+  const placeholders = compiler.compileQuery(write.query, write.queryId).parameters;
+  const values = new Map(placeholders.map((placeholder, index) => [placeholder, write.parameters[index]]));
+  const selections = columns.map((column) =>
+    SelectionNode.create(ReferenceNode.create(ColumnNode.create(column), TableNode.create(alias))),
+  );
+  const compiled = compiler.compileQuery({ ...rows, selections }, write.queryId);
+  return { ...compiled, parameters: compiled.parameters.map((placeholder) => values.get(placeholder)) };
 }

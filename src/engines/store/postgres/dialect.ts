@@ -16,9 +16,14 @@ import {
 } from "kysely";
 import pg from "pg";
 import { assert } from "#base/assert.ts";
+import { queryChannel } from "../query-tree.ts";
 
-/** The part of a `pg` client that we use. */
-export type Client = Pick<pg.PoolClient, "query">;
+/** Sends a query to the database. */
+export type RunQuery = (query: CompiledQuery) => Promise<pg.QueryResult>;
+
+export function runOn(client: pg.ClientBase): RunQuery {
+  return ({ sql, parameters }) => client.query(sql, [...parameters]);
+}
 
 export interface ClientDatabase {
   readonly kysely: Kysely<unknown>;
@@ -26,13 +31,14 @@ export interface ClientDatabase {
   end(): void;
 }
 
-/** Wraps `client` in a Kysely without transactions: the store begins and ends them. */
-export function clientDatabase(client: Client): ClientDatabase {
+/** A Kysely without transactions: the store begins and ends them. */
+export function clientDatabase(run: RunQuery): ClientDatabase {
   let ended = false;
   const connection: DatabaseConnection = {
     async executeQuery<Row>(query: CompiledQuery) {
       assert(!ended, "a query ran after the end of its transaction: is an await missing?");
-      const result = await client.query(query.sql, [...query.parameters]);
+      queryChannel.publish(query);
+      const result = await run(query);
       const rows = result.rows as Row[];
       return changesRows.has(result.command)
         ? { rows, numAffectedRows: BigInt(result.rowCount ?? 0) }
@@ -68,10 +74,11 @@ function dialectOver(driver: Driver): Dialect {
   };
 }
 
-const changesRows: ReadonlySet<string> = new Set(["INSERT", "UPDATE", "DELETE", "MERGE"]);
+/** The commands that change rows, as PostgreSQL names them in its results. */
+export const changesRows: ReadonlySet<string> = new Set(["INSERT", "UPDATE", "DELETE", "MERGE"]);
 
 /** Gives the column types of migrations the same meaning as in SQLite. */
-class SharedTypesCompiler extends PostgresQueryCompiler {
+export class SharedTypesCompiler extends PostgresQueryCompiler {
   override visitColumnDefinition(node: ColumnDefinitionNode): void {
     // An automatic integer key would come from a different sequence in each engine.
     assert(!node.autoIncrement, "no automatic numbers: ids are UUIDs, and positions come from the store");

@@ -1,58 +1,90 @@
-/** What PostgreSQL's errors mean for a command: run it again, try later, or a bug of ours. */
+/**
+ * What PostgreSQL's errors mean: run it again, try later, or a bug of ours. The moment matters more than the code.
+ * Until a transaction has begun, only fixed SQL has run, so no error there is a bug, whichever server, pooler or
+ * balancer it comes from.
+ */
 import pg from "pg";
-import { Unavailable } from "#engines/errors.ts";
+import { OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+
+/** The primary is gone, or isn't the primary anymore. Nothing was done, and another connection may have more luck. */
+export class Unreachable extends Unavailable {}
+
+const unreachable = "The database can't be reached right now.";
+const allBusy = "All connections to the database are busy. Try again in a moment.";
+const wrongPassword = "The database refuses Lyceum's password. It may have expired or been changed.";
 
 /** Whether the same command may succeed if it runs again: after a serialization failure or a deadlock. */
 export function isConflict(error: unknown): boolean {
-  return error instanceof pg.DatabaseError && (error.code === "40001" || error.code === "40P01");
+  return hasCode(error, /^(40001|40P01)$/);
 }
 
-/** Whether the connection is lost. Then the result of a running COMMIT is unknown. */
+/** Whether `error`, or the error behind it, has a matching SQLSTATE (PostgreSQL's documentation, appendix A). */
+export function hasCode(error: unknown, pattern: RegExp): boolean {
+  const original = error instanceof Unavailable ? error.cause : error;
+  return original instanceof pg.DatabaseError && pattern.test(original.code ?? "");
+}
+
+/** Whether the connection can't be used anymore. Then the result of a running COMMIT is unknown. */
 export function isConnectionLoss(error: unknown): boolean {
+  if (error instanceof Unreachable) return true;
+  if (error instanceof Unavailable) return isConnectionLoss(error.cause);
+  if (error instanceof pg.DatabaseError) return hasCode(error, /^(08|57P|25P0[34])/);
   if (!(error instanceof Error)) return false;
-  if (error instanceof pg.DatabaseError) return /^(08|57P)/.test(error.code ?? "");
-  const code = "code" in error ? error.code : undefined;
+  // Errors of sockets name a system call. Those of `pg` only have a message.
   return (
-    (typeof code === "string" && networkCodes.has(code)) ||
-    /^(Connection terminated|Client has encountered a connection error|timeout exceeded when trying to connect|Query read timeout|This socket has been ended)/.test(
+    ("syscall" in error && !("path" in error)) ||
+    /^(Connection terminated|Client has encountered a connection error|Client was closed|Query read timeout|This socket has been ended)/.test(
       error.message,
     )
   );
 }
 
-/** Turns temporary errors into `Unavailable` and returns any other error unchanged. */
-export function toStoreError(error: unknown): unknown {
-  if (error instanceof pg.DatabaseError) {
-    const reason = passing.find(([pattern]) => pattern.test(error.code ?? ""));
-    if (reason !== undefined) return new Unavailable(reason[1], { retryAfterMs: reason[2], cause: error });
-  }
-  if (isConnectionLoss(error)) {
-    return new Unavailable("The database can't be reached right now.", {
-      retryAfterMs: 2_000,
-      cause: error,
-    });
-  }
-  return error;
+/** The error for anything that goes wrong while we connect or begin a transaction. */
+export function failureToBegin(cause: unknown): Unavailable {
+  const message = cause instanceof Error ? cause.message : "";
+  // PgBouncer reports everything as 08P01, so only its words tell.
+  if (hasCode(cause, /^28/) || /authentication failed|password/i.test(message))
+    return new Unavailable(wrongPassword, { retryAfterMs: 30_000, cause });
+  if (
+    hasCode(cause, /^53300$/) ||
+    /^(timeout exceeded when trying|no more connections|query_wait_timeout)/.test(message)
+  )
+    return new Unavailable(allBusy, { retryAfterMs: 2_000, cause });
+  if (hasCode(cause, /^(0A000|25006|55000)$/)) return notPrimary(cause);
+  return new Unreachable(unreachable, { retryAfterMs: 2_000, cause });
 }
 
-const networkCodes: ReadonlySet<string> = new Set([
-  "ECONNREFUSED",
-  "ECONNRESET",
-  "EPIPE",
-  "ETIMEDOUT",
-  "EHOSTUNREACH",
-  "ENETUNREACH",
-  "ENOTFOUND",
-  "EAI_AGAIN",
-]);
+/** For a standby that answers in place of the primary, as it can during a failover. */
+export function notPrimary(cause?: unknown): Unreachable {
+  return new Unreachable("The database has no primary server right now. Try again in a moment.", {
+    retryAfterMs: 2_000,
+    cause,
+  });
+}
 
-/** PostgreSQL error classes (its documentation, appendix A) that go away, or that an admin can fix. */
-const passing: readonly (readonly [pattern: RegExp, message: string, retryAfterMs: number])[] = [
-  [/^(08|57P)/, "The database can't be reached right now.", 2_000],
+/** The error for a COMMIT that the database neither confirmed nor refused. */
+export function unknownCommit(cause: unknown): OutcomeUnknown {
+  return new OutcomeUnknown(
+    "The connection to the database was lost while your change was being saved, so it's unknown whether it was saved. " +
+      "Send it again with the same idempotency key. Without a key, check first.",
+    { retryAfterMs: 2_000, cause },
+  );
+}
+
+/** Turns temporary errors into `Unavailable` and returns any other error unchanged. */
+export function toStoreError(error: unknown): unknown {
+  if (error instanceof Unavailable) return error;
+  if (isConnectionLoss(error)) return new Unreachable(unreachable, { retryAfterMs: 2_000, cause: error });
+  const reason = temporary.find(([pattern]) => hasCode(error, pattern));
+  return reason === undefined ? error : new Unavailable(reason[1], { retryAfterMs: reason[2], cause: error });
+}
+
+/** Error classes that go away, or that an admin can fix. */
+const temporary: readonly (readonly [pattern: RegExp, message: string, retryAfterMs: number])[] = [
   [/^53100$/, "The database's disk is full. Nothing can be changed until there is space.", 30_000],
   [/^53/, "The database has run out of memory or connections.", 5_000],
-  [/^57014$/, "This took longer than the database allows.", 5_000],
-  [/^(55P03|25P03)$/, "The database is busy with other changes to the same data.", 1_000],
-  [/^25006$/, "The database can't be changed right now (it's a standby).", 5_000],
+  [/^57/, "This took longer than the database allows.", 5_000],
+  [/^(55P03|40)/, "The database is busy with other changes to the same data.", 1_000],
+  [/^25006$/, "The database is read-only right now, so nothing can be changed.", 5_000],
   [/^58/, "The database's machine has a problem. See its log.", 30_000],
 ];

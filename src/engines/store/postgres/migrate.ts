@@ -3,22 +3,22 @@
 import type pg from "pg";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
+import { DataFolderRefused } from "../folder-refused.ts";
 import type { Migration } from "../port.ts";
-import { addChangeTriggers } from "./changed-rows.ts";
-import { clientDatabase } from "./dialect.ts";
+import { clientDatabase, runOn } from "./dialect.ts";
+import { eventTables } from "./event-sequencer.ts";
+import { lockSpace, migrationLock } from "./locks.ts";
 import { recordOrigin } from "./origin.ts";
 
-/** Advisory locks have two numbers: ours, and what is locked. */
-export const lockSpace = 0x4c594345; // "LYCE"
-export const migrationLock = 1;
-export const eventLogLock = 2;
-
-/** These tables belong to the store. All others belong to a slice or to the kernel. */
+/** The tables `store_…` belong to the store. All others belong to a slice or to the kernel. */
 const bootstrap = `
   create table if not exists store_migrations (
     number bigint primary key, name text collate "C" not null unique, applied_at bigint not null);
-  create sequence if not exists store_feed_positions as bigint minvalue 1 start 1 cache 1 no cycle;
-`;
+  create sequence if not exists store_unannounced;
+  ${eventTables}`;
+
+/** Version 0.2 announced changes with triggers that call this function. */
+const oldTriggerFunction = "store_changed()";
 
 export interface MigrateOptions {
   readonly client: pg.PoolClient;
@@ -26,61 +26,74 @@ export interface MigrateOptions {
   readonly clock: Clock;
 }
 
-/** Runs the missing `migrations`, each in its own transaction, under a lock that other nodes wait for. */
+/** Runs the missing `migrations`, each in its own transaction. */
 export async function migrate({ client, migrations, clock }: MigrateOptions): Promise<void> {
-  // Another node may be running a long migration. Wait for it, however long it takes.
-  await client.query("set lock_timeout = 0; set statement_timeout = 0");
-  await client.query(`select pg_advisory_lock(${lockSpace}, ${migrationLock})`);
-  try {
-    await checkSettings(client);
+  await checkSettings(client);
+  const applied = await aloneWithSchema(client, async () => {
+    await removeOldTriggers(client);
     await client.query(bootstrap);
-    const applied = await client.query<{ name: string }>("select name from store_migrations order by number");
-    const names = applied.rows.map((row) => row.name);
+    const { rows } = await client.query<{ name: string }>(
+      "select name from store_migrations order by number",
+    );
+    const names = rows.map((row) => row.name);
     refuseUnknown(names, migrations);
     await recordOrigin(client, clock.now());
-    let number = names.length;
-    for (const migration of migrations.filter((each) => !names.includes(each.name))) {
-      number += 1;
-      await runOne(client, migration, number, clock.now());
-    }
-    await addChangeTriggers(client);
-  } finally {
-    await client.query(`select pg_advisory_unlock(${lockSpace}, ${migrationLock})`);
-    await client.query("reset lock_timeout; reset statement_timeout");
+    return new Set(names);
+  });
+  for (const migration of migrations.filter(({ name }) => !applied.has(name)))
+    await aloneWithSchema(client, () => runOne(client, migration, clock.now())).catch((cause: unknown) => {
+      throw new Error(`The migration ${migration.name} failed. The database wasn't changed.`, { cause });
+    });
+}
+
+/** Runs `work` in a transaction, while no other node changes the schema. Waits for that, however long it takes. */
+export async function aloneWithSchema<T>(client: pg.ClientBase, work: () => Promise<T>): Promise<T> {
+  await client.query(`begin isolation level read committed; set local lock_timeout = 0; set local statement_timeout = 0;
+    select pg_advisory_xact_lock(${lockSpace}, ${migrationLock})`);
+  try {
+    const value = await work();
+    await client.query("commit");
+    return value;
+  } catch (error) {
+    await client.query("rollback");
+    throw error;
   }
 }
 
-async function runOne(
-  client: pg.PoolClient,
-  migration: Migration,
-  number: number,
-  now: number,
-): Promise<void> {
-  await client.query("begin");
-  const database = clientDatabase(client);
-  try {
-    for (const statement of migration.up(database.kysely.schema)) {
-      const { sql, parameters } = statement.compile();
-      assert(
-        parameters.length === 0,
-        `the migration ${migration.name} has a statement with parameters: ${sql}`,
-      );
-      await client.query(sql);
-    }
-    await client.query("insert into store_migrations (number, name, applied_at) values ($1, $2, $3)", [
-      number,
-      migration.name,
-      now,
-    ]);
-    await client.query("commit");
-  } catch (error) {
-    await client.query("rollback");
-    throw new Error(`The migration ${migration.name} failed. The database wasn't changed.`, {
-      cause: error,
-    });
-  } finally {
-    database.end();
+async function runOne(client: pg.PoolClient, migration: Migration, now: number): Promise<void> {
+  const { rowCount } = await client.query(
+    `insert into store_migrations (number, name, applied_at)
+     select coalesce(max(number), 0) + 1, $1, $2 from store_migrations on conflict (name) do nothing`,
+    [migration.name, now],
+  );
+  // Another node was faster.
+  if (rowCount === 0) return;
+  for (const statement of migration.up(clientDatabase(runOn(client)).kysely.schema)) {
+    const { sql, parameters } = statement.compile();
+    assert(
+      parameters.length === 0,
+      `the migration ${migration.name} has a statement with parameters: ${sql}`,
+    );
+    await client.query(sql);
   }
+}
+
+/** Nodes of version 0.2 need the triggers, and announce nothing on the bus. So they have to be gone first. */
+async function removeOldTriggers(client: pg.PoolClient): Promise<void> {
+  const found = await client.query("select where to_regprocedure($1) is not null", [oldTriggerFunction]);
+  if (found.rowCount === 0) return;
+  // Such a node asks for the position twice a second. A pooler's connections keep its name after it has stopped.
+  const { rows } = await client.query<{ address: string }>(
+    `select distinct coalesce(host(client_addr), 'this machine') as address from pg_stat_activity
+     where datname = current_database() and application_name = 'lyceum'
+       and coalesce(state_change, now()) > now() - interval '5 seconds'`,
+  );
+  if (rows.length > 0)
+    throw new DataFolderRefused(
+      `Lyceum 0.2 is still using this database, from ${rows.map(({ address }) => address).join(", ")}. ` +
+        "Stop all of its nodes, wait 5 seconds, and start this one again. Nothing was changed.",
+    );
+  await client.query(`drop function ${oldTriggerFunction} cascade`);
 }
 
 function refuseUnknown(applied: readonly string[], migrations: readonly Migration[]): void {
@@ -88,7 +101,7 @@ function refuseUnknown(applied: readonly string[], migrations: readonly Migratio
   assert(known.size === migrations.length, "two migrations have the same name");
   const unknown = applied.filter((name) => !known.has(name));
   if (unknown.length === 0) return;
-  throw new Error(
+  throw new DataFolderRefused(
     `The database was created by a newer version of Lyceum with changes that this version doesn't know (${unknown.join(", ")}). ` +
       "Start that version or a later one. Nothing was changed.",
   );
@@ -100,11 +113,12 @@ async function checkSettings(client: pg.PoolClient): Promise<void> {
     "select current_setting('server_encoding') as encoding, current_setting('synchronous_commit') as synchronous",
   );
   const [settings] = rows;
-  if (settings?.encoding !== "UTF8") {
-    throw new Error(`The database's encoding is ${settings?.encoding}. Create it with ENCODING 'UTF8'.`);
-  }
+  if (settings?.encoding !== "UTF8")
+    throw new DataFolderRefused(
+      `The database's encoding is ${settings?.encoding}. Create it with ENCODING 'UTF8'.`,
+    );
   if (settings.synchronous === "off") {
-    throw new Error(
+    throw new DataFolderRefused(
       "The database has synchronous_commit = off, so a crash could lose confirmed changes. Set it to on " +
         "(ALTER DATABASE … SET synchronous_commit = on) and start again.",
     );

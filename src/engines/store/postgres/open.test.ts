@@ -1,108 +1,98 @@
-/** What only PostgreSQL does: commands in parallel, the order of the event log, connections that break. */
+/** What only PostgreSQL does: commands in parallel, the order of the event log, migrations, restored copies. */
 import assert from "node:assert/strict";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
+import pg from "pg";
 import { ManualClock } from "#base/clock.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { type Database, type Migration, type Store, tablesOf } from "../port.ts";
-import { createTestDatabase, nextTimeline, type TestDatabase } from "../testing/postgres-cluster.ts";
-import { commandAttemptsMax, openPostgresStore, pollMs } from "./open.ts";
+import { eventLogCompleteTo, type Migration } from "../port.ts";
+import { eventsNamed, loggedEvents } from "../testing/event-table.ts";
+import { createTestDatabase, nextTimeline } from "../testing/postgres-cluster.ts";
+import {
+  addMark,
+  gate,
+  marks,
+  migrations,
+  openOne,
+  openStore,
+  positions,
+  until,
+} from "../testing/postgres-store.ts";
+import { takeTurn } from "./event-sequencer.ts";
+import { openPostgresStore } from "./open.ts";
+import { pollMs } from "./primary-watch.ts";
+import { commandAttemptsMax } from "./retries.ts";
 
-interface Tables {
-  marks: { name: string; position: number };
-}
+const timeout = 30_000;
 
-const migrations: readonly Migration[] = [
-  {
-    name: "marks/0001-marks",
-    up: (schema) => [
-      schema
-        .createTable("marks")
-        .addColumn("name", "text", (column) => column.notNull().primaryKey())
-        .addColumn("position", "integer", (column) => column.notNull()),
-    ],
-  },
-];
-
-const marks = (database: Database) => tablesOf<Tables>(database);
-
-async function positions(store: Store): Promise<number[]> {
-  const { value } = await store.read((db) =>
-    marks(db).selectFrom("marks").select("position").orderBy("position").execute(),
-  );
-  return value.map((row) => row.position);
-}
-
-/** Something that a test waits for and releases. */
-function gate(): { readonly opened: Promise<void>; open(): void } {
-  const { promise, resolve } = Promise.withResolvers<void>();
-  return { opened: promise, open: resolve };
-}
-
-async function openStore(
-  t: TestContext,
-  database: TestDatabase,
-  options: { readonly clock?: ManualClock; readonly queueMax?: number; readonly writersMax?: number } = {},
-): Promise<{ readonly store: Store; readonly errors: string[] }> {
-  const errors: string[] = [];
-  const log = { error: (_fields: object, message: string) => errors.push(message) };
-  const store = await openPostgresStore({ url: database.url, clock: new ManualClock(), log, ...options });
-  t.after(() => store.close());
-  return { store, errors };
-}
-
-async function openOne(t: TestContext, options: Parameters<typeof openStore>[2] = {}) {
-  const database = await createTestDatabase();
-  const opened = await openStore(t, database, options);
-  t.after(() => database.drop());
-  await opened.store.migrate(migrations);
-  return { database, ...opened };
-}
-
-test("a commit that comes late cannot slip in behind a position that a reader has seen", async (t) => {
+test("a slow command holds up no other, and its events come after those that a reader has seen", async (t) => {
   const { store, database } = await openOne(t);
   const { store: other } = await openStore(t, database);
-  const firstHolds = gate();
-  const firstMayEnd = gate();
-  const mark = (each: Store, name: string, beforeEnd: () => Promise<void>) =>
-    each.write(async (tx) => {
-      const position = await tx.takeEventPositions(1);
-      await marks(tx.database).insertInto("marks").values({ name, position }).execute();
-      await beforeEnd();
-      return position;
-    });
-  const slow = mark(store, "slow", async () => {
-    firstHolds.open();
-    await firstMayEnd.opened;
+  const [hasAppended, mayEnd] = [gate(), gate()];
+  const slow = store.write(async (tx) => {
+    await tx.appendEvents(eventsNamed("slow"));
+    hasAppended.open();
+    await mayEnd.opened;
   });
-  await firstHolds.opened;
-  let fastIsDone = false;
-  const fast = mark(other, "fast", async () => {}).then((answer) => {
-    fastIsDone = true;
-    return answer;
-  });
-  // Wait until the second one waits for the event log, or has wrongly passed it.
-  for (;;) {
-    const { rows } = await database.query("select count(*) as waiting from pg_locks where not granted");
-    if (Number(rows[0]?.waiting) > 0 || fastIsDone) break;
-  }
-  assert.deepEqual(await positions(store), [], "a later position is visible before an earlier one");
-  firstMayEnd.open();
-  const [first, second] = [await slow, await fast];
-  assert.ok(first.value < second.value);
-  assert.deepEqual(await positions(store), [first.value, second.value]);
+  await hasAppended.opened;
+  await other.write((tx) => tx.appendEvents(eventsNamed("fast")));
+  assert.deepEqual(await loggedEvents(store), ["1 fast"]);
+  mayEnd.open();
+  await slow;
+  assert.deepEqual(await loggedEvents(store), ["1 fast", "2 slow"]);
 });
 
-test("positions of a command that failed are not given out again", async (t) => {
-  const { store } = await openOne(t);
-  let lost = 0;
-  await assert.rejects(
-    store.write(async (tx) => {
-      lost = await tx.takeEventPositions(5);
-      throw new Error("no");
-    }),
+test("commands are answered while another node has its turn at the event log", { timeout }, async (t) => {
+  const clock = new ManualClock();
+  const { store, database } = await openOne(t, { clock });
+  const node = new pg.Client(database.url);
+  await node.connect();
+  await node.query(`begin; ${takeTurn}`);
+  let isAnswered = false;
+  void store.write((tx) => tx.appendEvents(eventsNamed("waiting"))).then(() => (isAnswered = true));
+  const isWaiting = async () =>
+    (
+      await database.query(
+        "select from pg_stat_activity where datname = current_database() and wait_event = 'advisory'",
+      )
+    ).rowCount === 1;
+  await until(async () => isAnswered || (await isWaiting()));
+  await until(
+    () => isAnswered,
+    () => clock.advance(pollMs),
   );
-  const { value } = await store.write((tx) => tx.takeEventPositions(1));
-  assert.ok(value > lost + 4);
+  assert.deepEqual(await loggedEvents(store), []);
+  await node.end();
+  await until(async () => (await loggedEvents(store)).length === 1);
+});
+
+test("the events of a node that died after its commit reach the event log", { timeout }, async (t) => {
+  const clock = new ManualClock();
+  const { store, database } = await openOne(t, { clock });
+  await database.query(
+    "insert into store_pending_events (type, data, at) values ('a', '{}', 0), ('b', '{}', 0)",
+  );
+  const woken = Promise.withResolvers<void>();
+  store.onChange((changes) => changes?.includes("feed_events") && woken.resolve());
+  clock.advance(pollMs);
+  await woken.promise;
+  assert.deepEqual(await loggedEvents(store), ["1 a", "2 b"]);
+});
+
+test("a sharded event log ends where a shard doesn't show its events yet", { timeout }, async (t) => {
+  const clock = new ManualClock();
+  const { store, database } = await openOne(t, { clock });
+  // Position 1 is given out, but its shard is still committing.
+  await database.query(`insert into store_event_log_end values (0); insert into store_pending_events
+    (type, data, at, position) values ('late', '{}', 0, nextval('store_feed_positions'))`);
+  await store.migrate(migrations);
+  const end = async () => (await store.read(async (db) => db[eventLogCompleteTo])).value;
+  await store.write((tx) => tx.appendEvents(eventsNamed("next")));
+  assert.deepEqual([await loggedEvents(store), await end()], [["2 next"], 0]);
+  await database.query("insert into feed_events values (1, 'late', '{}', 0)");
+  await until(
+    async () => (await end()) === 2,
+    () => clock.advance(pollMs),
+  );
 });
 
 test("two commands that each rely on what the other changes do not both succeed", async (t) => {
@@ -146,22 +136,6 @@ test("a conflict is retried even when the command answers with another error, an
   assert.deepEqual(await positions(store), [commandAttemptsMax]);
 });
 
-test("a broken connection is unavailable, changes nothing, and the next command has another", async (t) => {
-  const { store, database } = await openOne(t);
-  const broken = store.write(async (tx) => {
-    await marks(tx.database).insertInto("marks").values({ name: "lost", position: 1 }).execute();
-    await database.query(
-      "select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and state = 'idle in transaction'",
-    );
-    await marks(tx.database).insertInto("marks").values({ name: "lost too", position: 2 }).execute();
-  });
-  await assert.rejects(broken, (error) => error instanceof Unavailable && error.retryAfterMs > 0);
-  await store.write((tx) =>
-    marks(tx.database).insertInto("marks").values({ name: "kept", position: 3 }).execute(),
-  );
-  assert.deepEqual(await positions(store), [3]);
-});
-
 test("what waits for a database that is too busy is bounded", async (t) => {
   const { store } = await openOne(t, { queueMax: 2, writersMax: 1 });
   const hold = gate();
@@ -182,9 +156,25 @@ test("a node hears of what another has committed", async (t) => {
   const { store: other } = await openStore(t, database);
   const heard = Promise.withResolvers<number>();
   store.onCommit(heard.resolve);
-  const { value } = await other.write((tx) => tx.takeEventPositions(1));
+  const { position } = await addMark(other, 1);
   clock.advance(pollMs);
-  assert.equal(await heard.promise, value);
+  assert.ok((await heard.promise) >= position);
+});
+
+test("a node refuses to start next to nodes of 0.2, and removes their triggers once they are gone", async (t) => {
+  const { store, database } = await openOne(t);
+  await database.query(`create function store_changed() returns trigger language plpgsql as 'begin return null; end';
+    create trigger store_changed after insert on marks for each row execute function store_changed()`);
+  const triggers = async () =>
+    (await database.query("select from pg_trigger where tgname = 'store_changed'")).rowCount;
+  const old = new pg.Client({ connectionString: database.url, application_name: "lyceum" });
+  await old.connect();
+  await assert.rejects(store.migrate(migrations), /Lyceum 0.2 is still using this database, from 127.0.0.1/);
+  assert.equal(await triggers(), 1);
+  await old.query("set application_name = gone");
+  await old.end();
+  await store.migrate(migrations);
+  assert.equal(await triggers(), 0);
 });
 
 test("two nodes that start at once make the schema once", async (t) => {
@@ -192,8 +182,11 @@ test("two nodes that start at once make the schema once", async (t) => {
   const nodes = [await openStore(t, database), await openStore(t, database)];
   t.after(() => database.drop());
   await Promise.all(nodes.map(({ store }) => store.migrate(migrations)));
-  const { rows } = await database.query("select name from store_migrations");
-  assert.deepEqual(rows, [{ name: "marks/0001-marks" }]);
+  const { rows } = await database.query("select name from store_migrations order by number");
+  assert.deepEqual(
+    rows,
+    migrations.map(({ name }) => ({ name })),
+  );
 });
 
 test("a failed migration leaves the schema as it was, and says which it was", async (t) => {

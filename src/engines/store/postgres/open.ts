@@ -3,210 +3,259 @@
  * transactions and run again if they conflict. Each read sees one snapshot. Nodes have no state.
  */
 
-import { setTimeout as sleep } from "node:timers/promises";
-import pg from "pg";
+import type pg from "pg";
 import type { Clock } from "#base/clock.ts";
-import { Unavailable } from "#engines/errors.ts";
+import { OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import type { Changes } from "../changes.ts";
+import { eventTable } from "../event-log.ts";
 import type { Answer, Database, ReadOptions, Store, WriteTransaction } from "../port.ts";
-import { listenForChanges } from "./changed-rows.ts";
-import { valueTypes } from "./dialect.ts";
-import { isConflict, isConnectionLoss, toStoreError } from "./failures.ts";
+import { type ChangeBus, createAnnouncements } from "./announcements.ts";
+import { ChangeSet, type IdColumns, readIdColumns } from "./changed-rows.ts";
+import { openPool, withClient } from "./connections.ts";
+import { createEventSequencer } from "./event-sequencer.ts";
+import { hasCode, notPrimary, toStoreError } from "./failures.ts";
 import { migrate } from "./migrate.ts";
-import { findOrigin, objectIds } from "./origin.ts";
-import { runCommand, runRead } from "./transactions.ts";
+import { clockWarnings, type PrimaryState, PrimaryWatch, pollMs } from "./primary-watch.ts";
+import { Replicas } from "./replicas.ts";
+import { Retries } from "./retries.ts";
+import { identifyServer, replayPosition } from "./server.ts";
+import { readStatementMsMax, runCommand, runRead } from "./transactions.ts";
+
+type LogLine = (fields: object, message: string) => void;
 
 export interface PostgresStoreOptions {
-  /** `postgres://user:password@host:port/database`, with parameters such as `sslmode`. */
+  /** `postgres://user:password@host:port/database`, with parameters such as `sslmode` and `password_file`. */
   readonly url: string;
+  /** Standbys of that database, for reads. */
+  readonly replicaUrls?: readonly string[];
+  /** Without one, other nodes only find out that something has changed, not what. */
+  readonly bus?: ChangeBus | null;
   readonly clock: Clock;
-  readonly log: { error(fields: object, message: string): void };
+  readonly log: { readonly error: LogLine; readonly warn?: LogLine };
   /** Maximum number of connections for commands. Default 8. */
   readonly writersMax?: number;
-  /** Maximum number of connections for reads. Default 16. */
+  /** Maximum number of connections for reads, to each server. Default 16. */
   readonly readersMax?: number;
   /** Maximum number of commands that run or wait, and the same for reads. More are refused. Default 4096. */
   readonly queueMax?: number;
-  /** The database stops a statement after this time. No limit if absent. */
+  /** The database stops a statement of a read after this time. Default 20 seconds. */
   readonly statementMsMax?: number;
 }
 
-/** A command that has conflicted this often is refused as unavailable. */
-export const commandAttemptsMax = 12;
-const backoffMsMax = 250;
 const connectMsMax = 10_000;
-const atLeastWaitMsMax = 2_000;
-const atLeastPollMs = 25;
-/** How often to check what other nodes have committed. */
-export const pollMs = 500;
-const unknownHistory = "00000000";
-/** No permission, not at this `wal_level` (Amazon Aurora), not supported, no such function. */
-const withheldPattern = /^(42501|55000|0A000|42883)$/;
-/** PostgreSQL starts a new timeline at each recovery. */
-const timeline =
-  "(select system_identifier || '/' || timeline_id from pg_control_system(), pg_control_checkpoint())";
-/** For providers that hide the timeline. A restart changes this too, which only makes clients read again. */
-const serverStart = "extract(epoch from pg_postmaster_start_time())";
+/** A command's answer waits this long for its events to reach the event log. They are safe either way. */
+const eventsWaitMsMax = 1_000;
 
-/** Connects to the database and checks that it answers. Call `migrate` before anything else. */
+/** Connects to the database and checks that it answers. Call `migrate` before you write. */
 export async function openPostgresStore(options: PostgresStoreOptions): Promise<Store> {
-  const { clock, log, queueMax = 4_096 } = options;
-  // A broken idle connection is replaced when it is next needed.
-  const onIdleError = (error: unknown): void => {
-    if (closing === null) log.error({ err: error }, "an idle connection to the database was interrupted");
-  };
-  const writers = openPool(options, options.writersMax ?? 8, onIdleError);
-  const readers = openPool(options, options.readersMax ?? 16, onIdleError);
-  const listeners = new Set<(position: number) => void>();
-  const stopsOfListeners: (() => void)[] = [];
-  const underWay = new Set<Promise<unknown>>();
-  const counts = { writes: 0, reads: 0, retries: 0 };
-  let position = 0;
-  let history = unknownHistory;
-  let server = timeline;
-  let origin: Store["origin"] = null;
-  let readOnlyBecause: string | null = null;
+  const { url, clock, log, bus = null, queueMax = 4_096, readersMax = 16 } = options;
+  const { statementMsMax = readStatementMsMax } = options;
+  const answerMsMax = statementMsMax + 5_000;
   let closing: Promise<void> | null = null;
+  const onIdleError = (err: unknown): void => {
+    if (closing === null) log.warn?.({ err }, "an idle connection to the database was interrupted");
+  };
+  const readers = openPool({ url, max: readersMax, connectMsMax, answerMsMax, onIdleError });
+  const identify = () => withClient(readers, (client) => identifyServer(client, clock.now()));
+  let server = await identify().catch(async (cause: unknown) => {
+    await readers.end();
+    throw cannotOpen(cause);
+  });
+  const writers = openPool({ url, max: options.writersMax ?? 8, connectMsMax, answerMsMax, onIdleError });
+  /** Apart from the others, so that events and the watch don't wait behind requests. */
+  const upkeep = openPool({ url, max: 2, connectMsMax, answerMsMax: connectMsMax, onIdleError });
+  const urls = options.replicaUrls ?? [];
+  const replicas = new Replicas({ urls, readersMax, answerMsMax, clock, primary: () => server });
+  const watch = new PrimaryWatch(upkeep, clock);
+  const retries = new Retries();
+  const commitListeners = new Set<(position: number) => void>();
+  const changeListeners = new Set<(changes: Changes) => void>();
+  const underWay = new Set<Promise<unknown>>();
+  const counts = { writes: 0, reads: 0 };
+  /** What commands changed that may or may not be committed. It's announced once the primary answers again. */
+  let inDoubt = new ChangeSet();
+  let idColumns: IdColumns | null = null;
+  let primary: PrimaryState | null = null;
+  let position = 0;
+  let outage: string | null = null;
+  let readOnlyBecause: string | null = null;
+  let loggedWarnings: readonly string[] = [];
   let cancelPoll = (): void => {};
 
-  function committed(seen: number): void {
-    position = Math.max(position, seen);
+  function tell<Value>(listeners: ReadonlySet<(value: Value) => void>, value: Value): void {
     for (const listener of listeners) {
       try {
-        listener(position);
+        listener(value);
       } catch (error) {
         log.error({ err: error }, "a listener to commits failed");
       }
     }
   }
 
-  /** Counts the call toward its limit, and makes `close` wait for it. */
+  const announcements = createAnnouncements({
+    bus,
+    clock,
+    listener(changes) {
+      tell(changeListeners, changes);
+      // Subscribers shouldn't have to wait for the next poll.
+      if (changes?.includes(eventTable)) tell(commitListeners, position);
+    },
+  });
+  const sequencer = createEventSequencer({
+    pool: upkeep,
+    isSharded: () => primary?.isEventLogSharded === 1,
+    onEvents: () => announcements.announce([eventTable]),
+    onError(err) {
+      // The watch reports outages.
+      if (!(toStoreError(err) instanceof Unavailable))
+        log.error({ err }, "events couldn't be added to the event log");
+    },
+  });
+
+  /** Makes `close` wait for `running`. */
+  function tracked<T>(running: Promise<T>): Promise<T> {
+    underWay.add(running);
+    return running.finally(() => underWay.delete(running));
+  }
+
+  /** Counts the call toward its limit. */
   async function counted<T>(kind: "writes" | "reads", run: () => Promise<T>): Promise<T> {
     if (closing !== null) throw new Unavailable("The store is closing.");
     if (counts[kind] >= queueMax) throw new Unavailable("Too many requests are waiting for the database.");
     counts[kind] += 1;
-    const running = run().catch((error: unknown) => {
-      throw toStoreError(error);
-    });
-    underWay.add(running);
     try {
-      return await running;
+      return await tracked(run());
     } finally {
-      underWay.delete(running);
       counts[kind] -= 1;
     }
   }
 
   async function write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<Answer<T>> {
-    try {
-      const outcome = await counted("writes", async () => {
-        for (let attempt = 1; ; attempt++) {
-          try {
-            return await withClient(writers, (client) => runCommand(client, work));
-          } catch (error) {
-            if (!isConflict(error)) throw error;
-            if (attempt === commandAttemptsMax) {
-              throw new Unavailable("Too many people are changing the same data at the same time.", {
-                cause: error,
-              });
-            }
-          }
-          counts.retries += 1;
-          await sleep(Math.random() * Math.min(backoffMsMax, 2 ** attempt * 4));
-        }
+    let changed = new ChangeSet();
+    const attempt = async (client: pg.PoolClient) => {
+      changed = new ChangeSet();
+      idColumns ??= await readIdColumns(client);
+      return runCommand(client, work, { idColumns, changed, position: server.sql.position });
+    };
+    const outcome = await retries
+      .run(() => withClient(writers, attempt))
+      .catch((error: unknown) => {
+        if (error instanceof OutcomeUnknown) inDoubt.add(changed.changes);
+        if (error instanceof Unavailable && hasCode(error, /^(53100|25006)$/))
+          readOnlyBecause = error.message;
+        throw error;
       });
-      readOnlyBecause = null;
-      committed(outcome.lastPosition ?? 0);
-      return { value: outcome.value, position };
-    } catch (error) {
-      if (error instanceof Unavailable && error.cause instanceof pg.DatabaseError) {
-        if (/^(53100|25006)$/.test(error.cause.code ?? "")) readOnlyBecause = error.message;
-      }
-      throw error;
-    }
+    const { changes } = changed;
+    if (changes?.length !== 0) readOnlyBecause = null;
+    position = Math.max(position, outcome.position);
+    announcements.announce(changes);
+    tell(commitListeners, position);
+    if (outcome.hasEvents)
+      await new Promise<void>((resolve) => {
+        const cancel = clock.after(eventsWaitMsMax, resolve);
+        void sequencer.run().then(cancel).then(resolve);
+      });
+    return { value: outcome.value, position: outcome.position };
   }
 
-  function read<T>(
+  async function read<T>(
     work: (database: Database) => Promise<T>,
-    { atLeast = 0 }: ReadOptions = {},
+    { atLeast = 0, strong = false, mayUseReplica = false }: ReadOptions,
   ): Promise<Answer<T>> {
-    return counted("reads", async () => {
-      const until = performance.now() + atLeastWaitMsMax;
-      for (;;) {
-        const answer = await withClient(readers, (client) => runRead(client, work, atLeast));
-        if (answer !== null) {
-          position = Math.max(position, answer.position);
-          return answer;
-        }
-        if (performance.now() > until)
-          throw new Unavailable("This node hasn't caught up with what you've already seen.");
-        await sleep(atLeastPollMs);
-      }
-    });
-  }
-
-  /** A copy is a different database, or the same one on another server. */
-  async function lookUpHistory(): Promise<void> {
-    const query = `select md5(concat_ws('/', ${server}, ${objectIds})) as history`;
-    try {
-      const { rows } = await withClient(readers, (client) => client.query<{ history: string }>(query));
-      history = rows[0]?.history ?? unknownHistory;
-    } catch (error) {
-      const isWithheld = error instanceof pg.DatabaseError && withheldPattern.test(error.code ?? "");
-      if (!isWithheld || server === serverStart) throw error;
-      server = serverStart;
-      await lookUpHistory();
+    const snapshot = { eventLogEnd: server.sql.eventLogEnd, statementMsMax };
+    if (mayUseReplica && !strong && urls.length > 0) {
+      const onReplica = (client: pg.PoolClient) =>
+        runRead(client, work, { ...snapshot, position: replayPosition });
+      const answer = await replicas.read(onReplica, atLeast);
+      if (answer !== null) return answer;
     }
-  }
-
-  async function identify(): Promise<void> {
-    await lookUpHistory();
-    origin = (await withClient(readers, (client) => findOrigin(client, clock.now()))).origin;
-  }
-
-  /** Other nodes commit too. We learn about that by polling the position. */
-  function poll(): void {
-    cancelPoll = clock.after(pollMs, () => void look());
+    // The primary has everything there is. A higher position is from before a failover, and would never be reached.
+    const began = clock.monotonic();
+    const onPrimary = async (client: pg.PoolClient) =>
+      (await runRead(client, work, { ...snapshot, position: server.sql.position })) ??
+      Promise.reject(notPrimary());
+    const answer = await retries.run(() => withClient(readers, onPrimary));
+    position = Math.max(position, answer.position);
+    replicas.notePrimary(answer.position, began);
+    return answer;
   }
 
   async function look(): Promise<void> {
-    const known = position;
-    try {
-      await read(async () => {});
-      if (position > known) committed(position);
-      await counted("reads", lookUpHistory);
-    } catch (error) {
-      // Closing the store also ends a poll in progress.
-      if (closing === null) log.error({ err: error }, "couldn't read the database's position");
-    }
-    if (closing === null) poll();
+    await watch.reportUnannounced(announcements.takeUnannounced());
+    const [before, began] = [primary, clock.monotonic()];
+    primary = await watch.look(server.sql);
+    const isFailover = before !== null && before.history !== primary.history;
+    const hasNewSchema = before !== null && before.migrations !== primary.migrations;
+    position = isFailover ? primary.position : Math.max(position, primary.position);
+    replicas.notePrimary(primary.position, began);
+    if (hasNewSchema) idColumns = null;
+    if (isFailover || hasNewSchema || primary.hasUnannounced) announcements.missed();
+    announcements.announce(inDoubt.changes);
+    inDoubt = new ChangeSet();
+    if (primary.position !== before?.position) tell(commitListeners, position);
+    if (primary.hasPendingEvents === 1) await sequencer.run();
   }
 
-  const store: Store = {
+  async function poll(): Promise<void> {
+    try {
+      await look();
+      if (outage !== null) log.warn?.({}, "the database can be reached again");
+      outage = null;
+      if (closing === null) void tracked(replicas.check());
+    } catch (err) {
+      const failure = toStoreError(err);
+      // Once for each outage, not twice a second for an hour.
+      if (outage === null && closing === null) log.error({ err }, "the database can't be reached");
+      outage =
+        failure instanceof Unavailable ? failure.message : "The database can't be read. See Lyceum's log.";
+    }
+    const current = warnings();
+    for (const warning of current) if (!loggedWarnings.includes(warning)) log.warn?.({}, warning);
+    loggedWarnings = current;
+    pollLater();
+  }
+
+  function pollLater(): void {
+    cancelPoll();
+    if (closing === null) cancelPoll = clock.after(pollMs, () => void tracked(poll()));
+  }
+
+  const warnings = () => [
+    ...announcements.warnings(),
+    ...replicas.warnings(),
+    ...clockWarnings(primary?.clockAheadMs ?? 0),
+  ];
+
+  return {
     engine: "postgres",
     cluster: null,
     get origin() {
-      return origin;
+      return server.origin;
     },
     get history() {
-      return history;
+      return primary?.history ?? server.history;
     },
-    write,
-    read,
+    write: (work) => counted("writes", () => write(work)),
+    read: (work, wanted = {}) =>
+      counted("reads", () =>
+        read(work, wanted).catch((error: unknown) => Promise.reject(toStoreError(error))),
+      ),
     async migrate(migrations) {
-      await withClient(writers, (client) => migrate({ client, migrations, clock }));
-      await identify();
-      await read(async () => {});
-      cancelPoll();
-      poll();
+      // Without a time limit, because a migration may take long.
+      const pool = openPool({ url, max: 1, connectMsMax, onIdleError });
+      await withClient(pool, (client) => migrate({ client, migrations, clock })).finally(() => pool.end());
+      server = await identify();
+      idColumns = null;
+      await look();
+      pollLater();
     },
     onCommit(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
+      commitListeners.add(listener);
+      return () => commitListeners.delete(listener);
     },
     onChange(listener) {
-      const stop = listenForChanges({ connection: readers.options, clock, listener, onError: onIdleError });
-      stopsOfListeners.push(stop);
-      return stop;
+      changeListeners.add(listener);
+      return () => changeListeners.delete(listener);
     },
     // PostgreSQL frees and rewrites its files by its own rules (VACUUM, the write-ahead log, backups).
     leaveNoTraceOf() {},
@@ -220,67 +269,36 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       engine: "postgres",
       position,
       queued: writers.waitingCount,
-      readOnlyBecause,
+      readOnlyBecause: outage ?? readOnlyBecause,
+      warnings: warnings(),
       figures: {
         writers_open: writers.totalCount,
         readers_open: readers.totalCount,
         reads_queued: readers.waitingCount,
-        conflicts_total: counts.retries,
+        conflicts_total: retries.conflicts,
+        full_refreshes_total: announcements.refreshes(),
+        replicas_in_use: replicas.inUse(),
+        replica_reads_total: replicas.reads,
+        clock_ahead_ms: primary?.clockAheadMs ?? 0,
       },
     }),
     close() {
       closing ??= (async () => {
         cancelPoll();
-        for (const stop of stopsOfListeners) stop();
         await Promise.allSettled(underWay);
-        await Promise.all([writers.end(), readers.end()]);
+        await sequencer.idle();
+        announcements.close();
+        // If this fails, pages on other nodes catch up at their next regular check.
+        await watch.reportUnannounced(announcements.takeUnannounced()).catch(() => {});
+        await Promise.all([writers.end(), readers.end(), upkeep.end(), replicas.close()]);
       })();
       return closing;
     },
   };
-  try {
-    await identify();
-  } catch (error) {
-    await store.close();
-    throw new Error("Can't open the PostgreSQL database in LYCEUM_DATABASE_URL.", { cause: error });
-  }
-  return store;
 }
 
-function openPool(
-  { url, statementMsMax }: PostgresStoreOptions,
-  max: number,
-  onIdleError: (error: Error) => void,
-): pg.Pool {
-  const pool = new pg.Pool({
-    connectionString: url,
-    application_name: "lyceum",
-    max,
-    connectionTimeoutMillis: connectMsMax,
-    keepAlive: true,
-    types: valueTypes,
-    ...(statementMsMax === undefined ? {} : { statement_timeout: statementMsMax }),
-  });
-  // Without a listener, the error would end the process.
-  pool.on("error", onIdleError);
-  return pool;
-}
-
-/** Lends a connection. It is closed if it is broken or its transaction may still be open. */
-async function withClient<T>(pool: pg.Pool, use: (client: pg.PoolClient) => Promise<T>): Promise<T> {
-  const client = await pool.connect();
-  let broken = false;
-  const onError = (): void => {
-    broken = true;
-  };
-  client.on("error", onError);
-  try {
-    return await use(client);
-  } catch (error) {
-    broken ||= isConnectionLoss(error) || (error instanceof Unavailable && isConnectionLoss(error.cause));
-    throw error;
-  } finally {
-    client.off("error", onError);
-    client.release(broken);
-  }
+function cannotOpen(error: unknown): Unavailable {
+  const cause = error instanceof Unavailable ? error.cause : error;
+  const reason = cause instanceof Error && cause.message !== "" ? ` (${cause.message})` : "";
+  return new Unavailable(`Can't open the PostgreSQL database in LYCEUM_DATABASE_URL${reason}.`, { cause });
 }

@@ -1,17 +1,20 @@
 /** One attempt at a command, or one read: everything on a connection from BEGIN to the end. */
 import type pg from "pg";
 import { assert, present } from "#base/assert.ts";
-import { Unavailable } from "#engines/errors.ts";
-import type { Database, WriteTransaction } from "../port.ts";
-import { clientDatabase } from "./dialect.ts";
-import { isConflict, isConnectionLoss } from "./failures.ts";
-import { eventLogLock, lockSpace } from "./migrate.ts";
+import { type Database, eventLogCompleteTo, type WriteTransaction } from "../port.ts";
+import { type ChangeSet, type IdColumns, notingChanges } from "./changed-rows.ts";
+import { queryEach } from "./connections.ts";
+import { clientDatabase, runOn } from "./dialect.ts";
+import { insertPendingEvents } from "./event-sequencer.ts";
+import { failureToBegin, hasCode, isConflict, isConnectionLoss, unknownCommit } from "./failures.ts";
 
 /** Limits on what one command or read may ask of the database. */
-export const commandStatementMsMax = 10_000;
-export const commandLockMsMax = 5_000;
+const commandStatementMsMax = 10_000;
+const commandLockMsMax = 5_000;
 export const readStatementMsMax = 20_000;
 const idleMsMax = 10_000;
+/** A pooler that has no free connection lets BEGIN wait. */
+const beginMsMax = 10_000;
 
 /**
  * Serializable, so that a command sees and changes rows as if it ran alone, like on SQLite. Without sequential scans,
@@ -21,33 +24,43 @@ const beginCommand = `begin isolation level serializable; set local enable_seqsc
   set local statement_timeout = ${commandStatementMsMax}; set local lock_timeout = ${commandLockMsMax};
   set local idle_in_transaction_session_timeout = ${idleMsMax}`;
 
-const beginRead = `begin isolation level repeatable read read only; set local statement_timeout = ${readStatementMsMax};
-  set local idle_in_transaction_session_timeout = ${idleMsMax};
-  select case when is_called then last_value else 0 end as position from store_feed_positions`;
+export interface CommandOptions {
+  readonly idColumns: IdColumns;
+  /** Gets what the command changes, also if it fails in the end. */
+  readonly changed: ChangeSet;
+  /** SQL for the primary's position. */
+  readonly position: string;
+}
 
 export interface CommandOutcome<T> {
   readonly value: T;
-  /** The last position of the event log that the command took, or null. */
-  readonly lastPosition: number | null;
+  /** A position after the commit. */
+  readonly position: number;
+  readonly hasEvents: boolean;
 }
 
 /** Runs `work` once on `client`, from BEGIN to COMMIT. Throws the conflict if another attempt may succeed. */
 export async function runCommand<T>(
   client: pg.PoolClient,
   work: (tx: WriteTransaction) => Promise<T>,
+  options: CommandOptions,
 ): Promise<CommandOutcome<T>> {
   /** The error that makes this attempt fail, even if the work has replaced it with another. */
   let fatal: unknown = null;
-  const query: Queries = async (sql, values) => {
+  let isOpen = true;
+  const query = async (sql: string, values: readonly unknown[] = []) => {
+    assert(isOpen, "a transaction was used after its command had ended");
     try {
-      return await client.query(sql, values);
+      return await client.query(sql, [...values]);
     } catch (error) {
       if (isConflict(error) || isConnectionLoss(error)) fatal ??= error;
       throw error;
     }
   };
-  const database = clientDatabase({ query } as pg.PoolClient);
-  let lastPosition: number | null = null;
+  const database = clientDatabase(
+    notingChanges(({ sql, parameters }) => query(sql, parameters), options.idColumns, options.changed),
+  );
+  let hasEvents = false;
   let savepoints = 0;
   const tx: WriteTransaction = {
     database: database.kysely,
@@ -64,79 +77,76 @@ export async function runCommand<T>(
         throw error;
       }
     },
-    async takeEventPositions(count) {
-      assert(
-        Number.isSafeInteger(count) && count >= 1,
-        "the count of feed positions is a whole number from 1 on",
-      );
-      // The lock is held until the commit is visible, so positions appear in the order in which they are taken. They
-      // come from a sequence. With a counter row, serializable isolation would fail every command that began before the
-      // last commit. Positions of a rollback are skipped.
-      const results = await queryEach(
-        query,
-        `select pg_advisory_xact_lock(${lockSpace}, ${eventLogLock});
-         select nextval('store_feed_positions') as position from generate_series(1, ${count})`,
-      );
-      const positions = (results[1]?.rows ?? []).map((row: { position: number }) => row.position);
-      lastPosition = present(positions.at(-1), "the sequence gives positions");
-      return present(positions[0], "the sequence gives positions");
+    async appendEvents(events) {
+      hasEvents = true;
+      await query(insertPendingEvents, [JSON.stringify(events)]);
     },
   };
-  await query(beginCommand);
+  await begin(client, beginCommand);
   let value: T;
   try {
-    value = await work(tx);
-    database.end();
+    value = await work(tx).finally(() => {
+      isOpen = false;
+    });
     if (fatal !== null) throw fatal;
   } catch (error) {
-    database.end();
-    if (fatal !== null && isConnectionLoss(fatal)) throw fatal;
-    await client.query("rollback");
+    if (!isConnectionLoss(fatal)) await client.query("rollback");
     throw fatal ?? error;
   }
-  await commit(client);
-  return { value, lastPosition };
+  return { value, position: await commit(client, options.position), hasEvents };
 }
 
-async function commit(client: pg.PoolClient): Promise<void> {
-  let tag: string;
-  try {
-    tag = (await client.query("commit")).command;
-  } catch (error) {
-    if (!isConnectionLoss(error)) throw error;
-    throw new Unavailable(
-      "The connection to the database was lost while your change was being saved, so it's unknown whether it was saved. " +
-        "Send it again with the same key.",
-      { retryAfterMs: 2_000, cause: error },
-    );
-  }
+async function commit(client: pg.PoolClient, position: string): Promise<number> {
+  const [committed, after] = await queryEach(client, `commit; select ${position} as position`).catch(
+    (error: unknown) => {
+      // Any other error may have come after the commit.
+      throw hasCode(error, /^(40001|40P01|23)/) ? error : unknownCommit(error);
+    },
+  );
   // PostgreSQL answers the COMMIT of a failed transaction with a ROLLBACK and no error.
-  assert(tag === "COMMIT", "a command hid a database error; nothing was changed");
+  assert(committed?.command === "COMMIT", "a command hid a database error; nothing was changed");
+  return after?.rows[0].position ?? 0;
 }
 
-/** Runs `work` on one snapshot. Null if the snapshot is older than `atLeast`. */
+export interface SnapshotOptions {
+  /** SQL for a position that is at or after everything in the snapshot. Null in the result if this is the wrong server. */
+  readonly position: string;
+  /** SQL for the last position of the event log that may be read, or null for no limit. */
+  readonly eventLogEnd: string;
+  readonly statementMsMax: number;
+}
+
+/** Runs `work` on one snapshot. Null if the server has no position. */
 export async function runRead<T>(
   client: pg.PoolClient,
   work: (database: Database) => Promise<T>,
-  atLeast: number,
+  options: SnapshotOptions,
 ): Promise<{ readonly value: T; readonly position: number } | null> {
-  const results = await queryEach((sql) => client.query(sql), beginRead);
-  const row: { position: number } | undefined = results.at(-1)?.rows[0];
-  const position = present(row, "the sequence of positions exists").position;
-  const database = clientDatabase(client);
+  const results = await begin(
+    client,
+    `begin isolation level repeatable read read only; set local statement_timeout = ${options.statementMsMax};
+     set local idle_in_transaction_session_timeout = ${idleMsMax};
+     select ${options.position} as position, ${options.eventLogEnd} as event_log_end`,
+  );
+  const row: { position: number | null; event_log_end: number | null } | undefined = results.at(-1)?.rows[0];
+  const { position, event_log_end: eventLogEnd } = present(row, "a select without a table gives one row");
+  const { kysely, end } = clientDatabase(runOn(client));
+  const database =
+    eventLogEnd === null ? kysely : Object.assign(kysely, { [eventLogCompleteTo]: eventLogEnd });
+  let isLost = false;
   try {
-    return position < atLeast ? null : { value: await work(database.kysely), position };
+    return position === null ? null : { value: await work(database), position };
+  } catch (error) {
+    isLost = isConnectionLoss(error);
+    throw error;
   } finally {
-    database.end();
-    await client.query("rollback");
+    end();
+    if (!isLost) await client.query("rollback");
   }
 }
 
-type Queries = (sql: string, values?: unknown[]) => Promise<pg.QueryResult>;
-
-/** Sends several statements in one message and returns their results in order. */
-async function queryEach(query: Queries, sql: string): Promise<readonly pg.QueryResult[]> {
-  const results: unknown = await query(sql);
-  assert(Array.isArray(results), "several statements give several results");
-  return results;
+function begin(client: pg.PoolClient, sql: string): Promise<readonly pg.QueryResult[]> {
+  return queryEach(client, sql, beginMsMax).catch((error: unknown) => {
+    throw failureToBegin(error);
+  });
 }

@@ -180,7 +180,7 @@ test("what a command kept of its transaction is of no use afterwards", async (t)
   const kept = await store.write(async (tx) => ({ tx }));
   const { tx } = kept.value;
   await assert.rejects(addNote(tx.database, "late"), bug(/after the end of its command or read/));
-  await assert.rejects(tx.takeEventPositions(1), bug(/after its command had ended/));
+  await assert.rejects(tx.appendEvents([]), bug(/after its command had ended/));
   await assert.rejects(
     tx.attempt(async () => undefined),
     bug(/after its command had ended/),

@@ -5,6 +5,7 @@
  */
 import type { StatementSync } from "node:sqlite";
 import { AssertionError, assert } from "#base/assert.ts";
+import { eventTable, type UnorderedEvent } from "../event-log.ts";
 import type { WriteTransaction } from "../port.ts";
 import type { Connection } from "./connection.ts";
 import { Lease } from "./dialect.ts";
@@ -99,6 +100,7 @@ export function withoutWaiting<T>(
 }
 
 const takePositions = "update _feed set last = last + ? returning last";
+const insertEvent = `insert into ${eventTable} (position, type, data, at) values (?, ?, ?, ?)`;
 
 class CommandTransaction implements WriteTransaction {
   readonly database: Lease["database"];
@@ -141,11 +143,11 @@ class CommandTransaction implements WriteTransaction {
     }
   }
 
-  async takeEventPositions(count: number): Promise<number> {
+  async appendEvents(events: readonly UnorderedEvent[]): Promise<void> {
     this.#requireOpen();
-    assert(Number.isSafeInteger(count) && count > 0, "at least one position is taken");
-    const { rows } = this.#connection.run(takePositions, [count]);
-    return Number(rows[0]?.last) - count + 1;
+    const { rows } = this.#connection.run(takePositions, [events.length]);
+    let position = Number(rows[0]?.last) - events.length;
+    for (const { type, data, at } of events) this.#connection.run(insertEvent, [++position, type, data, at]);
   }
 
   #requireOpen(): void {

@@ -18,6 +18,7 @@ import {
 } from "kysely";
 import { AssertionError, assert } from "#base/assert.ts";
 import { runCompiled } from "../port.ts";
+import { queryChannel } from "../query-tree.ts";
 import type { Connection, StatementResult } from "./connection.ts";
 
 const adapter = new SqliteAdapter();
@@ -58,6 +59,7 @@ export class Lease implements ConnectionProvider, DatabaseConnection {
   }
 
   async executeQuery<R>(query: CompiledQuery): Promise<QueryResult<R>> {
+    queryChannel.publish(query);
     const { rows, changes } = this.#run(query.sql, query.parameters);
     return changes === null ? { rows: rows as R[] } : { rows: rows as R[], numAffectedRows: BigInt(changes) };
   }

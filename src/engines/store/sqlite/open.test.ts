@@ -3,26 +3,29 @@ import fs from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { DataFolderRefused } from "../folder-refused.ts";
+import { eventsNamed, eventTableMigration, loggedEvents } from "../testing/event-table.ts";
 import { openSqliteStore } from "./open.ts";
 import { addNote, smallLimits as limits, noteIds, notesMigration, temporaryFolder } from "./test-store.ts";
 
 test("what was written is read back, also after the store is closed and opened again", async (t) => {
   const folder = temporaryFolder(t);
+  const migrations = [notesMigration, eventTableMigration];
   const store = await openSqliteStore({ folder, limits });
-  await store.migrate([notesMigration]);
+  await store.migrate(migrations);
   const written = await store.write(async (tx) => {
     await addNote(tx.database, "a");
-    return tx.takeEventPositions(2);
+    await tx.appendEvents(eventsNamed("a", "b"));
   });
-  assert.deepEqual(written, { value: 1, position: 3 });
-  assert.deepEqual(await store.read(noteIds), { value: ["a"], position: 3 });
+  assert.deepEqual(written, { value: undefined, position: 4 });
+  assert.deepEqual(await store.read(noteIds), { value: ["a"], position: 4 });
   await store.close();
 
   const again = await openSqliteStore({ folder, limits });
-  await again.migrate([notesMigration]);
+  await again.migrate(migrations);
   // The first entry after each start begins a new term.
-  assert.equal(again.status().position, 4);
-  assert.equal((await again.write((tx) => tx.takeEventPositions(1))).value, 3);
+  assert.equal(again.status().position, 5);
+  await again.write((tx) => tx.appendEvents(eventsNamed("c")));
+  assert.deepEqual(await loggedEvents(again), ["1 a", "2 b", "3 c"]);
   await again.close();
 });
 

@@ -8,6 +8,7 @@ import { seededRandom } from "#base/random.ts";
 import { isThorough } from "#base/thorough.ts";
 import { DurableLog } from "../log/durable-log.ts";
 import { type Migration, tablesOf } from "../port.ts";
+import { eventsNamed, eventTableMigration } from "../testing/event-table.ts";
 import { Applier } from "./apply.ts";
 import { Connection } from "./connection.ts";
 import { createMeta, readMeta } from "./meta.ts";
@@ -26,7 +27,7 @@ for (let seed = 1; seed <= seeds; seed++) {
       folder,
       limits: { segmentBytes: 1 << 18, walWorkerBytes: 1 << 30, walInlineBytes: 1 << 30 },
     });
-    const migrations = [firstMigration(dice)];
+    const migrations = [eventTableMigration, firstMigration(dice)];
     await store.migrate(migrations);
     for (let round = 0; round < rounds; round++) {
       if (dice.below(15) === 0) {
@@ -44,7 +45,7 @@ for (let seed = 1; seed <= seeds; seed++) {
             }
           }
           if (dice.below(6) === 0) throw new Error("this command changes its mind");
-          await tx.takeEventPositions(1 + dice.below(3));
+          await tx.appendEvents(eventsNamed(..."abc".slice(dice.below(3))));
         }),
       );
       await Promise.allSettled(commands);

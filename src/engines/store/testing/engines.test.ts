@@ -4,9 +4,11 @@ import { test } from "node:test";
 import type { Changes } from "../changes.ts";
 import { type Database, type Migration, type Store, tablesOf } from "../port.ts";
 import { eachEngine } from "./each-engine.ts";
+import { eventsNamed, eventTableMigration, loggedEvents } from "./event-table.ts";
 
 interface Tables {
   things: { id: string; amount: number; ratio: number | null; bytes: Uint8Array | null };
+  loans: { id: string; person_id: string | null; days: number };
 }
 
 const migrations: readonly Migration[] = [
@@ -19,8 +21,14 @@ const migrations: readonly Migration[] = [
         .addColumn("amount", "integer", (column) => column.notNull())
         .addColumn("ratio", "real")
         .addColumn("bytes", "blob"),
+      schema
+        .createTable("loans")
+        .addColumn("id", "text", (column) => column.notNull().primaryKey())
+        .addColumn("person_id", "text")
+        .addColumn("days", "integer", (column) => column.notNull()),
     ],
   },
+  eventTableMigration,
 ];
 
 const things = (database: Database) => tablesOf<Tables>(database);
@@ -69,18 +77,46 @@ eachEngine("store", (engine) => {
     const store = await engine.open(t, { migrations });
     let heard = Promise.withResolvers<Changes>();
     t.after(store.onChange((changes) => heard.resolve(changes)));
-    // Null means that PostgreSQL has started to listen.
-    if (store.engine === "postgres") assert.equal(await heard.promise, null);
-    const commands: ((database: Database) => Promise<unknown>)[] = [
-      (database) => add(database, "a"),
-      (database) => things(database).updateTable("things").set({ amount: 1 }).execute(),
-      (database) => things(database).deleteFrom("things").execute(),
+    const ada = { id: "a", person_id: "ada", days: 1 };
+    const commands: [people: string[], (db: ReturnType<typeof things>) => Promise<unknown>][] = [
+      [["ada"], (db) => db.insertInto("loans").values(ada).execute()],
+      [["ada"], (db) => db.updateTable("loans").set({ days: 2 }).execute()],
+      [
+        ["ada", "bo"],
+        (db) => db.updateTable("loans as loan").set({ person_id: "bo" }).where("loan.days", "=", 2).execute(),
+      ],
+      [
+        ["bo", "cy"],
+        (db) =>
+          db
+            .insertInto("loans")
+            .values(ada)
+            .onConflict((conflict) => conflict.column("id").doUpdateSet({ person_id: "cy" }))
+            .execute(),
+      ],
+      [["cy"], (db) => db.deleteFrom("loans").execute()],
     ];
-    for (const command of commands) {
+    for (const [people, command] of commands) {
       heard = Promise.withResolvers();
-      await store.write((tx) => command(tx.database));
-      assert.deepEqual(await heard.promise, ["things", "things.id=a"]);
+      await store.write((tx) => command(things(tx.database)));
+      const keys = ["loans", "loans.id=a", ...people.map((person) => `loans.person_id=${person}`)];
+      assert.deepEqual((await heard.promise)?.toSorted(), keys);
     }
+  });
+
+  test("a statement returns only the columns that it asks for", async (t) => {
+    const store = await engine.open(t, { migrations });
+    const { value } = await store.write(({ database }) =>
+      things(database)
+        .insertInto("loans")
+        .values({ id: "a", person_id: "ada", days: 1 })
+        .returning("days")
+        .execute(),
+    );
+    assert.deepEqual(
+      value.map((row) => ({ ...row })),
+      [{ days: 1 }],
+    );
   });
 
   test("a command that throws leaves nothing, and what it threw comes out", async (t) => {
@@ -154,26 +190,21 @@ eachEngine("store", (engine) => {
 
   test("positions of the event log grow, and a read at a command's position sees it", async (t) => {
     const store = await engine.open(t, { migrations });
-    const taken: number[] = [];
     const heard: number[] = [];
     store.onCommit((position) => heard.push(position));
-    for (const count of [1, 3, 1]) {
-      const { value, position } = await store.write(async (tx) => {
-        await add(tx.database, `at-${taken.length}`);
-        return tx.takeEventPositions(count);
+    for (const [index, types] of ["a", "bcd", "e"].entries()) {
+      const { position } = await store.write(async (tx) => {
+        await add(tx.database, types);
+        await tx.appendEvents(eventsNamed(...types));
       });
-      taken.push(value);
+      assert.ok(heard.some((each) => each >= position));
       const seen = await store.read((db) => things(db).selectFrom("things").selectAll().execute(), {
         atLeast: position,
       });
-      assert.equal(seen.value.length, taken.length);
+      assert.equal(seen.value.length, index + 1);
       assert.ok(seen.position >= position);
     }
-    assert.deepEqual(
-      taken.map((position) => position - (taken[0] ?? 0)),
-      [0, 1, 4],
-    );
-    assert.equal(heard.length, 3);
+    assert.deepEqual(await loggedEvents(store), ["1 a", "2 b", "3 c", "4 d", "5 e"]);
     assert.deepEqual(
       heard.toSorted((a, b) => a - b),
       heard,

@@ -60,7 +60,7 @@ export async function createTestDatabase(original?: TestDatabase): Promise<TestD
   };
 }
 
-/** As a replica, so that no foreign key is checked and no trigger reports each row. */
+/** As a replica, so that no foreign key is checked. */
 const deleteAllRows = `do $$ begin
   set local session_replication_role = replica;
   execute (select string_agg(format('delete from %I', relname), '; ') from pg_class
@@ -90,7 +90,8 @@ export async function borrowTestDatabase(migrations: readonly Migration[]): Prom
   };
 }
 
-async function runOn(url: string, sql: string): Promise<pg.QueryResult> {
+/** Runs `sql` on a new connection. */
+export async function runOn(url: string, sql: string): Promise<pg.QueryResult> {
   const client = new pg.Client({ connectionString: url });
   await client.connect();
   try {

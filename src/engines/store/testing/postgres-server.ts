@@ -64,48 +64,92 @@ export async function serverForTests(): Promise<PostgresServer> {
   }
 }
 
-/** A new server on this port, in a temporary folder. */
-async function startPostgres(port: number): Promise<PostgresServer> {
-  const account = process.getuid?.() === 0 ? accountOf("nobody") : null;
-  const programs = account === null ? await packagedPrograms() : await programsForAnyone();
-  const folder = await mkdtemp(join(tmpdir(), "lyceum-postgres-"));
-  const data = join(folder, "data");
-  const passwordFile = join(folder, "password");
-  const options = { cwd: folder, env: { ...process.env, LC_ALL: "C" }, ...account };
-  const removeFolder = () => rm(folder, { recursive: true, force: true, maxRetries: 5 });
+/** A primary and a standby that streams from it. Stop the standby first. */
+export async function startPrimaryAndStandby(): Promise<{
+  primary: PostgresServer;
+  standby: PostgresServer;
+}> {
+  const [primaryPort = 0, standbyPort = 0] = await freePorts(2);
+  const [original, copy] = [await newFolder(), await newFolder()];
+  await initialize(original);
+  await cp(original.data, copy.data, { recursive: true });
+  await writeFile(join(copy.data, "standby.signal"), "");
+  if (copy.account !== null)
+    execFileSync("chown", ["-R", `${copy.account.uid}:${copy.account.gid}`, copy.path]);
+  const replicating = ["wal_level=replica", "max_wal_senders=10", "wal_retrieve_retry_interval=100"];
+  const source = `primary_conninfo=host=127.0.0.1 port=${primaryPort} user=postgres password=${postgresPassword}`;
+  const primary = await run(original, primaryPort, replicating);
   try {
-    await writeFile(passwordFile, postgresPassword);
-    if (account !== null)
-      for (const path of [folder, passwordFile]) await chown(path, account.uid, account.gid);
-    const made = spawn(
-      programs.initdb,
-      [...initdbFlags, `--pgdata=${data}`, `--pwfile=${passwordFile}`],
-      options,
-    );
-    await endOf(made);
-    const flags = settings.flatMap((setting) => ["-c", setting]);
-    const server = spawn(programs.postgres, ["-D", data, "-p", String(port), ...flags], options);
-    const end = endOf(server);
-    await Promise.race([untilReady(server), end.then(() => Promise.reject(new Error("It ended at once.")))]);
-    const stopNow = () => void server.kill("SIGQUIT");
-    process.once("exit", stopNow);
-    return {
-      url: `postgres://postgres:${postgresPassword}@127.0.0.1:${port}/postgres`,
-      async stop() {
-        process.off("exit", stopNow);
-        server.kill("SIGINT");
-        await end.catch(() => {});
-        await removeFolder();
-      },
-    };
+    return { primary, standby: await run(copy, standbyPort, [...replicating, source]) };
   } catch (error) {
-    await removeFolder();
+    await Promise.all([primary.stop(), copy.remove()]);
     throw error;
   }
 }
 
-function accountOf(name: string): Account {
-  const id = (which: string) => Number(execFileSync("id", [which, name], { encoding: "utf8" }));
+/** A new server on this port, in a temporary folder. */
+async function startPostgres(port: number): Promise<PostgresServer> {
+  const folder = await newFolder();
+  try {
+    await initialize(folder);
+    return await run(folder, port, []);
+  } catch (error) {
+    await folder.remove();
+    throw error;
+  }
+}
+
+type ServerFolder = Awaited<ReturnType<typeof newFolder>>;
+
+async function newFolder() {
+  const account = serverAccount();
+  const programs = account === null ? await packagedPrograms() : await programsForAnyone();
+  const path = await mkdtemp(join(tmpdir(), "lyceum-postgres-"));
+  return {
+    account,
+    programs,
+    path,
+    data: join(path, "data"),
+    options: { cwd: path, env: { ...process.env, LC_ALL: "C" }, ...account },
+    remove: () => rm(path, { recursive: true, force: true, maxRetries: 5 }),
+  };
+}
+
+async function initialize({ account, programs, path, data, options }: ServerFolder): Promise<void> {
+  const passwordFile = join(path, "password");
+  await writeFile(passwordFile, postgresPassword);
+  if (account !== null) for (const each of [path, passwordFile]) await chown(each, account.uid, account.gid);
+  await endOf(
+    spawn(programs.initdb, [...initdbFlags, `--pgdata=${data}`, `--pwfile=${passwordFile}`], options),
+  );
+}
+
+async function run(folder: ServerFolder, port: number, more: readonly string[]): Promise<PostgresServer> {
+  const flags = [...settings, ...more].flatMap((setting) => ["-c", setting]);
+  const server = spawn(
+    folder.programs.postgres,
+    ["-D", folder.data, "-p", String(port), ...flags],
+    folder.options,
+  );
+  const end = endOf(server);
+  await Promise.race([untilReady(server), end.then(() => Promise.reject(new Error("It ended at once.")))]);
+  const stopNow = () => void server.kill("SIGQUIT");
+  process.once("exit", stopNow);
+  return {
+    url: `postgres://postgres:${postgresPassword}@127.0.0.1:${port}/postgres`,
+    async stop() {
+      process.off("exit", stopNow);
+      server.kill("SIGINT");
+      await end.catch(() => {});
+      await folder.remove();
+    },
+  };
+}
+
+/** Null if PostgreSQL can run as the current user. */
+export function serverAccount(): Account | null {
+  if (process.getuid?.() !== 0) return null;
+  const id = (which: string) => Number(execFileSync("id", [which, "nobody"], { encoding: "utf8" }));
   return { uid: id("-u"), gid: id("-g") };
 }
 
@@ -148,7 +192,7 @@ async function endOf(child: ChildProcess): Promise<void> {
 function untilReady(server: ChildProcess): Promise<void> {
   return new Promise((resolve) =>
     server.stderr?.on("data", (chunk) => {
-      if (String(chunk).includes("ready to accept connections")) resolve();
+      if (/ready to accept (read-only )?connections/.test(String(chunk))) resolve();
     }),
   );
 }

@@ -63,11 +63,13 @@ eachEngine("keeping accounts", (engine) => {
         .map(({ seenAt }) => seenAt);
     await school.kernel.settle();
     school.clock.advance(noteLastUseEveryMs);
-    const before = school.kernel.store.status().position;
+    let commits = 0;
+    const stopCounting = school.kernel.store.onChange(() => commits++);
     await school.must(elsewhere, "identity.whoAmI", {});
     await school.must(program.secret, "identity.whoAmI", {});
     const usedAt = school.clock.now();
-    assert.equal(school.kernel.store.status().position, before, "reading wrote something");
+    stopCounting();
+    assert.equal(commits, 0, "reading wrote something");
     await school.kernel.settle();
     const minute = usedAt - (usedAt % 60_000);
     assert.deepEqual(await seen("identity.listSessions"), [minute]);

@@ -48,7 +48,12 @@ export const checkAnswer = operation({
     const columns =
       JSON.stringify(triesOf(answer).at(-1)) === answer.response ? null : columnsAfterTry(answer);
     if (columns !== null)
-      await tx.updateTable("quiz_answers").set(columns).where("id", "=", answer.id).execute();
+      await tx
+        .updateTable("quiz_answers")
+        .set(columns)
+        .where("attempt_id", "=", answer.attempt_id)
+        .where("id", "=", answer.id)
+        .execute();
     const { solutions } = await loadReview(tx, found.parent, now);
     return present(
       checkedResult({ ...answer, ...columns }, content, { marking, showsSolution: solutions }),

@@ -21,21 +21,17 @@ export async function examsInProgress(
 ): Promise<string[]> {
   if (itemIds.length === 0) return [];
   const db = tablesOf<QuizzesTables>(database);
-  const attempts = await db
+  const open = db
     .selectFrom("quiz_attempts")
-    .selectAll()
     .where("course_id", "=", courseId)
     .where("submitted_at", "is", null)
-    .$if(studentId !== undefined, (query) => query.where("student_id", "=", studentId ?? ""))
-    .where(({ exists, selectFrom }) =>
-      exists(
-        selectFrom("quiz_answers")
-          .select("quiz_answers.id")
-          .whereRef("attempt_id", "=", "quiz_attempts.id")
-          .where("item_id", "in", itemIds),
-      ),
-    )
-    .execute();
+    .$if(studentId !== undefined, (query) => query.where("student_id", "=", studentId ?? ""));
+  const withItems = db
+    .selectFrom("quiz_answers")
+    .select("attempt_id")
+    .where("attempt_id", "in", open.select("id"))
+    .where("item_id", "in", itemIds);
+  const attempts = await db.selectFrom("quiz_attempts").selectAll().where("id", "in", withItems).execute();
   if (attempts.length === 0) return [];
   const rules = await loadClassRules(db, [courseId]);
   const isBeingTaken = (quiz: QuizzesTable) =>

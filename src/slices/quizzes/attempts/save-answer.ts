@@ -12,13 +12,17 @@ import { ownsAttempt } from "./policy.ts";
 import { checkedResult } from "./questions.ts";
 import { certaintyField, heldFields, positionField } from "./schema.ts";
 
-type Saved = Pick<QuizAnswersTable, "id" | "response" | "certainty" | "flagged" | "sequence" | "saved_at">;
+type Saved = Pick<
+  QuizAnswersTable,
+  "id" | "attempt_id" | "response" | "certainty" | "flagged" | "sequence" | "saved_at"
+>;
 
 /** An essay is saved every few seconds. The audit trail only gets an answer's first save in each of these periods. */
 const auditPeriodOf = (at: number) => Math.floor(at / (5 * 60_000));
 
-const save = preparedForRow<QuizzesTables, Saved & { key_scores: string }>()((db, { id, ...columns }) =>
-  db.updateTable("quiz_answers").set(columns).where("id", "=", id),
+const save = preparedForRow<QuizzesTables, Saved & { key_scores: string }>()(
+  (db, { id, attempt_id, ...columns }) =>
+    db.updateTable("quiz_answers").set(columns).where("attempt_id", "=", attempt_id).where("id", "=", id),
 );
 
 /** Saves one answer. It changes one row, which no live page reads, and says nothing about the score. */
@@ -58,6 +62,7 @@ export const saveAnswer = operation({
     const { response } = input;
     const next: Saved = {
       id: answer.id,
+      attempt_id: answer.attempt_id,
       response: response === null || isBlank(response) ? null : JSON.stringify(response),
       certainty: marking.asksCertainty ? (input.certainty as Saved["certainty"]) : null,
       flagged: input.isFlagged ? 1 : 0,

@@ -61,8 +61,9 @@ export function scoredAttempt(
 }
 
 /** Prepared, because a whole class reaches its deadline together. */
-const saveScore = preparedForRow<QuizzesTables, AnswerScore & { id: string }>()((db, { id, ...columns }) =>
-  db.updateTable("quiz_answers").set(columns).where("id", "=", id),
+const saveScore = preparedForRow<QuizzesTables, AnswerScore & { id: string; attempt_id: string }>()(
+  (db, { id, attempt_id, ...columns }) =>
+    db.updateTable("quiz_answers").set(columns).where("attempt_id", "=", attempt_id).where("id", "=", id),
 );
 
 /** Scores a submitted attempt from its stored answers, saves what has changed, and returns its new row. */
@@ -79,7 +80,7 @@ export async function scoreAttempt(
   const { answers, total } = scoredAttempt(quiz, attempt, before);
   for (const [at, { id, fraction, points_hundredths }] of answers.entries())
     if (before[at]?.fraction !== fraction || before[at]?.points_hundredths !== points_hundredths)
-      await saveScore(tx, { id, fraction, points_hundredths });
+      await saveScore(tx, { id, attempt_id: attempt.id, fraction, points_hundredths });
   await tx.updateTable("quiz_attempts").set(total).where("id", "=", attempt.id).execute();
   return { ...attempt, ...total };
 }

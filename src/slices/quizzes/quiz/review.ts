@@ -47,16 +47,18 @@ async function sharesItemWithOpenAttempt(
   quizId: string,
   studentId: string,
 ): Promise<boolean> {
-  const items = db
+  const attempts = db
     .selectFrom("quiz_attempts as attempt")
-    .innerJoin("quiz_answers", "attempt_id", "attempt.id")
-    .select("item_id")
+    .select("attempt.id")
     .where("attempt.student_id", "=", studentId);
-  const shared = await items
+  const open = attempts
     .innerJoin("quizzes", "quizzes.id", "attempt.quiz_id")
     .where("graded", "=", 1)
-    .where("submitted_at", "is", null)
-    .where("item_id", "in", items.where("attempt.quiz_id", "=", quizId))
+    .where("submitted_at", "is", null);
+  const items = db.selectFrom("quiz_answers").select("item_id");
+  const shared = await items
+    .where("attempt_id", "in", open)
+    .where("item_id", "in", items.where("attempt_id", "in", attempts.where("attempt.quiz_id", "=", quizId)))
     .limit(1)
     .executeTakeFirst();
   return shared !== undefined;

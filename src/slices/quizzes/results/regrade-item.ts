@@ -73,7 +73,13 @@ async function regradeAnswer(
   if (newer !== undefined && keyVersionOf(answer) < newer.version) {
     const seenBy = await loadSeenVersions(tx, [answer]);
     const columns = regradedColumns(answer, seenBy(answer), newer);
-    if (columns !== null) await tx.updateTable("quiz_answers").set(columns).where("id", "=", id).execute();
+    if (columns !== null)
+      await tx
+        .updateTable("quiz_answers")
+        .set(columns)
+        .where("attempt_id", "=", answer.attempt_id)
+        .where("id", "=", id)
+        .execute();
   }
   await rescore(step, quiz, answer);
 }

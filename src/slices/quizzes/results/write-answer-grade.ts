@@ -99,10 +99,15 @@ function requireNotOwn({ student_id }: QuizAnswersTable, by: string): void {
 
 async function putColumns(
   { tx, newId }: Pick<Step<QuizzesTables>, "tx" | "newId">,
-  { id, course_id, student_id }: QuizAnswersTable,
+  { id, attempt_id, course_id, student_id }: QuizAnswersTable,
   columns: ManualGradeColumns,
 ): Promise<void> {
-  await tx.updateTable("quiz_answers").set(columns).where("id", "=", id).execute();
+  await tx
+    .updateTable("quiz_answers")
+    .set(columns)
+    .where("attempt_id", "=", attempt_id)
+    .where("id", "=", id)
+    .execute();
   await tx
     .insertInto("quiz_grade_history")
     .values({ ...columns, id: newId(), answer_id: id, course_id, student_id })

@@ -40,6 +40,7 @@ export const storeTurn = operation({
     const stored = await tx
       .updateTable("tutor_turns")
       .set(answer)
+      .where("conversation_id", "=", conversationId)
       .where("id", "=", turnId)
       .executeTakeFirst();
     if (stored.numUpdatedRows > 0) return {};

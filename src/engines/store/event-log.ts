@@ -1,0 +1,12 @@
+/** What the store knows of the event log. The kernel creates its table, `feed_events`, and reads it. */
+
+export const eventTable = "feed_events";
+
+/** A row of the event log that has no position yet. */
+export interface UnorderedEvent {
+  readonly type: string;
+  /** JSON. */
+  readonly data: string;
+  /** Milliseconds UTC. */
+  readonly at: number;
+}

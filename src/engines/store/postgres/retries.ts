@@ -1,0 +1,44 @@
+/** Runs a transaction again if that can help: after a conflict, and while the database is gone for a moment. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { Unavailable } from "#engines/errors.ts";
+import { isConflict, toStoreError, Unreachable } from "./failures.ts";
+
+/** A command that has conflicted this often is refused as unavailable. */
+export const commandAttemptsMax = 12;
+const backoffMsMax = 250;
+/** Requests wait for the database during this much of an outage. Later ones are refused after one attempt. */
+const outageMsMax = 3_000;
+
+export class Retries {
+  conflicts = 0;
+  /** By `performance.now()`, because a test's clock doesn't move while we sleep. */
+  #unreachableSince: number | null = null;
+
+  /** Throws `Unavailable` for every temporary error. */
+  async run<T>(attempt: () => Promise<T>): Promise<T> {
+    let conflicts = 0;
+    let lostAt: number | null = null;
+    for (let attempts = 1; ; attempts++) {
+      try {
+        const value = await attempt();
+        this.#unreachableSince = null;
+        return value;
+      } catch (error) {
+        const failure = toStoreError(error);
+        if (isConflict(error)) {
+          if (++conflicts === commandAttemptsMax)
+            throw new Unavailable("Too many people are changing the same data at the same time.", {
+              cause: error,
+            });
+          this.conflicts += 1;
+        } else if (failure instanceof Unreachable) {
+          this.#unreachableSince ??= performance.now();
+          // Others may succeed in between, if only this transaction keeps losing its connection.
+          lostAt ??= this.#unreachableSince;
+          if (performance.now() - lostAt > outageMsMax) throw failure;
+        } else throw failure;
+      }
+      await sleep(Math.random() * Math.min(backoffMsMax, 2 ** attempts * 4));
+    }
+  }
+}
