@@ -209,7 +209,8 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       outage =
         failure instanceof Unavailable ? failure.message : "The database can't be read. See Lyceum's log.";
     }
-    const current = warnings();
+    // The cluster page shows the state of the bus anyway.
+    const current = [...warnings(), ...announcements.warnings()];
     for (const warning of current) if (!loggedWarnings.includes(warning)) log.warn?.({}, warning);
     loggedWarnings = current;
     pollLater();
@@ -220,11 +221,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     if (closing === null) cancelPoll = clock.after(pollMs, () => void tracked(poll()));
   }
 
-  const warnings = () => [
-    ...announcements.warnings(),
-    ...replicas.warnings(),
-    ...clockWarnings(primary?.clockAheadMs ?? 0),
-  ];
+  const warnings = () => [...replicas.warnings(), ...clockWarnings(primary?.clockAheadMs ?? 0)];
 
   return {
     engine: "postgres",
