@@ -1,0 +1,102 @@
+/** A round: one question at a time, then how it went. A reload continues at the first open question. */
+import { Link, useParams } from "@tanstack/react-router";
+import { useState } from "react";
+import type { ReadOutput } from "../../contract.ts";
+import { useRead } from "../../data.ts";
+import { WeekRing } from "../../shared/next-step/week-ring.tsx";
+import { Badge } from "../../ui/pieces.tsx";
+import { useText } from "../../ui/text.ts";
+import { RoundLink } from "../round-link.tsx";
+import { Finish, Footer, Screen, Waiting } from "../screen.tsx";
+import { AnswerQuestion } from "./answer-question.tsx";
+
+type Round = ReadOutput<"practice.getRound">;
+
+export function RoundPage() {
+  const text = useText();
+  const { courseId = "", roundId = "" } = useParams({ strict: false });
+  const read = useRead("practice.getRound", { courseId, roundId });
+  /** The question whose feedback is on the screen. */
+  const [held, setHeld] = useState<number | null>(null);
+  // If an exam begins, the round must leave the screen.
+  const round = read.error === null ? read.data : undefined;
+  const questions = round?.questions ?? [];
+  const question =
+    questions.find(({ position }) => position === held) ?? questions.find(({ result }) => result === null);
+  const done = questions.filter(({ result }) => result !== null).length;
+  return (
+    <Screen
+      title={text(`practice.kind.${round?.kind ?? "practice"}`)}
+      exit={`/courses/${courseId}/practice`}
+      progress={round && { done, total: questions.length }}
+    >
+      {round === undefined ? (
+        <Waiting error={read.error} onRetry={() => void read.refetch()} />
+      ) : question === undefined ? (
+        <Summary courseId={courseId} round={round} />
+      ) : (
+        <AnswerQuestion
+          key={`${roundId} ${question.position}`}
+          address={{ courseId, roundId, position: question.position }}
+          question={question}
+          comesBack={round.kind === "practice" && question.reason !== "retry"}
+          onAnswer={() => setHeld(question.position)}
+          onContinue={() => setHeld(null)}
+        />
+      )}
+    </Screen>
+  );
+}
+
+function Summary({ courseId, round }: { readonly courseId: string; readonly round: Round }) {
+  const text = useText();
+  const week = useRead("practice.getOverview", { courseId }).data?.week;
+  const firstTries = round.questions.filter(({ reason }) => reason !== "retry");
+  const correct = firstTries.filter(({ result }) => result?.score.fraction === 1).length;
+  const mastered = round.skills.filter(({ isMastered }) => isMastered).length;
+  const ending = endingOf(round, { isPerfect: correct === firstTries.length, mastered });
+  const values = { correct, total: firstTries.length, count: mastered, title: round.skills[0]?.title ?? "" };
+  const wish = round.skillId === null || mastered > 0 ? {} : { skill: round.skillId };
+  return (
+    <>
+      <Finish
+        icon={mastered > 0 ? "grade" : "check"}
+        title={text(`practice.end.${ending}`, values)}
+        lead={text(`practice.end.${ending}.lead`, values)}
+      >
+        {round.skills.length > 0 && (
+          <ul className="list">
+            {round.skills.map(({ skillId, title, isMastered, ...counts }) => (
+              <li key={skillId}>
+                <bdi className="grow item-title">{title}</bdi>
+                {isMastered ? (
+                  <Badge tone="good">{text("practice.level.mastered")}</Badge>
+                ) : (
+                  <span className="faint">{text("practice.end.skill", counts)}</span>
+                )}
+              </li>
+            ))}
+          </ul>
+        )}
+        {week && <WeekRing week={week} />}
+      </Finish>
+      <Footer>
+        <div className="practice-actions">
+          <Link to="/courses/$courseId/home" params={{ courseId }} replace className="button" data-look="plain">
+            {text("practice.done")}
+          </Link>
+          <RoundLink courseId={courseId} wish={wish} look="primary" replace>
+            {text(round.kind === "practice" ? "practice.again" : "practice.start")}
+          </RoundLink>
+        </div>
+      </Footer>
+    </>
+  );
+}
+
+function endingOf({ kind, questions }: Round, { isPerfect, mastered }: { isPerfect: boolean; mastered: number }) {
+  if (questions.length === 0) return "withdrawn";
+  if (kind === "placement") return mastered > 0 ? "placed" : "beginning";
+  if (kind === "test_out") return mastered > 0 ? "testedOut" : "notYet";
+  return isPerfect ? "perfect" : "complete";
+}
