@@ -14,6 +14,7 @@ import type { Report } from "./figures.ts";
 import { evaluateGrading } from "./grading.ts";
 import { BadInput, readEntries, readFolder } from "./inputs.ts";
 import { evaluateItems } from "./items.ts";
+import { evaluatePath } from "./path.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
 import { evaluateTracing } from "./tracing.ts";
@@ -36,6 +37,7 @@ const options = new Command("npm run eval --")
   .option("--items [dir]", "generate questions from a folder of course files", path)
   .option("--distress <file>", "JSON lines with text and label (distress or harmless)", path)
   .option("--tracing <dir>", "knowledge tracing, on a folder with train.csv and test.csv", path)
+  .option("--path", "simulate a class on the personal path, and in the order of the outline")
   .option("--embedding-url <url>", "use this OpenAI-compatible embedding server (key: EMBEDDING_KEY)")
   .option("--embedding-model <name>", "the model on that server, or the path of a GGUF file")
   .option("--json", "print one JSON object instead of tables")
@@ -60,6 +62,7 @@ const options = new Command("npm run eval --")
       EmbeddingOptions & {
         tracing?: string;
         distress?: string;
+        path?: true;
         collection?: string;
         course?: string;
         questions?: string;
@@ -109,7 +112,8 @@ async function* reports(): AsyncGenerator<Report> {
   if (items) yield evaluateGenerated(items);
   if (distress) yield evaluateDistress(distress, embedder, options.show === true);
   if (options.tracing) yield evaluateTracing(options.tracing);
-  if (options.tracing || collection || course || squad || grading || items || distress) return;
+  if (options.path) yield evaluatePath();
+  if (options.path || options.tracing || collection || course || squad || grading || items || distress) return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 

@@ -22,6 +22,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   cluster: ["search", "system"],
   decks: ["materials", "models"],
   items: ["games", "materials", "models"],
+  practice: ["items", "tutor"],
   quizzes: ["games", "items", "proposals", "tutor"],
 };
 

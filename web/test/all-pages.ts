@@ -30,6 +30,7 @@ export async function pagesOf(
   const decks = await demo.call<{ items: { deckId: string }[] }>("ines", "decks.listDecks", { courseId });
   const [deck, outline] = decks.items.map(({ deckId }) => deckId);
   const { games } = await demo.call<{ games: { gameId: string }[] }>("ines", "games.listGames", { courseId });
+  const { roundId } = await demo.call<{ roundId: string }>("mira", "practice.startRound", { courseId });
   const [liveGame, homeworkGame] = games.map(({ gameId }) => gameId);
   const unsubmittedId =
     assignments.items.find(({ title }) => title === "How far is the thumb?")?.assignmentId ?? "";
@@ -143,6 +144,11 @@ export async function pagesOf(
     { name: "deck-outline", who: "ines", path: `${at}/slides/${outline}` },
     { name: "deck-slides", who: "ines", path: `${at}/slides/${deck}` },
     { name: "deck-presenter", who: "ines", path: `${at}/slides/${deck}/present` },
+    { name: "practice", who: "mira", path: `${at}/practice` },
+    { name: "practice-round", who: "mira", path: `${at}/practice/rounds/${roundId}` },
+    { name: "practice-cards", who: "mira", path: `${at}/practice/cards` },
+    { name: "practice-setup", who: "ines", path: `${at}/practice/setup` },
+    { name: "goals", who: "mira", path: "/goals" },
     { name: "tutor-insights", who: "ines", path: `${at}/tutor/insights` },
     { name: "tutor-answers", who: "ines", path: `${at}/tutor/answers` },
     { name: "tutor-answer", who: "ines", path: `${at}/tutor/answers/${answers.items[0]?.courseAnswerId}` },

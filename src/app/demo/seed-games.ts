@@ -1,4 +1,4 @@
-/** A game that is ready to host, and the same one to play alone. Both have simulated players. */
+/** A game that is ready to host, and the same one to play alone. Both have simulated players. Their questions are in practice too. */
 import type { JsonObject } from "#base/json.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
@@ -66,6 +66,7 @@ export async function seedGames({ call }: DemoCalls, code: string, courseId: str
     });
     itemIds.push(item.itemId);
   }
+  await call("ines", "practice.setRule", { courseId, kind: "question", subjectIds: itemIds, rule: "allowed" });
   await call("ines", "games.createGame", {
     courseId,
     title: "Night sky warm-up",

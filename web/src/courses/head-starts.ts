@@ -6,6 +6,7 @@ export const headStarts = [
   headStart("/courses/$courseId/home", ({ courseId }, { read, pages }) => [
     ...loadCourseLayout(courseId, { read, pages }),
     read("progress.getToday", { courseId }),
+    read("practice.getNextStep", { courseId }),
     pages("courses.listAnnouncements", { courseId, list: "posted" }),
     read("courses.getCourse", { courseId }).then(async ({ myRole }) => {
       if (myRole === "student") await read("progress.getCourseProgress", { courseId });

@@ -6,6 +6,7 @@ import { headStart } from "../head-start/head-start.ts";
 export const headStarts = [
   headStart("/", (_params, { read, pages }) => [
     read("progress.getToday", {}),
+    read("practice.getNextStep", {}),
     read("calendar.getCalendar", comingWeek()),
     pages("progress.listObservedStudents", {}),
   ]),

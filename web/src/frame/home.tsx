@@ -8,6 +8,7 @@ import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { News, ToDo, type Today } from "../progress/get-today.tsx";
+import { NextStep } from "../shared/next-step/next-step.tsx";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";
@@ -54,6 +55,7 @@ export function Home() {
       />
       <div className="stack-wide">
         {isAdmin && isInNone && <AdminHome />}
+        <NextStep />
         {!(observes && isInNone) && <Courses courses={courses} />}
         <Loaded of={today}>
           {(data) =>

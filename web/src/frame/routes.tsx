@@ -17,6 +17,7 @@ import { modelsRoutes } from "../models/routes.ts";
 import { noticesRoutes } from "../notices/routes.ts";
 import { observersRoutes } from "../observers/routes.ts";
 import { predictionsRoutes } from "../predictions/routes.ts";
+import { practiceRoutes } from "../practice/routes.ts";
 import { progressRoutes } from "../progress/routes.ts";
 import { proposalsRoutes } from "../proposals/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
@@ -64,6 +65,7 @@ const routes = [
   ...tutorRoutes,
   ...decksRoutes,
   ...gamesRoutes,
+  ...practiceRoutes,
 ] as const;
 
 // The types of links only need the list. The router needs each route below its parent.

@@ -38,7 +38,7 @@ function useVisit(isNew: boolean): void {
   }, [isNew]);
 }
 
-function Continue({ today: { reading, teaches }, isInCourse }: ListProps) {
+function Continue({ today: { reading }, isInCourse }: ListProps) {
   const text = useText();
   if (reading.length === 0) return null;
   return (
@@ -57,7 +57,7 @@ function Continue({ today: { reading, teaches }, isInCourse }: ListProps) {
             <li key={materialId}>
               <Line href={href} title={title} facts={facts} />
               {at === 0 && (
-                <PlaceLink href={href} look={teaches ? "plain" : "primary"}>
+                <PlaceLink href={href} look="plain">
                   {text("today.act.continue")}
                 </PlaceLink>
               )}

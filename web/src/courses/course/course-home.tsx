@@ -7,6 +7,7 @@ import { News, ToDo } from "../../progress/get-today.tsx";
 import { ModuleProgress } from "../../progress/module-progress.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { NextStep } from "../../shared/next-step/next-step.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnnouncementCard } from "../announcements/announcement-card.tsx";
 import { RoleBadge } from "../members/role-badge.tsx";
@@ -22,6 +23,7 @@ export function CourseHomePage() {
       {(data) => (
         <div className="today">
           <div className="stack-wide">
+            <NextStep courseId={courseId} />
             <ToDo today={data} isInCourse />
             <LatestAnnouncement course={course} />
           </div>

@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import type { ReadOutput } from "../../contract.ts";
 import { Verdict } from "../../items/inputs/control.tsx";
-import { ItemInput } from "../../items/inputs/item-input.tsx";
+import { Solution } from "../../items/inputs/solution.tsx";
 import type { ItemImage } from "../../items/item-types.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
@@ -111,20 +111,9 @@ export function Feedback({
         score?.fraction !== 1 &&
         titled(
           text("take.solution"),
-          <ItemInput
-            item={onlyChosen(item, solution.response.optionIds)}
-            images={images}
-            response={solution.response}
-            regions={solution.regions}
-            hidesQuestion
-          />,
+          <Solution item={item} images={images} solution={solution} />,
         )}
       {prose(solution?.feedback)}
     </div>
   );
-}
-
-/** The wrong options are right above, so the solution doesn't repeat them. */
-function onlyChosen(item: Question["item"], ids: readonly string[]): Question["item"] {
-  return ids.length === 0 ? item : { ...item, options: item.options.filter(({ id }) => ids.includes(id)) };
 }
