@@ -75,14 +75,21 @@ eachCourse("practice with the question bank", used, (built) => {
     const { roundId } = await call("practice.startRound", {});
     const answer = (position: number, text: string) =>
       call("practice.answerQuestion", { roundId, position, response: { text } });
-    await refused("invalid", "practice.answerQuestion", { roundId, position: 0, response: { optionIds: ["a"] } });
+    await refused("invalid", "practice.answerQuestion", {
+      roundId,
+      position: 0,
+      response: { optionIds: ["a"] },
+    });
     await refused("not_found", "practice.findPassage", { roundId, position: 0 });
     const first = await answer(0, "8");
     assert.deepEqual([first.score.fraction, first.solution.response.text], [0, "7"]);
     assert.deepEqual(await answer(0, "7"), first);
     await answer(1, "9");
     const { questions } = await call("practice.getRound", { roundId });
-    assert.deepEqual(questions.map(({ reason }) => reason), ["extra", "retry"]);
+    assert.deepEqual(
+      questions.map(({ reason }) => reason),
+      ["extra", "retry"],
+    );
     for (const other of ["classmate", "instructor"] as const)
       await refused("not_found", "practice.getRound", { roundId }, other);
   });
@@ -113,13 +120,22 @@ blowing snow. A **drought** is a long period in which too little moisture reache
 eachCourse("practice without any questions", used, (built) => {
   const { call, refused, wait } = callsOf(built);
   const derive = () => updateSkillsNow(built().test.kernel, built().course.courseId);
-  const terms = async (as: Persona = "student") => (await call("practice.getCards", {}, as)).cards.map(({ term }) => term);
-  const nextStep = async (as: Persona = "student") => present((await call("practice.getNextStep", {}, as)).step, "a step");
+  const terms = async (as: Persona = "student") =>
+    (await call("practice.getCards", {}, as)).cards.map(({ term }) => term);
+  const nextStep = async (as: Persona = "student") =>
+    present((await call("practice.getNextStep", {}, as)).step, "a step");
   const skillNamed = async (title: string) =>
-    present((await call("practice.getOverview", {})).skills.find((skill) => skill.title === title), title);
+    present(
+      (await call("practice.getOverview", {})).skills.find((skill) => skill.title === title),
+      title,
+    );
 
   /** Answers a whole round. The keys come from a classmate who gave up on every question. */
-  async function play(wish: Omit<InputOf<"practice.startRound">, "courseId">, keys: ReadonlyMap<string, string>, as: Persona) {
+  async function play(
+    wish: Omit<InputOf<"practice.startRound">, "courseId">,
+    keys: ReadonlyMap<string, string>,
+    as: Persona,
+  ) {
     const { roundId } = await call("practice.startRound", wish, as);
     for (;;) {
       const round = await call("practice.getRound", { roundId }, as);
@@ -132,7 +148,11 @@ eachCourse("practice without any questions", used, (built) => {
 
   let materialId = "";
   before(async () => {
-    ({ materialId } = await call("materials.createPage", { title: "Earth", text: chapter, published: true }, "instructor"));
+    ({ materialId } = await call(
+      "materials.createPage",
+      { title: "Earth", text: chapter, published: true },
+      "instructor",
+    ));
     const secret = "A **tsunami** is a giant wave that an earthquake under the sea sets off.";
     await call("materials.createPage", { title: "Next week", text: secret, published: false }, "instructor");
     await derive();
@@ -166,7 +186,9 @@ eachCourse("practice without any questions", used, (built) => {
     assert.match(passage?.quote ?? "", /lagoon|estuary|fjord/);
 
     const { questions } = await play({ skillId }, new Map(), "classmate");
-    const keys = new Map(questions.map(({ item, result }) => [item.text, JSON.stringify(result?.solution.response)]));
+    const keys = new Map(
+      questions.map(({ item, result }) => [item.text, JSON.stringify(result?.solution.response)]),
+    );
     await wait(hourMs);
     const passed = await play({ kind: "test_out", skillId }, keys, "student");
     assert.deepEqual([passed.questions.length, passed.skills[0]?.isMastered], [3, true]);
@@ -174,9 +196,7 @@ eachCourse("practice without any questions", used, (built) => {
   });
 
   test("the tutor answers “Quiz me on …” with a round on that skill", async () => {
-    const { test: school, people, course } = built();
-    const input = { courseId: course.courseId, question: "Quiz me on the monsoon" };
-    const pieces = JSON.stringify(await school.pieces(people.student.token, "tutor.askLlm", input));
+    const pieces = JSON.stringify(await call("tutor.askLlm", { question: "Quiz me on the monsoon" }));
     assert(pieces.includes(`/practice/start?skill=${(await skillNamed("The weather")).skillId}`), pieces);
   });
 
@@ -196,7 +216,9 @@ eachCourse("practice without any questions", used, (built) => {
     const { skillId } = await skillNamed("The weather");
     const texts = async () => {
       const { roundId } = await call("practice.startRound", { skillId }, "classmate");
-      return (await call("practice.getRound", { roundId }, "classmate")).questions.map(({ item }) => item.text);
+      return (await call("practice.getRound", { roundId }, "classmate")).questions.map(
+        ({ item }) => item.text,
+      );
     };
     const [text = "", ...others] = await texts();
     await buildItem(built(), { type: "short_text", text, answers: [{ text: "any" }] });
@@ -205,7 +227,11 @@ eachCourse("practice without any questions", used, (built) => {
 
   test("what a material no longer says is gone at once", async () => {
     const text = "A **delta** is the flat land that a river builds from its own sediment.";
-    await built().test.must(built().people.instructor.token, "materials.savePage", { materialId, revision: 1, text });
+    await built().test.must(built().people.instructor.token, "materials.savePage", {
+      materialId,
+      baseRevision: 1,
+      text,
+    });
     assert.deepEqual(await terms("classmate"), []);
     await derive();
     assert.deepEqual(await terms("classmate"), ["Delta"]);

@@ -66,7 +66,12 @@ export async function seedGames({ call }: DemoCalls, code: string, courseId: str
     });
     itemIds.push(item.itemId);
   }
-  await call("ines", "practice.setRule", { courseId, kind: "question", subjectIds: itemIds, rule: "allowed" });
+  await call("ines", "practice.setRule", {
+    courseId,
+    kind: "question",
+    subjectIds: itemIds,
+    rule: "allowed",
+  });
   await call("ines", "games.createGame", {
     courseId,
     title: "Night sky warm-up",

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isView } from "#kernel/access/view.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { closedBookRefusals } from "#slices/search/api.ts";
 import { masteryLevels } from "#slices/skills/api.ts";
@@ -45,6 +46,7 @@ export const getOverview = operation({
     const slots = slotsFor(student, await recentAnswers(practicing), { kind: "practice" });
     const titles = slots.flatMap(({ skillId }) => student.skills.get(skillId)?.title ?? []);
     const { total, due, unseen } = await loadDeck(practicing, student.catalog);
+    const profile = isView(context.actor) ? null : await loadProfile(context.db, practicing.studentId);
     return {
       skills: student.learner.skills.flatMap((planned) => {
         const skill = student.skills.get(planned.id);
@@ -56,7 +58,7 @@ export const getOverview = operation({
       nextRound: { questions: slots.length, skillTitles: [...new Set(titles)] },
       offersPlacement: student.isPersonalized && offersPlacement(student.learner),
       cards: { total, due: due.length, unseen: unseen.length },
-      week: await loadWeek(practicing, await loadProfile(context.db, practicing.studentId)),
+      week: await loadWeek(practicing, profile),
     };
   },
 });

@@ -54,7 +54,9 @@ export function PracticePage() {
       {view === null && (
         <div className="row row-apart">
           <WeekRing week={overview.week} />
-          <Link to="/goals">{text(overview.week.goalMinutes === null ? "practice.goals.set" : "practice.goals.change")}</Link>
+          <Link to="/goals">
+            {text(overview.week.goalMinutes === null ? "practice.goals.set" : "practice.goals.change")}
+          </Link>
         </div>
       )}
       {overview.skills.length > 0 && <Skills {...props} />}
@@ -69,7 +71,9 @@ function NextRound({ course: { courseId }, overview: { nextRound, offersPlacemen
     <section className="card practice-tile" data-main aria-labelledby="next-round">
       <Icon name="again" />
       <h2 id="next-round">{text("practice.nextRound")}</h2>
-      <p className="soft grow">{text("practice.roundSize", { count: nextRound.questions })} <bdi>{skills}</bdi></p>
+      <p className="soft grow">
+        {text("practice.roundSize", { count: nextRound.questions })} <bdi>{skills}</bdi>
+      </p>
       {canStart && (
         <div className="row">
           <RoundLink courseId={courseId} look="primary">
@@ -120,7 +124,9 @@ function Skills({ course: { courseId }, overview: { skills }, canStart }: PartPr
     <section className="section" aria-labelledby="practice-skills">
       <div className="row row-apart">
         <h2 id="practice-skills">{text("practice.skills")}</h2>
-        {mastered > 0 && <p className="faint">{text("practice.mastered", { mastered, total: skills.length })}</p>}
+        {mastered > 0 && (
+          <p className="faint">{text("practice.mastered", { mastered, total: skills.length })}</p>
+        )}
       </div>
       <ul className="list">
         {skills.map((skill) => (

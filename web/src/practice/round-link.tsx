@@ -16,7 +16,14 @@ interface RoundLinkProps {
   readonly children: ReactNode;
 }
 
-export function RoundLink({ courseId, wish = {}, look = "plain", label, replace = false, children }: RoundLinkProps) {
+export function RoundLink({
+  courseId,
+  wish = {},
+  look = "plain",
+  label,
+  replace = false,
+  children,
+}: RoundLinkProps) {
   return (
     <Link
       to="/courses/$courseId/practice/start"

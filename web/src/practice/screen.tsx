@@ -47,7 +47,13 @@ export function Screen({ title, exit, progress, children }: ScreenProps) {
 }
 
 /** The heading of one step. It takes the focus, so that keyboards and screen readers start there. */
-export function StepHeading({ className, children }: { readonly className?: string; readonly children: ReactNode }) {
+export function StepHeading({
+  className,
+  children,
+}: {
+  readonly className?: string;
+  readonly children: ReactNode;
+}) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
@@ -61,7 +67,13 @@ export function StepHeading({ className, children }: { readonly className?: stri
 }
 
 /** Stays at the bottom of the screen. */
-export function Footer({ tone, children }: { readonly tone?: "good" | "warm"; readonly children: ReactNode }) {
+export function Footer({
+  tone,
+  children,
+}: {
+  readonly tone?: "good" | "warm";
+  readonly children: ReactNode;
+}) {
   return (
     <div className="practice-footer" data-tone={tone}>
       <div className="practice-column">{children}</div>

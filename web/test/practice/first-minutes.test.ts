@@ -15,7 +15,11 @@ after(() => demo?.close());
 
 test("a new student sets goals, finds their level, practices with the tutor's help and learns a term", async () => {
   const { courseId } = demo;
-  await demo.call("ines", "courses.enrolPerson", { courseId, email: "kofi@lindenfeld.example", role: "student" });
+  await demo.call("ines", "courses.enrolPerson", {
+    courseId,
+    email: "kofi@lindenfeld.example",
+    role: "student",
+  });
   const page = await demo.openAs("kofi", "/", { width: 390, height: 844 });
   const button = (name: string | RegExp) => page.getByRole("button", { name });
   const link = (name: string) => page.getByRole("link", { name, exact: true });

@@ -18,7 +18,7 @@ export const isDue = (row: Pick<PracticeCardsTable, "due_at">, now: number): boo
   row.due_at - earlyMs <= now;
 
 /** The student's rows, as a query. */
-export function ownCards({ db, courseId, studentId }: Practicing) {
+export function ownCards({ db, courseId, studentId }: Pick<Practicing, "db" | "courseId" | "studentId">) {
   return db.selectFrom("practice_cards").where("course_id", "=", courseId).where("person_id", "=", studentId);
 }
 

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, idField } from "#slices/courses/api.ts";
 import { closedBookRefusals } from "#slices/search/api.ts";
 import { practicesInCourse } from "../policy.ts";
@@ -23,15 +24,18 @@ export const reviewCard = operation({
   output: z.object({ dueAt: z.int().describe("Milliseconds UTC.") }),
   policy: practicesInCourse,
   refusals: closedBookRefusals,
-  prepare: loadScheduler,
-  async handle(context) {
-    const { input, facts: schedule, tx, now, skipAudit } = context;
-    const { courseId, cardId, rating } = input;
-    const practicing = await requirePractice(tx, context);
-    const [card] = await (await loadCatalog(practicing)).cards([cardId]);
+  async prepare({ read, services: { slices }, ...call }) {
+    const [card] = await read(async (db) => {
+      const catalog = await loadCatalog(await requirePractice(db, { ...call, slices }));
+      return catalog.cards([call.input.cardId]);
+    });
     if (card === undefined) throw new Refusal("not_found", "This flashcard is no longer in the course.");
+    return loadScheduler();
+  },
+  async handle({ input: { courseId, cardId, rating }, facts: schedule, actor, tx, now, skipAudit }) {
+    const { personId: studentId } = personOf(actor);
     skipAudit();
-    const row = await ownCards(practicing).selectAll().where("card_id", "=", cardId).executeTakeFirst();
+    const row = await ownCards({ db: tx, courseId, studentId }).selectAll().where("card_id", "=", cardId).executeTakeFirst();
     if (row !== undefined && !isDue(row, now)) return { dueAt: row.due_at };
     const earlier = reviewsOf(row);
     const changes = {
@@ -41,7 +45,7 @@ export const reviewCard = operation({
     };
     await tx
       .insertInto("practice_cards")
-      .values({ course_id: courseId, person_id: practicing.studentId, card_id: cardId, ...changes })
+      .values({ course_id: courseId, person_id: studentId, card_id: cardId, ...changes })
       .onConflict((conflict) => conflict.columns(["course_id", "person_id", "card_id"]).doUpdateSet(changes))
       .execute();
     return { dueAt: changes.due_at };

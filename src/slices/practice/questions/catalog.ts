@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { excerptsInBank, itemsInPools, listedItems } from "#slices/items/api.ts";
 import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
-import { type Skill, skillByQuestion, skillOfPassage } from "#slices/skills/api.ts";
+import { courseSkills, type Skill, skillByQuestion, skillOfPassage } from "#slices/skills/api.ts";
 import { currentExtracts, type Extract } from "../extracts/extracts.ts";
 import { type PracticeRules, practiceRulesOf } from "../rules/rules.ts";
 import { bankQuestionsMax } from "../schema.ts";
@@ -38,10 +38,11 @@ export async function loadCatalog(practicing: Practicing) {
   const materials = (await listMaterialOutline(db, courseId)).filter(({ materialId }) =>
     open.has(materialId),
   );
+  const skills = rules.excluded.size === 0 ? [] : await courseSkills(db, courseId);
+  const isIncluded = (extract: Extract) =>
+    !rules.excluded.has(extract.id) && !rules.excluded.has(skillOfPassage(skills, extract)?.skillId ?? "");
   const extracts = async (kind: Extract["kind"], ids?: readonly string[]) =>
-    (await currentExtracts(db, { courseId, materials, kind, ids })).filter(
-      ({ id }) => !rules.excluded.has(id),
-    );
+    (await currentExtracts(db, { courseId, materials, kind, ids })).filter(isIncluded);
   return {
     rules,
     reading,

@@ -8,10 +8,12 @@ import { practiceAnswered } from "../events.ts";
 import { practicesInCourse } from "../policy.ts";
 import { AnswerResult, positionField, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { loadRound, loadVariant, requirePractice, resultOf } from "./rounds.ts";
+import { loadRound, loadVariant, requirePractice, resultOf, rowsOfRound } from "./rounds.ts";
 
 /** A longer pause was probably a break, so it doesn't count toward the time per week. */
 const durationMsMax = 3 * minuteMs;
+
+const withdrawn = () => new Refusal("question_withdrawn", "This question is no longer in your round.");
 
 /** Only the first answer counts. A second one, such as from another device, gets the result of the first. */
 export const answerQuestion = operation({
@@ -27,24 +29,31 @@ export const answerQuestion = operation({
   output: AnswerResult,
   policy: practicesInCourse,
   refusals: { ...closedBookRefusals, question_withdrawn: "failed_precondition" },
-  async handle(context) {
-    const { input, tx, now, emit, skipAudit } = context;
+  /** Deciding what the student may see takes many queries, so it stays out of the transaction. */
+  prepare: ({ read, services: { slices }, ...call }) =>
+    read(async (db) => {
+      const { roundId, position, response } = call.input;
+      const practicing = await requirePractice(db, { ...call, slices });
+      const { round, rows } = await loadRound(practicing, roundId);
+      const row = rows.find((each) => each.position === position);
+      if (row === undefined) throw withdrawn();
+      const variant = await loadVariant(practicing, row);
+      const problem = response && responseProblem(variant, response);
+      if (problem) throw invalidField("response", problem);
+      return { round, variant, credit: Math.max(0, score(variant, response).fraction ?? 0) };
+    }),
+  async handle({ input, facts: { round, variant, credit }, tx, now, emit, skipAudit }) {
     const { courseId, roundId, position } = input;
-    const practicing = await requirePractice(tx, context);
-    const { round, rows, all } = await loadRound(practicing, roundId);
-    const row = rows.find((each) => each.position === position);
-    if (row === undefined)
-      throw new Refusal("question_withdrawn", "This question is no longer in your round.");
-    const variant = await loadVariant(practicing, row);
+    const all = await rowsOfRound(tx, round);
+    const row = all.find((each) => each.position === position);
+    if (row === undefined) throw withdrawn();
     skipAudit();
-    if (row.answered_at !== null) return resultOf(practicing, variant, row);
+    if (row.answered_at !== null) return resultOf(tx, variant, row);
 
-    const problem = input.response && responseProblem(variant, input.response);
-    if (problem) throw invalidField("response", problem);
     const shownAt = Math.max(round.started_at, ...all.map(({ answered_at }) => answered_at ?? 0));
     const answer = {
       response: isBlank(input.response) ? null : JSON.stringify(input.response),
-      credit: Math.max(0, score(variant, input.response).fraction ?? 0),
+      credit,
       answered_at: now,
       duration_ms: Math.min(durationMsMax, Math.max(0, now - shownAt)),
     };
@@ -71,7 +80,7 @@ export const answerQuestion = operation({
         .where("skill_id", "=", row.skill_id)
         .where("answered_at", "is", null)
         .execute();
-    emit(practiceAnswered, { courseId, studentId: practicing.studentId, roundId });
-    return resultOf(practicing, variant, answer);
+    emit(practiceAnswered, { courseId, studentId: round.person_id, roundId });
+    return resultOf(tx, variant, { ...row, ...answer });
   },
 });

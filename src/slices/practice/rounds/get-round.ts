@@ -52,7 +52,7 @@ export const getRound = operation({
         reason: row.reason,
         item,
         images: await imagesFor(db, courseId, item),
-        result: row.answered_at === null ? null : await resultOf(practicing, variant, row),
+        result: row.answered_at === null ? null : await resultOf(db, variant, row),
       });
     }
     const isOver = rows.every((row) => row.answered_at !== null);

@@ -17,21 +17,29 @@ const answer = (skillId: string, day: number, rightInARow: number): SkillAnswer 
   at: day * dayMs,
   after: { rightInARow, level: rightInARow >= 2 ? "mastered" : "learning" },
 });
-const shown = (slots: readonly Slot[]) => slots.map(({ skillId, reason }) => `${skillId} ${reason}`).join(", ");
+const shown = (slots: readonly Slot[]) =>
+  slots.map(({ skillId, reason }) => `${skillId} ${reason}`).join(", ");
 const plan = (skills: PlannedSkill[], answers: SkillAnswer[], day: number) =>
   shown(planRound({ skills, standings: standingsOf(answers), now: day * dayMs }));
 
 test("a skill waits for its prerequisites, unless it's pinned or they have no questions", () => {
   const needsA = { prerequisiteIds: ["a"] };
   assert.equal(plan([skill("a"), skill("b", needsA)], [], 1), "a new, a new, a extra");
-  assert.match(plan([skill("a"), skill("b", { ...needsA, isPinned: true })], [], 1), /^b pinned, b pinned, a new/);
+  assert.match(
+    plan([skill("a"), skill("b", { ...needsA, isPinned: true })], [], 1),
+    /^b pinned, b pinned, a new/,
+  );
   assert.match(plan([skill("b", needsA)], [], 1), /^b new/);
 });
 
 test("the skill that has waited longest comes first, and reviews take a fifth of the round", () => {
   const answers = [answer("a", 1, 2), answer("b", 2, 2), answer("d", 3, 1), answer("c", 4, 0)];
   assert.equal(
-    plan([..."abcde"].map((id) => skill(id)), answers, 9),
+    plan(
+      [..."abcde"].map((id) => skill(id)),
+      answers,
+      9,
+    ),
     "e new, e new, d continue, c continue, a review",
   );
 });

@@ -17,7 +17,7 @@ import {
 import { requireOpenBook } from "#slices/search/api.ts";
 import { loadCatalog, type Practicing } from "../questions/catalog.ts";
 import type { AnswerResult } from "../schema.ts";
-import type { PracticeAnswersTable } from "../tables.ts";
+import type { PracticeAnswersTable, PracticeRoundsTable } from "../tables.ts";
 
 interface Call {
   readonly actor: Actor;
@@ -49,17 +49,22 @@ export async function loadRound(practicing: Practicing, roundId: string) {
     .where("person_id", "=", studentId)
     .executeTakeFirst();
   if (round === undefined) throw new Refusal("not_found", "You have no practice round with this id.");
-  const all = await db
-    .selectFrom("practice_answers")
-    .selectAll()
-    .where("course_id", "=", courseId)
-    .where("round_id", "=", roundId)
-    .orderBy("position")
-    .execute();
+  const all = await rowsOfRound(db, round);
   const catalog = await loadCatalog(practicing);
   const allowed = await catalog.questions(all.map(({ question_id }) => question_id));
   const questions = new Map(allowed.map((question) => [question.id, question]));
-  return { round, all, questions, rows: all.filter(({ question_id }) => questions.has(question_id)) };
+  return { round, questions, rows: all.filter(({ question_id }) => questions.has(question_id)) };
+}
+
+/** All questions of a round, in order. */
+export function rowsOfRound(db: Practicing["db"], round: PracticeRoundsTable): Promise<PracticeAnswersTable[]> {
+  return db
+    .selectFrom("practice_answers")
+    .selectAll()
+    .where("course_id", "=", round.course_id)
+    .where("round_id", "=", round.id)
+    .orderBy("position")
+    .execute();
 }
 
 /** The question as this student gets it, with its key. */
@@ -72,11 +77,11 @@ export async function loadVariant({ db }: Practicing, row: PracticeAnswersTable)
 
 /** The feedback for a question that has been answered. */
 export async function resultOf(
-  { db, courseId }: Practicing,
+  db: Practicing["db"],
   variant: Variant,
-  row: Pick<PracticeAnswersTable, "response">,
+  row: PracticeAnswersTable,
 ): Promise<AnswerResult> {
   const response = row.response === null ? null : (JSON.parse(row.response) as ItemResponse);
   const feedback = { score: score(variant, response), solution: solutionOf(variant) };
-  return { response, ...feedback, images: await imagesFor(db, courseId, feedback) };
+  return { response, ...feedback, images: await imagesFor(db, row.course_id, feedback) };
 }

@@ -12,5 +12,13 @@ export function Solution({ item, images, solution: { response, regions } }: Solu
   const ids = response.optionIds;
   // The wrong options are right above, so the solution doesn't repeat them.
   const options = ids.length === 0 ? item.options : item.options.filter(({ id }) => ids.includes(id));
-  return <ItemInput item={{ ...item, options }} images={images} response={response} regions={regions} hidesQuestion />;
+  return (
+    <ItemInput
+      item={{ ...item, options }}
+      images={images}
+      response={response}
+      regions={regions}
+      hidesQuestion
+    />
+  );
 }

@@ -21,7 +21,9 @@ type Rating = Card["intervals"][number]["rating"];
 export function FlashcardsPage() {
   const { courseId = "" } = useParams({ strict: false });
   const [number, setNumber] = useState(0);
-  return <Flashcards key={`${courseId} ${number}`} courseId={courseId} onRestart={() => setNumber(number + 1)} />;
+  return (
+    <Flashcards key={`${courseId} ${number}`} courseId={courseId} onRestart={() => setNumber(number + 1)} />
+  );
 }
 
 interface FlashcardsProps {
@@ -96,7 +98,9 @@ function Flashcard({ courseId, card, onRate }: FlashcardProps) {
     });
   }
   // A repeat doesn't change the schedule, so it only asks whether it has stuck.
-  const choices = card.intervals.filter(({ rating }) => !card.isRepeat || rating === "again" || rating === "good");
+  const choices = card.intervals.filter(
+    ({ rating }) => !card.isRepeat || rating === "again" || rating === "good",
+  );
   return (
     <div className="practice-step">
       <div className="practice-column practice-body">
@@ -137,12 +141,19 @@ function Flashcard({ courseId, card, onRate }: FlashcardProps) {
               {choices.map(({ rating, days }) => (
                 <Button
                   key={rating}
-                  {...(rating === "good" ? { look: "primary", autoFocus: true, "aria-describedby": "meaning" } : {})}
+                  {...(rating === "good"
+                    ? { look: "primary", autoFocus: true, "aria-describedby": "meaning" }
+                    : {})}
                   onPress={() => void rate(rating)}
                 >
                   {text(`practice.cards.rating.${rating}`)}
                   {!card.isRepeat && (
-                    <small> {rating === "again" ? text("practice.cards.soon") : text("practice.cards.days", { count: days })}</small>
+                    <small>
+                      {" "}
+                      {rating === "again"
+                        ? text("practice.cards.soon")
+                        : text("practice.cards.days", { count: days })}
+                    </small>
                   )}
                 </Button>
               ))}
@@ -166,7 +177,9 @@ function SessionEnd({ courseId, session, onRestart }: FlashcardsProps & { readon
   const count = session.cards.length;
   const hasMore = overview !== undefined && overview.cards.due + overview.cards.unseen > 0;
   const idle =
-    session.nextDueAt === null ? text("practice.cards.none") : text("practice.cards.next", { when: relativeText(session.nextDueAt) });
+    session.nextDueAt === null
+      ? text("practice.cards.none")
+      : text("practice.cards.next", { when: relativeText(session.nextDueAt) });
   return (
     <>
       <Finish
@@ -179,7 +192,13 @@ function SessionEnd({ courseId, session, onRestart }: FlashcardsProps & { readon
       <Footer>
         <div className="practice-actions">
           {hasMore && <Button onPress={onRestart}>{text("practice.cards.more")}</Button>}
-          <Link to="/courses/$courseId/home" params={{ courseId }} replace className="button" data-look="primary">
+          <Link
+            to="/courses/$courseId/home"
+            params={{ courseId }}
+            replace
+            className="button"
+            data-look="primary"
+          >
             {text("practice.done")}
           </Link>
         </div>

@@ -24,7 +24,18 @@ const times = [
   [30, "steady"],
   [60, "serious"],
 ] as const;
-const topics = ["science", "math", "computing", "history", "languages", "arts", "business", "health", "nature", "society"] as const;
+const topics = [
+  "science",
+  "math",
+  "computing",
+  "history",
+  "languages",
+  "arts",
+  "business",
+  "health",
+  "nature",
+  "society",
+] as const;
 /** As many as the server accepts. */
 const interestsMax = 8;
 const interestLengthMax = 40;
@@ -81,7 +92,9 @@ function Onboarding({ saved }: { readonly saved: Profile }) {
                 onChoose={() => change({ goal })}
               />
             ))}
-          {step === "interests" && <Interests chosen={profile.interests} onChange={(interests) => change({ interests })} />}
+          {step === "interests" && (
+            <Interests chosen={profile.interests} onChange={(interests) => change({ interests })} />
+          )}
           {step === "minutesPerWeek" &&
             times.map(([minutes, name]) => (
               <Option
@@ -97,7 +110,9 @@ function Onboarding({ saved }: { readonly saved: Profile }) {
         </fieldset>
         <Footer>
           <div className="practice-actions">
-            <Button onPress={() => void advance({ ...profile, [step]: blank[step] })}>{text("practice.goals.skip")}</Button>
+            <Button onPress={() => void advance({ ...profile, [step]: blank[step] })}>
+              {text("practice.goals.skip")}
+            </Button>
             <Button look="primary" type="submit">
               {text(isLast ? "practice.done" : "practice.continue")}
             </Button>
@@ -128,7 +143,13 @@ function Option({ icon, title, hint, isChosen, onChoose }: OptionProps) {
   );
 }
 
-function Interests({ chosen, onChange }: { readonly chosen: string[]; readonly onChange: (chosen: string[]) => void }) {
+function Interests({
+  chosen,
+  onChange,
+}: {
+  readonly chosen: string[];
+  readonly onChange: (chosen: string[]) => void;
+}) {
   const text = useText();
   const [typed, setTyped] = useState("");
   const offered = new Set([...topics.map((topic) => text(`practice.goals.topic.${topic}`)), ...chosen]);

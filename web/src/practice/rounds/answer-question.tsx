@@ -35,7 +35,9 @@ export function AnswerQuestion(props: AnswerProps) {
   const text = useText();
   // An ordering is an answer as it stands.
   const [response, setResponse] = useState<ItemResponse | null>(() =>
-    item.type === "ordering" ? { optionIds: item.options.map(({ id }) => id), text: "", parts: [], fileIds: [] } : null,
+    item.type === "ordering"
+      ? { optionIds: item.options.map(({ id }) => id), text: "", parts: [], fileIds: [] }
+      : null,
   );
   const [answered, setAnswered] = useState<Result | null>(null);
   const [error, setError] = useState<unknown>(null);
@@ -67,7 +69,8 @@ export function AnswerQuestion(props: AnswerProps) {
     } else if (response !== null) await send(response);
   }
 
-  const tag = reason === "retry" || reason === "review" || reason === "pinned" || reason === "new" ? reason : null;
+  const tag =
+    reason === "retry" || reason === "review" || reason === "pinned" || reason === "new" ? reason : null;
   return (
     <form className="practice-step" onSubmit={(event) => void submit(event)}>
       <div className="practice-column practice-body">
@@ -102,7 +105,12 @@ export function AnswerQuestion(props: AnswerProps) {
   );
 }
 
-function Feedback({ address, question: { item, images }, result, comesBack }: AnswerProps & { readonly result: Result }) {
+function Feedback({
+  address,
+  question: { item, images },
+  result,
+  comesBack,
+}: AnswerProps & { readonly result: Result }) {
   const text = useText();
   const passage = useRead("practice.findPassage", address, { live: false }).data?.passage;
   const { score, solution } = result;
@@ -111,7 +119,12 @@ function Feedback({ address, question: { item, images }, result, comesBack }: An
   const explanation = [score.feedback, solution.feedback].join("\n\n").trim();
   return (
     <Footer tone={isCorrect ? "good" : "warm"}>
-      <section className="practice-feedback" id="feedback" aria-labelledby="verdict" tabIndex={isCorrect ? -1 : 0}>
+      <section
+        className="practice-feedback"
+        id="feedback"
+        aria-labelledby="verdict"
+        tabIndex={isCorrect ? -1 : 0}
+      >
         <h3 id="verdict" className="practice-verdict">
           <Icon name={isCorrect ? "check" : "again"} />
           {text(`practice.verdict.${verdict}`)}

@@ -1,6 +1,7 @@
 /** A round: one question at a time, then how it went. A reload continues at the first open question. */
 import { Link, useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { CallError } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
 import { WeekRing } from "../../shared/next-step/week-ring.tsx";
@@ -18,8 +19,8 @@ export function RoundPage() {
   const read = useRead("practice.getRound", { courseId, roundId });
   /** The question whose feedback is on the screen. */
   const [held, setHeld] = useState<number | null>(null);
-  // If an exam begins, the round must leave the screen.
-  const round = read.error === null ? read.data : undefined;
+  // If an exam begins, the round must leave the screen. A lost connection must not take it away.
+  const round = read.error instanceof CallError && !read.error.isPassing ? undefined : read.data;
   const questions = round?.questions ?? [];
   const question =
     questions.find(({ position }) => position === held) ?? questions.find(({ result }) => result === null);
@@ -82,7 +83,13 @@ function Summary({ courseId, round }: { readonly courseId: string; readonly roun
       </Finish>
       <Footer>
         <div className="practice-actions">
-          <Link to="/courses/$courseId/home" params={{ courseId }} replace className="button" data-look="plain">
+          <Link
+            to="/courses/$courseId/home"
+            params={{ courseId }}
+            replace
+            className="button"
+            data-look="plain"
+          >
             {text("practice.done")}
           </Link>
           <RoundLink courseId={courseId} wish={wish} look="primary" replace>
@@ -94,7 +101,10 @@ function Summary({ courseId, round }: { readonly courseId: string; readonly roun
   );
 }
 
-function endingOf({ kind, questions }: Round, { isPerfect, mastered }: { isPerfect: boolean; mastered: number }) {
+function endingOf(
+  { kind, questions }: Round,
+  { isPerfect, mastered }: { isPerfect: boolean; mastered: number },
+) {
   if (questions.length === 0) return "withdrawn";
   if (kind === "placement") return mastered > 0 ? "placed" : "beginning";
   if (kind === "test_out") return mastered > 0 ? "testedOut" : "notYet";

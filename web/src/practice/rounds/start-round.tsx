@@ -17,10 +17,15 @@ export function StartRoundPage() {
   useEffect(() => {
     let isWanted = true;
     setError(null);
-    command("practice.startRound", { courseId, kind, ...(skill === undefined ? {} : { skillId: skill }) }, key).then(
+    command(
+      "practice.startRound",
+      { courseId, kind, ...(skill === undefined ? {} : { skillId: skill }) },
+      key,
+    ).then(
       ({ roundId }) => {
         const params = { courseId, roundId };
-        if (isWanted) void navigate({ to: "/courses/$courseId/practice/rounds/$roundId", params, replace: true });
+        if (isWanted)
+          void navigate({ to: "/courses/$courseId/practice/rounds/$roundId", params, replace: true });
       },
       (failure: unknown) => {
         askIfSignedOut(failure);

@@ -38,7 +38,8 @@ export function PracticeSetupPage() {
     command.run({ courseId, kind: kinds[list], subjectIds, rule }).catch(() => null);
   async function allow(subjects: readonly Subject[]) {
     const ids = subjects.map(({ subjectId }) => subjectId);
-    if ((await set(ids, "allowed")) !== null) toast(text("practice.setup.allowed", { count: ids.length }), () => void set(ids, null));
+    if ((await set(ids, "allowed")) !== null)
+      toast(text("practice.setup.allowed", { count: ids.length }), () => void set(ids, null));
   }
   return (
     <section className="section" aria-labelledby="setup">
@@ -46,7 +47,10 @@ export function PracticeSetupPage() {
       <div className="practice-lists">
         <Segments
           label={text("practice.setup.lists")}
-          options={(Object.keys(kinds) as List[]).map((value) => ({ value, label: text(`practice.setup.${value}`) }))}
+          options={(Object.keys(kinds) as List[]).map((value) => ({
+            value,
+            label: text(`practice.setup.${value}`),
+          }))}
           value={list}
           onChange={setList}
         />
@@ -55,18 +59,28 @@ export function PracticeSetupPage() {
       <ErrorNotice error={command.error} />
       <Paged of={pages}>
         {(subjects) => {
-          const unused = subjects.filter(({ availability }) => availability === "unused").slice(0, subjectsMax);
-          if (subjects.length === 0) return <EmptyState icon="again" title={text(`practice.setup.${list}.none`)} />;
+          const unused = subjects
+            .filter(({ availability }) => availability === "unused")
+            .slice(0, subjectsMax);
+          if (subjects.length === 0)
+            return <EmptyState icon="again" title={text(`practice.setup.${list}.none`)} />;
           return (
             <>
               {unused.length > 1 && isOpen(course) && (
                 <div>
-                  <Button onPress={() => void allow(unused)}>{text("practice.setup.allowAll", { count: unused.length })}</Button>
+                  <Button onPress={() => void allow(unused)}>
+                    {text("practice.setup.allowAll", { count: unused.length })}
+                  </Button>
                 </div>
               )}
               <ul className="list">
                 {subjects.map((subject) => (
-                  <Row key={subject.subjectId} list={list} subject={subject} onSet={(rule) => void set([subject.subjectId], rule)} />
+                  <Row
+                    key={subject.subjectId}
+                    list={list}
+                    subject={subject}
+                    onSet={(rule) => void set([subject.subjectId], rule)}
+                  />
                 ))}
               </ul>
             </>
@@ -86,7 +100,8 @@ interface RowProps {
 function Row({ list, subject: { title, detail, rule, availability }, onSet }: RowProps) {
   const text = useText();
   const isLocked = availability === "reserved" || availability === "manual";
-  const isIncluded = availability === null ? rule !== "excluded" : availability === "revealed" || availability === "allowed";
+  const isIncluded =
+    availability === null ? rule !== "excluded" : availability === "revealed" || availability === "allowed";
   const isPinned = rule === "pinned";
   return (
     <li>
@@ -102,7 +117,9 @@ function Row({ list, subject: { title, detail, rule, availability }, onSet }: Ro
             <bdi className="item-title">{title}</bdi>
           </Checkbox>
         )}
-        <p className="faint">{availability === null ? detail : text(`practice.setup.why.${availability}`, { title: detail })}</p>
+        <p className="faint">
+          {availability === null ? detail : text(`practice.setup.why.${availability}`, { title: detail })}
+        </p>
       </div>
       {isLocked && <Badge>{text("practice.setup.locked")}</Badge>}
       {isPinned && <Badge tone="warm">{text("practice.setup.pinned")}</Badge>}

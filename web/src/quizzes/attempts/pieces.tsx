@@ -109,10 +109,7 @@ export function Feedback({
       {solution &&
         !isGradedByHand &&
         score?.fraction !== 1 &&
-        titled(
-          text("take.solution"),
-          <Solution item={item} images={images} solution={solution} />,
-        )}
+        titled(text("take.solution"), <Solution item={item} images={images} solution={solution} />)}
       {prose(solution?.feedback)}
     </div>
   );
