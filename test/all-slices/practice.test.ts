@@ -21,7 +21,7 @@ function callsOf(built: () => BuiltCourse) {
     call: <Name extends OperationName>(name: Name, input: Input<Name>, as: Persona = "student") =>
       built().test.must<OutputOf<Name>>(built().people[as].token, name, inCourse(input)),
     refused: (code: string, name: OperationName, input: object, as: Persona = "student") =>
-      assert.rejects(built().test.must(built().people[as].token, name, inCourse(input)), new RegExp(code)),
+      assert.rejects(built().test.must(built().people[as].token, name, inCourse(input)), { code }),
     wait: (ms: number) => built().test.clock.advance(ms),
     inHours: (hours: number) => built().test.clock.now() + hours * hourMs,
   };
@@ -75,7 +75,7 @@ eachCourse("practice with the question bank", used, (built) => {
     const { roundId } = await call("practice.startRound", {});
     const answer = (position: number, text: string) =>
       call("practice.answerQuestion", { roundId, position, response: { text } });
-    await refused("invalid", "practice.answerQuestion", {
+    await refused("invalid_input", "practice.answerQuestion", {
       roundId,
       position: 0,
       response: { optionIds: ["a"] },

@@ -13,6 +13,7 @@ import { people } from "../school.ts";
 import { historyCourse, knownStudents, newStudents, startedDaysAgo } from "./class.ts";
 import { DemoCaller } from "./demo-caller.ts";
 import { instructor, type SeededWeek, seedWeeks } from "./seed-course.ts";
+import { seedPractice } from "./seed-practice.ts";
 import { SimulatedStudent } from "./seed-student.ts";
 
 export interface DemoHistory {
@@ -47,6 +48,7 @@ export async function seedHistory(
   const history = { caller, courseId, weeks, now };
   await backdateCourse(history);
   await updateSkillsNow(kernel, courseId);
+  await seedPractice(history);
   return history;
 }
 
