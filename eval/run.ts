@@ -113,7 +113,8 @@ async function* reports(): AsyncGenerator<Report> {
   if (distress) yield evaluateDistress(distress, embedder, options.show === true);
   if (options.tracing) yield evaluateTracing(options.tracing);
   if (options.path) yield evaluatePath();
-  if (options.path || options.tracing || collection || course || squad || grading || items || distress) return;
+  if (options.path || options.tracing || collection || course || squad || grading || items || distress)
+    return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 

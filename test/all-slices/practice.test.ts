@@ -212,6 +212,47 @@ eachCourse("practice without any questions", used, (built) => {
     assert.deepEqual((await terms()).slice(0, 2), ["Lagoon", "Fjord"]);
   });
 
+  test("with personalization off, rounds and steps follow the outline, whatever was answered", async () => {
+    const setPersonalization = (isOn: boolean) =>
+      built().test.must(built().people.student.token, "skills.setPersonalization", { isOn });
+    await setPersonalization(false);
+    const { roundId } = await call("practice.startRound", {});
+    const [first] = (await call("practice.getRound", { roundId })).questions;
+    assert.deepEqual([first?.skillTitle, first?.reason], ["The coast", "outline"]);
+    const { step, isLogged, offersOnboarding } = await call("practice.getNextStep", {});
+    assert.deepEqual(
+      [step?.title, step?.reason, isLogged, offersOnboarding],
+      ["Earth", "outline", true, false],
+    );
+    await setPersonalization(true);
+  });
+
+  test("a copy of the course makes its own flashcards, without those that were excluded", async () => {
+    const [{ cardId = "" } = {}] = (await call("practice.getCards", {}, "classmate")).cards;
+    await call("practice.setRule", { kind: "extract", subjectIds: [cardId], rule: "excluded" }, "instructor");
+    const { test: school, people } = built();
+    const copy = await call("courses.copyCourse", { code: "GEO-1", term: "Next year" }, "admin");
+    await school.kernel.settle();
+    const { course } = await school.must<typeof copy>(people.admin.token, "courses.getCourseCopy", {
+      copyId: copy.copyId,
+    });
+    const { courseId } = present(course, "the copy is done");
+    await updateSkillsNow(school.kernel, courseId);
+    const input = { courseId, list: "cards" };
+    const { items } = await school.must<OutputOf<"practice.listSubjects">>(
+      people.admin.token,
+      "practice.listSubjects",
+      input,
+    );
+    assert.deepEqual(
+      items.slice(0, 2).map(({ title, rule }) => [title, rule]),
+      [
+        ["Lagoon", "excluded"],
+        ["Estuary", null],
+      ],
+    );
+  });
+
   test("a generated question that is also in the bank follows the bank's rules", async () => {
     const { skillId } = await skillNamed("The weather");
     const texts = async () => {

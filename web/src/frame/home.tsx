@@ -8,7 +8,7 @@ import { JoinCourseDialog } from "../courses/members/join-course.tsx";
 import { usePages, useRead } from "../data.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { News, ToDo, type Today } from "../progress/get-today.tsx";
-import { NextStep } from "../shared/next-step/next-step.tsx";
+import { NextStep } from "../shared/practice/next-step.tsx";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { EmptyState, PageHead, Skeleton } from "../ui/pieces.tsx";

@@ -4,11 +4,11 @@ import type { Course, ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { useMe } from "../frame/me.ts";
 import { isOpen, useCourse } from "../shared/course/course-context.ts";
-import { WeekRing } from "../shared/next-step/week-ring.tsx";
+import { RoundLink, SkillButtons } from "../shared/practice/round-link.tsx";
+import { WeekRing } from "../shared/practice/week-ring.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Badge, EmptyState, Skeleton } from "../ui/pieces.tsx";
-import { locale, useText } from "../ui/text.ts";
-import { RoundLink, SkillButtons } from "./round-link.tsx";
+import { useText } from "../ui/text.ts";
 import { Problem } from "./screen.tsx";
 
 type Overview = ReadOutput<"practice.getOverview">;
@@ -59,21 +59,27 @@ export function PracticePage() {
           </Link>
         </div>
       )}
-      {overview.skills.length > 0 && <Skills {...props} />}
+      {overview.skills.length > 0 && <Skills skills={overview.skills} />}
     </div>
   );
 }
 
 function NextRound({ course: { courseId }, overview: { nextRound, offersPlacement }, canStart }: PartProps) {
   const text = useText();
-  const skills = new Intl.ListFormat(locale, { type: "unit" }).format(nextRound.skillTitles);
   return (
     <section className="card practice-tile" data-main aria-labelledby="next-round">
       <Icon name="again" />
       <h2 id="next-round">{text("practice.nextRound")}</h2>
-      <p className="soft grow">
-        {text("practice.roundSize", { count: nextRound.questions })} <bdi>{skills}</bdi>
-      </p>
+      <div className="stack-tight">
+        <p className="soft">{text("practice.roundSize", { count: nextRound.questions })}</p>
+        <ul className="practice-topics">
+          {nextRound.skillTitles.map((title) => (
+            <li key={title}>
+              <bdi>{title}</bdi>
+            </li>
+          ))}
+        </ul>
+      </div>
       {canStart && (
         <div className="row">
           <RoundLink courseId={courseId} look="primary">
@@ -117,7 +123,7 @@ function Cards({ course: { courseId }, overview: { cards, nextRound }, canStart 
   );
 }
 
-function Skills({ course: { courseId }, overview: { skills }, canStart }: PartProps) {
+function Skills({ skills }: Pick<Overview, "skills">) {
   const text = useText();
   const mastered = skills.filter(({ level }) => level === "mastered").length;
   return (
@@ -143,7 +149,7 @@ function Skills({ course: { courseId }, overview: { skills }, canStart }: PartPr
                 </p>
               </div>
             </div>
-            {canStart && <SkillButtons courseId={courseId} skill={skill} />}
+            <SkillButtons skillId={skill.skillId} />
           </li>
         ))}
       </ul>

@@ -1,11 +1,7 @@
 /** The addresses of practice. Rounds, flashcards and the onboarding fill the screen. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { course, frame } from "../frame/layouts.tsx";
-
-export interface StartAddress {
-  readonly kind?: "placement" | "test_out";
-  readonly skill?: string;
-}
+import type { StartAddress } from "../shared/practice/round-link.tsx";
 
 export const practiceRoutes = [
   createRoute({

@@ -6,7 +6,12 @@ import type { DemoHistory } from "./seed-history.ts";
 
 export async function seedPractice({ caller, courseId, weeks }: DemoHistory): Promise<void> {
   const subjectIds = weeks.flatMap(({ questions }) => questions.map(({ item }) => item.itemId));
-  await caller.call(instructor, "practice.setRule", { courseId, kind: "question", subjectIds, rule: "allowed" });
+  await caller.call(instructor, "practice.setRule", {
+    courseId,
+    kind: "question",
+    subjectIds,
+    rule: "allowed",
+  });
   const mira = people.mira.email;
   await caller.call(mira, "practice.setProfile", {
     goal: "master",
@@ -16,5 +21,6 @@ export async function seedPractice({ caller, courseId, weeks }: DemoHistory): Pr
   // The flashcards are made by a job.
   await caller.kernel.settle();
   const { cards } = await caller.call<OutputOf<"practice.getCards">>(mira, "practice.getCards", { courseId });
-  for (const { cardId } of cards.slice(0, 6)) await caller.call(mira, "practice.reviewCard", { courseId, cardId, rating: "good" });
+  for (const { cardId } of cards.slice(0, 6))
+    await caller.call(mira, "practice.reviewCard", { courseId, cardId, rating: "good" });
 }

@@ -35,7 +35,10 @@ export const reviewCard = operation({
   async handle({ input: { courseId, cardId, rating }, facts: schedule, actor, tx, now, skipAudit }) {
     const { personId: studentId } = personOf(actor);
     skipAudit();
-    const row = await ownCards({ db: tx, courseId, studentId }).selectAll().where("card_id", "=", cardId).executeTakeFirst();
+    const row = await ownCards({ db: tx, courseId, studentId })
+      .selectAll()
+      .where("card_id", "=", cardId)
+      .executeTakeFirst();
     if (row !== undefined && !isDue(row, now)) return { dueAt: row.due_at };
     const earlier = reviewsOf(row);
     const changes = {

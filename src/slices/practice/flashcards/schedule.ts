@@ -23,8 +23,10 @@ export function loadScheduler(): Promise<Scheduler> {
 
 async function createScheduler(): Promise<Scheduler> {
   const { DefaultScheduler, Rating } = await import("ts-fsrs");
+  // Version 7 would put a new card that felt easy away for 54 days.
   // The page repeats a forgotten card in the same session, so there are no steps of minutes.
   const fsrs = await DefaultScheduler({
+    version: "FSRS-6",
     enableShortTerm: false,
     enableFuzz: false,
     maximumInterval: intervalDaysMax,

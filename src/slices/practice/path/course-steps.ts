@@ -9,7 +9,7 @@ import { cardsPath, roundPath } from "../paths.ts";
 import type { Practicing } from "../questions/catalog.ts";
 import { loadStudent, type Student } from "../questions/student.ts";
 import { recentAnswers, slotsFor } from "../rounds/choose-questions.ts";
-import { offersPlacement, planPlacement, type Slot } from "../rounds/plan-round.ts";
+import { activeSkills, offersPlacement, planPlacement, type Slot } from "../rounds/plan-round.ts";
 import { type NextStep, StepReason } from "./next-steps.ts";
 
 const dueSoonMs = 2 * dayMs;
@@ -28,7 +28,7 @@ export async function stepsInCourse(
   const slots = slotsFor(student, recent, { kind: "practice" });
   const all: Step[] = [
     ...(await workSteps(practicing)),
-    ...(await readingSteps(practicing, student, slots)),
+    ...(await readingSteps(practicing, student)),
     ...roundSteps(practicing, student, slots),
     ...(await cardSteps(practicing, student)),
   ];
@@ -77,12 +77,8 @@ async function workSteps({ db, slices, courseId, studentId, now }: Practicing): 
   );
 }
 
-/** The unread material of the round's first skill, and then all that is unread, in the order of the outline. */
-async function readingSteps(
-  { db, courseId }: Practicing,
-  student: Student,
-  slots: readonly Slot[],
-): Promise<Step[]> {
+/** What is unread, in the order of the outline. A material that teaches an active skill comes before practicing that. */
+async function readingSteps({ db, courseId }: Practicing, student: Student): Promise<Step[]> {
   const { modules, sections } = await outlineOf(db, courseId, { drafts: false });
   const moduleIds = [...modules, ...sections.flatMap((section) => section.modules)].map(
     ({ moduleId }) => moduleId,
@@ -92,15 +88,16 @@ async function readingSteps(
     .filter(({ state, isCounted }) => isCounted && state !== "read")
     .sort((one, other) => moduleOrder(one) - moduleOrder(other) || one.position.order - other.position.order);
   const sources = await sourcesIn(db, courseId);
-  const first =
-    student.isPersonalized && slots[0]?.reason === "new" ? student.skills.get(slots[0].skillId) : undefined;
+  const active = student.isPersonalized ? activeSkills(student.learner) : [];
   return unread.map(({ id, title }): Step => {
-    const prepares = first?.sources.some(({ materialId }) => materialId === id) === true;
+    const taught = active
+      .flatMap((skill) => student.skills.get(skill.id) ?? [])
+      .find(({ sources }) => sources.some(({ materialId }) => materialId === id));
     return {
       kind: "reading",
       subjectId: id,
       title,
-      ...(prepares ? { reason: "read_first", skillTitle: first.title } : { reason: "outline" }),
+      ...(taught ? { reason: "read_first", skillTitle: taught.title } : { reason: "outline" }),
       minutes: sources.get(id)?.reading_minutes ?? null,
       path: materialSubject.path({ courseId, id }),
     };

@@ -57,7 +57,10 @@ export async function loadRound(practicing: Practicing, roundId: string) {
 }
 
 /** All questions of a round, in order. */
-export function rowsOfRound(db: Practicing["db"], round: PracticeRoundsTable): Promise<PracticeAnswersTable[]> {
+export function rowsOfRound(
+  db: Practicing["db"],
+  round: PracticeRoundsTable,
+): Promise<PracticeAnswersTable[]> {
   return db
     .selectFrom("practice_answers")
     .selectAll()

@@ -7,7 +7,7 @@ import { News, ToDo } from "../../progress/get-today.tsx";
 import { ModuleProgress } from "../../progress/module-progress.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
-import { NextStep } from "../../shared/next-step/next-step.tsx";
+import { NextStep } from "../../shared/practice/next-step.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnnouncementCard } from "../announcements/announcement-card.tsx";
 import { RoleBadge } from "../members/role-badge.tsx";

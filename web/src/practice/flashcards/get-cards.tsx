@@ -6,7 +6,7 @@ import type { ReadOutput } from "../../contract.ts";
 import { refresh, useRead } from "../../data.ts";
 import { askIfSignedOut } from "../../session.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
-import { WeekRing } from "../../shared/next-step/week-ring.tsx";
+import { WeekRing } from "../../shared/practice/week-ring.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, relativeText } from "../../ui/pieces.tsx";

@@ -166,16 +166,6 @@ function Interests({
   }
   return (
     <>
-      <TextField
-        label={text("practice.goals.other")}
-        value={typed}
-        onChange={setTyped}
-        onBlur={add}
-        onKeyDown={addOnEnter}
-        maxLength={interestLengthMax}
-        isDisabled={isFull}
-        isKept={false}
-      />
       <div className="practice-chips">
         {[...offered].map((topic) => (
           <label key={topic} className="practice-chip">
@@ -191,6 +181,16 @@ function Interests({
           </label>
         ))}
       </div>
+      <TextField
+        label={text("practice.goals.other")}
+        value={typed}
+        onChange={setTyped}
+        onBlur={add}
+        onKeyDown={addOnEnter}
+        maxLength={interestLengthMax}
+        isDisabled={isFull}
+        isKept={false}
+      />
     </>
   );
 }

@@ -4,10 +4,10 @@ import { useState } from "react";
 import { CallError } from "../../client.ts";
 import type { ReadOutput } from "../../contract.ts";
 import { useRead } from "../../data.ts";
-import { WeekRing } from "../../shared/next-step/week-ring.tsx";
+import { RoundLink } from "../../shared/practice/round-link.tsx";
+import { WeekRing } from "../../shared/practice/week-ring.tsx";
 import { Badge } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { RoundLink } from "../round-link.tsx";
 import { Finish, Footer, Screen, Waiting } from "../screen.tsx";
 import { AnswerQuestion } from "./answer-question.tsx";
 
@@ -73,7 +73,9 @@ function Summary({ courseId, round }: { readonly courseId: string; readonly roun
                 {isMastered ? (
                   <Badge tone="good">{text("practice.level.mastered")}</Badge>
                 ) : (
-                  <span className="faint">{text("practice.end.skill", counts)}</span>
+                  <span className="faint">
+                    {text(counts.correct === 0 ? "practice.end.later" : "practice.end.skill", counts)}
+                  </span>
                 )}
               </li>
             ))}

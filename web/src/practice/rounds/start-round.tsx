@@ -3,8 +3,8 @@ import { useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { command } from "../../client.ts";
 import { askIfSignedOut } from "../../session.ts";
+import type { StartAddress } from "../../shared/practice/round-link.tsx";
 import { useText } from "../../ui/text.ts";
-import type { StartAddress } from "../routes.ts";
 import { Screen, Waiting } from "../screen.tsx";
 
 export function StartRoundPage() {

@@ -4,6 +4,7 @@ import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { SkillButtons } from "../../shared/practice/round-link.tsx";
 import { DateTime } from "../../ui/pieces.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { useText } from "../../ui/text.ts";
@@ -36,6 +37,7 @@ export function MasteryExplanation({
               <h2>{skill.title}</h2>
               <LevelBadge level={skill.level} />
               {studentId !== undefined && <span className="soft">{student.name}</span>}
+              {studentId === undefined && <SkillButtons skillId={skillId} />}
             </div>
             <div className="split">
               <div className="stack-wide">
@@ -93,7 +95,11 @@ function Estimate({ skill: { level, chance, answers, right } }: { readonly skill
   );
 }
 
-function SessionRow({ session: { kind, title, path, at, answers, right, chance } }: { readonly session: Session }) {
+function SessionRow({
+  session: { kind, title, path, at, answers, right, chance },
+}: {
+  readonly session: Session;
+}) {
   const text = useText();
   const kindName = text(`skills.kind.${knownKinds.find((known) => known === kind) ?? "other"}`);
   return (

@@ -3,6 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
+import { SkillButtons } from "../../shared/practice/round-link.tsx";
 import { EmptyState } from "../../ui/pieces.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { useText } from "../../ui/text.ts";
@@ -12,7 +13,10 @@ import { LevelBadge } from "./level.tsx";
 export function MasteryMap({ studentId }: { readonly studentId: string | undefined }) {
   const text = useText();
   const { courseId } = useCourse();
-  const mastery = useRead("skills.getMastery", studentId === undefined ? { courseId } : { courseId, studentId });
+  const mastery = useRead(
+    "skills.getMastery",
+    studentId === undefined ? { courseId } : { courseId, studentId },
+  );
   return (
     <Loaded of={mastery}>
       {({ student, skills }) => {
@@ -32,11 +36,16 @@ export function MasteryMap({ studentId }: { readonly studentId: string | undefin
               />
             </div>
             <SkillGraph skills={skills} studentId={studentId}>
-              {({ level, answers, right }) => (
-                <div className="row row-apart">
-                  <LevelBadge level={level} />
-                  {answers > 0 && <span className="faint">{text("skills.rightOf", { right, count: answers })}</span>}
-                </div>
+              {({ skillId, level, answers, right }) => (
+                <>
+                  <div className="row row-apart">
+                    <LevelBadge level={level} />
+                    {answers > 0 && (
+                      <span className="faint">{text("skills.rightOf", { right, count: answers })}</span>
+                    )}
+                  </div>
+                  {studentId === undefined && <SkillButtons skillId={skillId} />}
+                </>
               )}
             </SkillGraph>
             {studentId === undefined && (

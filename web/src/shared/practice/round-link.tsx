@@ -1,10 +1,17 @@
 /** Links that start a round. */
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import type { Look } from "../ui/button.tsx";
-import { useText } from "../ui/text.ts";
-import type { StartAddress } from "./routes.ts";
+import { useRead } from "../../data.ts";
+import { useMe } from "../../frame/me.ts";
+import type { Look } from "../../ui/button.tsx";
+import { useText } from "../../ui/text.ts";
+import { isOpen, useCourse } from "../course/course-context.ts";
 import "./messages.ts";
+
+export interface StartAddress {
+  readonly kind?: "placement" | "test_out";
+  readonly skill?: string;
+}
 
 interface RoundLinkProps {
   readonly courseId: string;
@@ -39,14 +46,16 @@ export function RoundLink({
   );
 }
 
-interface SkillButtonsProps {
-  readonly courseId: string;
-  readonly skill: { readonly skillId: string; readonly title: string; readonly canTestOut: boolean };
-}
-
-/** For a skill that has practice questions. */
-export function SkillButtons({ courseId, skill: { skillId: skill, title, canTestOut } }: SkillButtonsProps) {
+/** Practice and Test out, on a student's own pages. Nothing for a skill without practice questions. */
+export function SkillButtons({ skillId: skill }: { readonly skillId: string }) {
   const text = useText();
+  const course = useCourse();
+  const { courseId } = course;
+  const enabled = useMe().view === null && isOpen(course);
+  const { data } = useRead("practice.getOverview", { courseId }, { enabled });
+  const found = data?.skills.find(({ skillId }) => skillId === skill);
+  if (!enabled || found === undefined) return null;
+  const { title, canTestOut } = found;
   return (
     <div className="practice-buttons">
       {canTestOut && (
