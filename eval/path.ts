@@ -133,7 +133,7 @@ function exercisesToMastery(world: World, policy: Policy, seed: number): number 
 }
 
 /** The mean number of exercises to mastery, by world and policy. */
-export function simulateClass(students: number): Record<string, Record<string, number>> {
+function simulateClass(students: number): Record<string, Record<string, number>> {
   const mean = (world: World, policy: Policy) => {
     const counts = Array.from({ length: students }, (_, at) => exercisesToMastery(world, policy, at + 1));
     return Math.round(counts.reduce((sum, count) => sum + count, 0) / students);
@@ -147,7 +147,7 @@ export function simulateClass(students: number): Record<string, Record<string, n
 }
 
 /** For `npm run eval -- --path`. */
-export function evaluatePath(students = 200): Report {
+export function evaluatePath(students = 100): Report {
   const json = simulateClass(students);
   const rows = Object.entries(json).map(([world, means]) => ({
     world,
