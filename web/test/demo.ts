@@ -7,10 +7,12 @@ import { openNode } from "../../src/app/compose.ts";
 import { seedHistory } from "../../src/app/demo/history/seed-history.ts";
 import { type PersonKey, people } from "../../src/app/demo/school.ts";
 import { readConfig } from "../../src/app/settings/config.ts";
+import { slices } from "../../src/app/slices.ts";
 import { copyDemoSchool, demoPassword } from "../../src/app/testing/demo-school.ts";
 import { withoutModel } from "../../src/app/testing/environment.ts";
 import { builtWeb } from "../../src/app/web-build.ts";
 import { isFree } from "../../src/base/free-ports.ts";
+import type { Slice } from "../../src/kernel/declare/slice.ts";
 import type { Kernel } from "../../src/kernel/kernel.ts";
 import { type Look, openTabs } from "./tabs.ts";
 
@@ -45,7 +47,7 @@ let lastPort = 0;
 /** With an empty `environment`, it has the embedding model. The course with a history takes seconds to add. */
 export async function openDemo(
   environment: Record<string, string> = withoutModel,
-  { withHistory = false } = {},
+  { withHistory = false, moreSlices = [] }: { withHistory?: boolean; moreSlices?: readonly Slice[] } = {},
 ): Promise<Demo> {
   const webRoot = await builtWeb(() => {});
   const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-"));
@@ -54,7 +56,7 @@ export async function openDemo(
   const port = (await isFree(lastPort)) ? lastPort : 0;
   const flags = { data, "http-port": String(port), "grpc-port": "0" };
   const { config } = readConfig({ flags, environment, file: null });
-  const node = await openNode({ config, log: () => {}, webRoot });
+  const node = await openNode({ config, log: () => {}, webRoot, slices: [...slices, ...moreSlices] });
   if (withHistory) await seedHistory(node.kernel, { password: demoPassword, now: Date.now() });
   const addresses = await node.listen();
   if (addresses === null) throw new Error("the demo's node listens");

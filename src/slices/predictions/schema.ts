@@ -2,9 +2,9 @@
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 
-/** Nothing is trained on fewer students, and no figure or export shows a smaller group. */
+/** Nothing is trained on fewer students, and smaller groups are left out of exports and of figures by group. */
 export const groupSizeMin = 10;
-/** With more examples, a random sample of the students is used. They take about 50 MB of memory. */
+/** With more examples, a random sample of the students is used. A check then needs about 250 MB. */
 export const examplesMax = 200_000;
 /** Figures from fewer examples are mostly noise. */
 export const measuredExamplesMin = 200;

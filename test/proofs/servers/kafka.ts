@@ -10,11 +10,10 @@ import { dirname, join } from "node:path";
 import { Consumer, stringDeserializers } from "@platformatic/kafka";
 import { isListening, startChildServer } from "#app/cluster/local/child-server.ts";
 import { findPrograms } from "#app/fleet/local/programs.ts";
-import { copyDemoSchool } from "#app/testing/demo-school.ts";
 import { freePorts } from "#base/free-ports.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
 import type { ProofOptions } from "../run.ts";
-import { openSchoolWith } from "./school.ts";
+import { createSchool, openSchoolWith } from "./school.ts";
 
 export const hasSample = false;
 
@@ -27,7 +26,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   cleanUp.defer(() => rm(folder, { recursive: true }));
   const kafka = await installKafka(folder);
   const data = join(folder, "data");
-  await copyDemoSchool(data);
+  await createSchool(data);
   const open = async (secret: string, mechanism: string) => {
     const options = new URLSearchParams({ mechanism, ca: kafka.certificate });
     const url = `kafkas://lyceum:${encodeURIComponent(secret)}@localhost:${kafka.securePort}/${topic}?${options}`;
@@ -79,7 +78,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const partitions = new Set(received.map(({ partition }) => partition)).size;
   print(`all ${logged.length} events arrived, in order for ${byKey.size} keys in ${partitions} partitions`);
   print(`${received.length - firstCopies.length} arrived twice`);
-  print(`types: ${[...new Set(received.map(({ type }) => type))].sort().join(" ")}`);
+  const types = new Set(received.map(({ type }) => type));
+  for (const type of ["attempt.submitted", "material.read", "mastery.updated"]) assert(types.has(`lyceum.${type}`), type);
+  print(`${types.size} types of events, learning events included`);
 }
 
 /** Formats a broker with three partitions per topic, a secure listener, and a plain one for reading. */

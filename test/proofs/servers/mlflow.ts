@@ -10,12 +10,11 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { answers, startChildServer } from "#app/cluster/local/child-server.ts";
 import { findPrograms } from "#app/fleet/local/programs.ts";
-import { copyDemoSchool } from "#app/testing/demo-school.ts";
 import { present } from "#base/assert.ts";
 import { freePorts } from "#base/free-ports.ts";
 import type { PredictionModel } from "#slices/predictions/registry/model-status.ts";
 import type { ProofOptions } from "../run.ts";
-import { eventually, openSchoolWith } from "./school.ts";
+import { createSchool, eventually, openSchoolWith } from "./school.ts";
 
 export const hasSample = false;
 
@@ -42,7 +41,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const [port = 0] = await freePorts(1);
   const url = `http://127.0.0.1:${port}`;
   const data = join(folder, "data");
-  await copyDemoSchool(data);
+  await createSchool(data);
   const school = cleanUp.use(await openSchoolWith(data, { "mlflow-url": url }));
   const down = await school.deliveryWhen(({ problem }) => problem !== null);
   print(`MLflow is down: ${down.waitingCount} waiting, "${down.problem}"`);

@@ -1,9 +1,10 @@
 /** A running node on a copy of the demo school, for the proofs with Kafka and MLflow. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { openNode } from "#app/compose.ts";
+import { seedHistory } from "#app/demo/history/seed-history.ts";
 import { type PersonKey, people } from "#app/demo/school.ts";
 import { readConfig } from "#app/settings/config.ts";
-import { demoPassword } from "#app/testing/demo-school.ts";
+import { copyDemoSchool, demoPassword } from "#app/testing/demo-school.ts";
 import { withoutModel } from "#app/testing/environment.ts";
 import type { JsonObject } from "#base/json.ts";
 
@@ -21,6 +22,13 @@ export async function eventually<Value>(ask: () => Promise<Value | undefined>): 
     if (value !== undefined) return value;
   }
   throw new Error(`Nothing came of ${ask}`);
+}
+
+/** Creates the demo school in `data`, with its class's history and a trained version in shadow. */
+export async function createSchool(data: string): Promise<void> {
+  await copyDemoSchool(data);
+  await using school = await openSchoolWith(data, {});
+  await seedHistory(school.kernel, { password: demoPassword, now: Date.now() });
 }
 
 export async function openSchoolWith(data: string, settings: Readonly<Record<string, string>>) {

@@ -132,10 +132,10 @@ function DriftNotice({ drift }: Pick<Model, "drift">) {
   const text = useText();
   if (drift === null || !(drift.haveInputsShifted || drift.isMiscalibrated)) return null;
   return (
-    <Notice tone="warm" title={text("predictions.drift.title")}>
+    <Notice tone={drift.isMiscalibrated ? "warm" : "accent"} title={text("predictions.drift.title")}>
       <p>
         {drift.haveInputsShifted &&
-          text("predictions.drift.inputs", { feature: drift.feature, psi: decimalText(drift.psi, 2) })}{" "}
+          text("predictions.drift.inputs", { feature: drift.feature.replaceAll("_", " "), psi: decimalText(drift.psi, 2) })}{" "}
         {drift.isMiscalibrated &&
           text("predictions.drift.calibration", { points: pointsText(drift.calibrationError) })}{" "}
         {text("predictions.drift.next")}

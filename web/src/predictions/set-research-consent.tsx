@@ -23,7 +23,7 @@ export function ResearchConsentSection() {
       <Loaded of={consent}>
         {({ isGiven }) => (
           <div className="card stack prose">
-            <Checkbox isSelected={isGiven} onChange={(next) => void choose(next)}>
+            <Checkbox isSelected={isGiven} isKept={false} onChange={(next) => void choose(next)}>
               {text("predictions.consent.label")}
             </Checkbox>
             <p className="field-hint">{text("predictions.consent.hint")}</p>

@@ -1,13 +1,26 @@
 /** An admin switches a prediction model and rolls it back, and a student withdraws from research. */
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
+import { tablesOf } from "../../../src/engines/store/port.ts";
+import { buildPassingModel, studentIds } from "../../../src/slices/predictions/fixtures.ts";
+import type { PredictionsTables } from "../../../src/slices/predictions/tables.ts";
 import { say } from "../app-text.ts";
 import { type Demo, openDemo } from "../demo.ts";
 import { openSettled } from "../settled.ts";
 
 let demo: Demo;
 before(async () => {
-  demo = await openDemo();
+  // The demo's own history would take seconds to add.
+  const { slice, addExamples } = buildPassingModel();
+  const students = studentIds(20);
+  addExamples({ studentIds: students, at: 1 });
+  demo = await openDemo(undefined, { moreSlices: [slice] });
+  await demo.kernel.store.write(({ database }) =>
+    tablesOf<PredictionsTables>(database)
+      .insertInto("research_consents")
+      .values(students.map((person_id) => ({ person_id, given_at: 1 })))
+      .execute(),
+  );
 });
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
@@ -15,7 +28,7 @@ after(() => demo?.close());
 test("an admin approves the version in shadow, and rolls it back", async () => {
   const page = await demo.tabOf("rowan");
   await openSettled(page, "/predictions");
-  const model = page.getByRole("region", { name: "Skill mastery", exact: true });
+  const model = page.getByRole("region", { name: "Passing", exact: true });
   const inUse = (name: string) => model.getByText(say("predictions.inUse", { name })).waitFor();
   const confirm = async (name: string) => {
     await model.getByRole("button", { name }).click();
@@ -39,6 +52,8 @@ test("an export for research can be downloaded until a student in it withdraws",
   await openSettled(page, "/predictions");
   const name = say("predictions.exports.new");
   await page.getByRole("button", { name }).click();
+  await page.getByRole("dialog").getByRole("button", { name: say("predictions.exports.model") }).click();
+  await page.getByRole("option", { name: "Passing" }).click();
   await page.getByLabel(say("predictions.exports.purpose")).fill("A study of practice");
   await page.getByRole("dialog").getByRole("button", { name }).click();
   const line = page.getByRole("listitem").filter({ hasText: "A study of practice" });

@@ -14,6 +14,7 @@ import { historyCourse, knownStudents, newStudents, startedDaysAgo } from "./cla
 import { DemoCaller } from "./demo-caller.ts";
 import { instructor, type SeededWeek, seedWeeks } from "./seed-course.ts";
 import { seedPractice } from "./seed-practice.ts";
+import { seedPredictions } from "./seed-predictions.ts";
 import { SimulatedStudent } from "./seed-student.ts";
 
 export interface DemoHistory {
@@ -49,6 +50,7 @@ export async function seedHistory(
   await backdateCourse(history);
   await updateSkillsNow(kernel, courseId);
   await seedPractice(history);
+  await seedPredictions(history);
   return history;
 }
 
