@@ -24,6 +24,13 @@ const helpTexts: Readonly<Record<string, string>> = {
   store_clock_ahead_ms: "How far this node's clock is ahead of PostgreSQL's. Negative if it's behind.",
   fleet_nodes: "Nodes on the same database that are running.",
   fleet_problems: "Problems that the cluster page shows.",
+  prediction_auc: "How well a prediction model ranks this school's cases. 0.5 is guessing.",
+  prediction_calibration_error: "The mean gap between a model's forecasts and the outcomes.",
+  prediction_drift_psi: "The largest population stability index of a model's features in the last 30 days.",
+  prediction_drift_calibration_error: "The mean gap between forecasts and outcomes in the last 30 days.",
+  prediction_awaiting_approval: "1 while a version of the model runs in shadow.",
+  delivery_waiting: "Events or training runs that Kafka or MLflow doesn't have yet.",
+  delivery_failing: "1 if the last attempt to send to Kafka or MLflow failed.",
   disk_free_bytes: "Free space on the disk of the data folder.",
   tls_certificate_days_left: "Days until the TLS certificate expires.",
 };
