@@ -40,7 +40,7 @@ export function createMlflowClient(url: string): MlflowClient {
   const basic = Buffer.from(`${decodeURIComponent(username)}:${secret}`).toString("base64");
   const authorization = username === "" ? `Bearer ${secret}` : `Basic ${basic}`;
 
-  async function request(method: string, path: string, body: string): Promise<unknown> {
+  async function request(method: string, path: string, body: string): Promise<string> {
     const response = await fetch(`${address}/api/2.0/${path}`, {
       method,
       body,
@@ -50,10 +50,12 @@ export function createMlflowClient(url: string): MlflowClient {
     }).catch((error: Error) => {
       throw new Error(error.cause instanceof Error ? error.cause.message : error.message, { cause: error });
     });
-    if (response.ok) return response.json();
-    throw new Error(`MLflow answered ${response.status}: ${(await response.text()).slice(0, 200)}`);
+    const text = await response.text();
+    if (response.ok) return text;
+    throw new Error(`MLflow answered ${response.status}: ${text.slice(0, 200)}`);
   }
-  const post = (path: string, body: object) => request("POST", `mlflow/${path}`, JSON.stringify(body));
+  const post = async (path: string, body: object): Promise<unknown> =>
+    JSON.parse(await request("POST", `mlflow/${path}`, JSON.stringify(body)));
 
   async function experimentNamed(name: string): Promise<string> {
     const { experiments } = z
