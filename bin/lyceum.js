@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The command `lyceum`.
-import { join } from "node:path";
-import { root, runPinnedNode } from "./pinned-node.js";
+import { fileURLToPath } from "node:url";
+import { runPinnedNode } from "./pinned-node.js";
 
 // Left alone, V8 reserves up to 128 MB for new objects and doesn't give it back.
 const smallHeap = "--max-semi-space-size=8";
@@ -13,7 +13,7 @@ const smallMalloc = {
 };
 
 const words = process.argv.slice(2);
-runPinnedNode([smallHeap, join(root, "src", "app", "main.ts"), ...words], {
+runPinnedNode([smallHeap, fileURLToPath(new URL("../src/app/main.ts", import.meta.url)), ...words], {
   environment: smallMalloc,
   isServer: words[0] === "serve" || words[0] === "start",
 });

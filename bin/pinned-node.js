@@ -1,7 +1,14 @@
 // Starts programs with the pinned Node that comes with Lyceum, whatever Node the system has. Everything starts here,
 // because npm doesn't reliably link a command to the pinned Node. Written in plain JavaScript, so that old Nodes can run it.
 import { spawn, spawnSync } from "node:child_process";
-import { accessSync, constants as fileConstants, mkdirSync, statSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  existsSync,
+  constants as fileConstants,
+  mkdirSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import { constants } from "node:os";
 import { delimiter, dirname, join } from "node:path";
@@ -21,6 +28,7 @@ const quickImports = `--import=${new URL("./quick-imports.js", import.meta.url)}
 
 /** The folder where Lyceum is installed. */
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
+const precompile = join(root, "bin", "precompile.js");
 
 /**
  * Runs the pinned Node with these arguments, and ends with the same status. A server replaces this process where Node
@@ -30,8 +38,9 @@ export function runPinnedNode(words, { environment = {}, isServer = false } = {}
   const node = chooseNode();
   // The path is for programs with "#!/usr/bin/env node".
   const env = { ...environment, ...compileCache(), ...process.env, ...pathWith(dirname(node)) };
-  if (isServer && claimPrecompiling(env.NODE_COMPILE_CACHE))
-    spawnSync(node, [quickImports, join(root, "bin", "precompile.js")], { env, stdio: "ignore" });
+  // A release is JavaScript already, and doesn't have this program.
+  if (isServer && existsSync(precompile) && claimPrecompiling(env.NODE_COMPILE_CACHE))
+    spawnSync(node, [quickImports, precompile], { env, stdio: "ignore" });
   if (isServer && process.execve !== undefined && process.platform !== "win32")
     process.execve(node, [node, quickImports, ...words], {
       ...env,
@@ -52,7 +61,7 @@ export function runPinnedNode(words, { environment = {}, isServer = false } = {}
 
 /**
  * npm starts commands through a shell. If npm is stopped, it only stops the shell. If it's killed, both keep running. So
- * without this, killing `npm start` or `npx lyceum serve` would leave the server running.
+ * without this, killing `npm start` or `npm run cluster` would leave the server running.
  */
 function onNpmEnd(then) {
   const starters = npmProcesses();

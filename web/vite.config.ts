@@ -14,6 +14,8 @@ export default defineConfig({
   build: {
     outDir: "dist",
     emptyOutDir: true,
+    // The licenses of the libraries that pages contain must come with them.
+    license: { fileName: "licenses.md" },
     target: "es2023",
     // Our content security policy only allows separate files, so nothing is inlined.
     assetsInlineLimit: 0,

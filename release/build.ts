@@ -1,0 +1,103 @@
+/**
+ * `npm run release` makes `dist/lyceum-VERSION.tgz`: plain JavaScript with the pages already built, which npm installs
+ * anywhere without running a script. `dist/package` has the same files unpacked. Needs `npm ci` and `tar`.
+ */
+import { execFileSync } from "node:child_process";
+import { hash } from "node:crypto";
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { builtWeb } from "#app/web-build.ts";
+import { assert } from "#base/assert.ts";
+import {
+  bundle,
+  isAllowed,
+  type Library,
+  type LockEntry,
+  noticesOf,
+  productionLibraries,
+} from "./libraries.ts";
+import { compileSources, copyAssets } from "./sources.ts";
+
+const root = join(import.meta.dirname, "..");
+/** What a release has in addition to the server's code and its libraries. */
+const copied = [
+  "CHANGELOG.md",
+  "LICENSE",
+  "README.md",
+  "SECURITY.md",
+  "THIRD-PARTY-NOTICES.md",
+  "bin/pinned-node.js",
+  "bin/quick-imports.js",
+  "deploy/systemd",
+  "models",
+  "proto",
+  "web/dist",
+];
+
+type Manifest = Record<string, unknown> & {
+  readonly version: string;
+  readonly dependencies: Readonly<Record<string, string>>;
+};
+
+/** Builds the release in `folder`, which is emptied first. Returns the path of the package. */
+export async function buildRelease(folder: string, print: (line: string) => void): Promise<string> {
+  const readJson = async (name: string) => JSON.parse(await readFile(join(root, name), "utf8")) as unknown;
+  const project = (await readJson("package.json")) as Manifest;
+  const { packages } = (await readJson("package-lock.json")) as { packages: Record<string, LockEntry> };
+  const out = join(folder, "package");
+  await rm(folder, { recursive: true, force: true });
+
+  await builtWeb(print);
+  const sources = await compileSources(root, "bin/lyceum.js", out);
+  await copyAssets(root, out);
+  for (const path of copied) await cp(join(root, path), join(out, path), { recursive: true });
+
+  const libraries = productionLibraries(packages);
+  const refused = libraries.filter(({ license }) => !isAllowed(license));
+  assert(
+    refused.length === 0,
+    `We may not distribute ${refused.map((each) => `${each.name} (${each.license})`).join(", ")}`,
+  );
+  const portable = libraries.filter(({ isNative }) => !isNative);
+  const names = new Set(portable.map(({ name }) => name));
+  for (const library of portable) await bundle(root, library, names, out);
+  await writeFile(join(out, "licenses.md"), await noticesOf(root, libraries));
+  await writeFile(join(out, "package.json"), `${JSON.stringify(manifestOf(project, libraries), null, 2)}\n`);
+
+  const name = `lyceum-${project.version}.tgz`;
+  // Without this variable, the tar of macOS adds a file of attributes for each file.
+  execFileSync("tar", ["-czf", name, "package"], {
+    cwd: folder,
+    env: { ...process.env, COPYFILE_DISABLE: "1" },
+  });
+  const bytes = await readFile(join(folder, name));
+  await writeFile(join(folder, `${name}.sha256`), `${hash("sha256", bytes)}  ${name}\n`);
+  print(
+    `${sources.length} files of code and ${portable.length} libraries, ${Math.round(bytes.length / 1e6)} MB packed`,
+  );
+  return join(folder, name);
+}
+
+function manifestOf(project: Manifest, libraries: readonly Library[]): object {
+  const { name, version, description, license, type, engines, imports } = project;
+  const versionsOf = (some: readonly Library[]) =>
+    Object.fromEntries(some.map((each) => [each.name, each.version]));
+  const direct = libraries.filter(
+    ({ name, path }) => name in project.dependencies && path === `node_modules/${name}`,
+  );
+  return {
+    name,
+    version,
+    description,
+    license,
+    type,
+    engines,
+    imports,
+    bin: { lyceum: "bin/lyceum.js" },
+    dependencies: versionsOf(direct),
+    bundleDependencies: direct.map((each) => each.name),
+    optionalDependencies: versionsOf(libraries.filter(({ isNative }) => isNative)),
+  };
+}
+
+if (import.meta.main) console.log(await buildRelease(join(root, "dist"), console.log));

@@ -1,0 +1,132 @@
+/**
+ * The libraries of a release. They are bundled, so a school runs exactly the versions that were tested. It also keeps out
+ * what we override with an empty package: npm ignores a dependency's overrides, and would fetch a gigabyte for GPUs.
+ * Only native code is left for npm to install, because it differs by system.
+ */
+import { cpSync, existsSync } from "node:fs";
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { join, sep } from "node:path";
+
+type Versions = Readonly<Record<string, string>>;
+
+/** The part of an entry in `package-lock.json` that we read. */
+export interface LockEntry {
+  /** Only if it's installed under another name. */
+  readonly name?: string;
+  readonly version?: string;
+  readonly license?: string;
+  readonly link?: boolean;
+  readonly os?: string | readonly string[];
+  readonly cpu?: string | readonly string[];
+  readonly dependencies?: Versions;
+  readonly optionalDependencies?: Versions;
+  readonly peerDependencies?: Versions;
+  readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>;
+}
+
+export interface Library {
+  /** Such as `node_modules/a/node_modules/b`. */
+  readonly path: string;
+  readonly name: string;
+  readonly version: string;
+  readonly license: string;
+  readonly isNative: boolean;
+}
+
+const emptyPackage = "empty-npm-package";
+/** Builds for processors that Lyceum's Node doesn't run on. The first would be installed on x64 too. */
+const otherProcessors = ["@node-llama-cpp/linux-armv7l", "@node-llama-cpp/linux-riscv64"];
+/** Licenses that let us distribute a library with Lyceum, as SPDX identifiers. */
+const allowedLicenses =
+  /^(0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD(-[23]-Clause)?|ISC|MIT(-0)?|OFL-1\.1|Unlicense|Zlib)$/;
+/** Packages that only name their license in their README. */
+const undeclaredLicenses: Versions = { "combine-errors": "MIT" };
+/** Large files that the server never loads. */
+const unused = [
+  /\.([cm]?js\.map|d\.[cm]?ts(\.map)?)$/,
+  // The source of llama.cpp, for building it.
+  /\/node-llama-cpp\/llama\/gitRelease\.bundle$/,
+  // We load the build in `legacy`.
+  /\/pdfjs-dist\/(build|web)$/,
+  // The same programs in one file each, for browsers.
+  /\/tesseract\.js-core\/.*\.wasm\.js$/,
+  /\/@tesseract\.js-data\/eng\/4\.0\.0$/,
+];
+
+/** Everything that the project's `dependencies` need at run time, from the packages of a lock file. */
+export function productionLibraries(packages: Readonly<Record<string, LockEntry>>): Library[] {
+  const found = new Map<string, Library>();
+  const visit = (from: string, entry: LockEntry): void => {
+    const peers = Object.keys(entry.peerDependencies ?? {}).filter(
+      (name) => entry.peerDependenciesMeta?.[name]?.optional !== true,
+    );
+    for (const name of [...Object.keys({ ...entry.dependencies, ...entry.optionalDependencies }), ...peers]) {
+      const path = resolveInLock(packages, from, name);
+      const used = path === null ? undefined : packages[path];
+      if (path === null || used === undefined || found.has(path)) continue;
+      if (used.link === true || used.name === emptyPackage || otherProcessors.includes(name)) continue;
+      // A fallback for systems without native code, which npm never installs.
+      if (used.cpu?.includes("wasm32")) continue;
+      const { version = "", license = undeclaredLicenses[name] ?? "no license" } = used;
+      found.set(path, { path, name, version, license, isNative: used.os !== undefined });
+      visit(path, used);
+    }
+  };
+  visit("", packages[""] ?? {});
+  return [...found.values()].sort((one, other) => one.path.localeCompare(other.path));
+}
+
+/** Whether an SPDX expression such as `(MIT OR GPL-3.0-or-later)` lets us distribute the library. */
+export function isAllowed(license: string): boolean {
+  const choices = license.replaceAll(/[()]/g, "").split(" OR ");
+  return choices.some((choice) => choice.split(" AND ").every((each) => allowedLicenses.test(each)));
+}
+
+/** Looks for a package as Node does: in the nearest `node_modules` that has it. */
+function resolveInLock(
+  packages: Readonly<Record<string, LockEntry>>,
+  from: string,
+  name: string,
+): string | null {
+  const path = `${from === "" ? "" : `${from}/`}node_modules/${name}`;
+  if (path in packages) return path;
+  if (from === "") return null;
+  return resolveInLock(packages, from.slice(0, Math.max(0, from.lastIndexOf("/node_modules/"))), name);
+}
+
+/** Copies a library from the installed project into the release. `bundled` has the names of all that are. */
+export async function bundle(
+  root: string,
+  { path }: Library,
+  bundled: ReadonlySet<string>,
+  out: string,
+): Promise<void> {
+  const isUsed = (file: string) =>
+    file !== join(root, path, "node_modules") &&
+    !unused.some((pattern) => pattern.test(file.replaceAll(sep, "/")));
+  cpSync(join(root, path), join(out, path), { recursive: true, filter: isUsed });
+  const manifestPath = join(out, path, "package.json");
+  // Installing a release runs no one's scripts. The release lists the native packages itself.
+  const manifest = JSON.parse(await readFile(manifestPath, "utf8")) as Record<string, unknown>;
+  const { scripts: _scripts, optionalDependencies: optional = {}, ...rest } = manifest;
+  const optionalDependencies = Object.fromEntries(
+    Object.entries(optional as Versions).filter(([name]) => bundled.has(name)),
+  );
+  await writeFile(manifestPath, JSON.stringify({ ...rest, optionalDependencies }, null, 2));
+}
+
+/** The licenses of these libraries as Markdown, each with its full text if the package has one. */
+export async function noticesOf(root: string, libraries: readonly Library[]): Promise<string> {
+  const sections: string[] = [];
+  for (const { path, name, version, license } of libraries) {
+    const files = existsSync(join(root, path))
+      ? await readdir(join(root, path), { withFileTypes: true })
+      : [];
+    const texts = files
+      .filter((file) => file.isFile() && /^(licen[cs]e|copying|notice)/i.test(file.name))
+      .map((file) => readFile(join(root, path, file.name), "utf8"));
+    const quoted = (await Promise.all(texts)).map((text) => `\n\n\`\`\`\`text\n${text.trim()}\n\`\`\`\``);
+    sections.push(`## ${name} ${version} (${license})${quoted.join("")}`);
+  }
+  return `# Libraries of the server\n\n${sections.join("\n\n")}\n`;
+}
