@@ -20,6 +20,8 @@ const documents = [
   "README.md",
   "ARCHITECTURE.md",
   "CONTRIBUTING.md",
+  "SECURITY.md",
+  "THIRD-PARTY-NOTICES.md",
   ...readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".md"))
     .map((file) => `docs/${file}`),
@@ -77,6 +79,13 @@ test("scripts that are named can be run", () => {
   };
   assert.deepEqual(
     wrongIn(/npm run ([a-z]+)/g, (script) => script in scripts),
+    [],
+  );
+});
+
+test("no guide runs our name with npx, which would fetch a stranger's package outside a clone", () => {
+  assert.deepEqual(
+    wrongIn(/(npx (?:--\S+ )*lyceum)/g, () => false),
     [],
   );
 });

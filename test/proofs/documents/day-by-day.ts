@@ -22,9 +22,9 @@ export type Nodes = Readonly<Record<"a" | "b" | "c", Node>>;
 
 export function readDayByDay({ a, b, c }: Nodes): Promise<string[]> {
   return check(page, {
-    async "npx lyceum works for users who didn't install it"() {
+    async "lyceum works for users who didn't install it"() {
       for (const user of ["lyceum", "nobody"])
-        assert.match(await done(a.shell, `(cd /opt/lyceum && sudo -u ${user} npx lyceum --help)`), /doctor/);
+        assert.match(await done(a.shell, `sudo -u ${user} /opt/lyceum/bin/lyceum.js --help`), /doctor/);
     },
     async "the gRPC example reaches the nodes with their certificate"() {
       writeFileSync(a.machine.path(`${program}/example.mjs`), grpcExample());

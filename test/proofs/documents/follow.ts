@@ -22,7 +22,7 @@ export interface Note {
 export const followed = new Set<string>();
 
 /** These run until Ctrl-C. */
-const isServer = /\b(npm start|npm run cluster|npx lyceum serve)\b/;
+const isServer = /\b(npm start|npm run cluster|lyceum serve)\b/;
 
 /** Returns the problems with the page or the program. `at` is the reader's machine, or a function that returns it. */
 export async function follow(

@@ -34,8 +34,8 @@ export async function readOnOneMachine(machine: Machine): Promise<string[]> {
 const mentioned = {
   backup: { "lyceum system check-files": /checked/i },
   cli: {
-    "npx lyceum --help": /assignments/,
-    "npx lyceum assignments --help": /create-assignment/,
+    "lyceum --help": /assignments/,
+    "lyceum assignments --help": /create-assignment/,
     "lyceum use": /^\* rowan/m,
     "lyceum completion bash": /complete /,
   },
@@ -44,7 +44,7 @@ const mentioned = {
     "lyceum cluster get-cluster": /laptop .* http:\S+:8080 +\S+:50051 +\d+\.\d+\.\d+/,
     "lyceum search rebuild-index": /\S/,
   },
-  settings: { "npx lyceum config": /^http-port +8080 +default$/m },
+  settings: { "lyceum config": /^http-port +8080 +default$/m },
 };
 
 async function readSentences(shell: Shell): Promise<string[]> {
@@ -70,7 +70,7 @@ async function signIn(shell: Shell, ...people: readonly string[]): Promise<void>
 async function readReadme(shell: Shell): Promise<string[]> {
   const faults = await follow("README.md", shell, [
     {
-      begins: "npx lyceum serve",
+      begins: "lyceum serve",
       async before() {
         await shell.interrupt();
         await writeCertificate(shell, ".", ["school.example"]);
@@ -153,7 +153,7 @@ export async function readBackup(machine: Machine): Promise<string[]> {
       typedPassword,
     );
   await shell.run("rm -rf /srv/*; mkdir -p /safe");
-  await shell.serve("npx lyceum serve --data /srv/lyceum --log-archive /archive/lyceum");
+  await shell.serve("lyceum serve --data /srv/lyceum --log-archive /archive/lyceum");
   await setUpSchool(shell, server, await shell.hear(/\/set-up#\S+/));
   await shell.run("cp /srv/lyceum/master.key /safe/");
   await signIn("admin");
@@ -161,7 +161,7 @@ export async function readBackup(machine: Machine): Promise<string[]> {
   let moment = "";
   return follow("docs/operate/backup.md", shell, [
     {
-      begins: "npx lyceum backup",
+      begins: "lyceum backup",
       // People keep working, and the school is then restored to a moment in between.
       async after() {
         await signIn("before");
@@ -173,7 +173,7 @@ export async function readBackup(machine: Machine): Promise<string[]> {
       },
     },
     {
-      begins: "npx lyceum restore /backups/school-2026-11-21.backup --data /srv/lyceum-restored \\",
+      begins: "lyceum restore /backups/school-2026-11-21.backup --data /srv/lyceum-restored \\",
       async before() {
         await shell.interrupt();
         await shell.run("rm -r /srv/lyceum-restored");

@@ -13,7 +13,6 @@ export const typedPassword = `${password}\n`;
 /** Sets the password of the demo school, because `npm start` would create a random one. */
 export async function openTerminal(machine: Machine): Promise<Shell> {
   const shell = await machine.login();
-  // Does the same as `npx lyceum`, without the time that npm needs for each of a hundred commands.
   const alias = `alias lyceum=${program}/node_modules/.bin/lyceum`;
   await shell.run(`cd ${program}; export LYCEUM_DEMO_PASSWORD='${password}'; ${alias}`);
   return shell;

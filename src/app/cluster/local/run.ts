@@ -115,7 +115,7 @@ function describe({ nodes, adminToken, adminEmail, password }: LocalCluster, tel
   tell("");
   tell("  To see the cluster keep working, stop a node with kill -9. Start it again with");
   tell(
-    `      npx lyceum serve --data ${nodes[0]?.child.folder.path}   (or the folder of the node you stopped)`,
+    `      node bin/lyceum.js serve --data ${nodes[0]?.child.folder.path}   (or the folder of the node you stopped)`,
   );
   tell("  Press Ctrl-C to stop all nodes.");
 }
@@ -124,7 +124,7 @@ async function tellEnd({ folder, pid, ended }: ChildNode, isExpected: () => bool
   const how = await ended;
   if (isExpected()) return;
   say(
-    `${folder.name} (process ${pid}) ended ${how}. Start it again with: npx lyceum serve --data ${folder.path}`,
+    `${folder.name} (process ${pid}) ended ${how}. Start it again with: node bin/lyceum.js serve --data ${folder.path}`,
   );
 }
 
