@@ -14,6 +14,9 @@ const sources = {
   pgbouncer: "apt install pgbouncer, or brew install pgbouncer",
   patroni: "apt install patroni, or pip install 'patroni[etcd3]' 'psycopg[binary]'",
   etcd: "apt install etcd-server, or brew install etcd",
+  actionlint: "conda install -c conda-forge actionlint, or brew install actionlint",
+  mkdocs: "pip install -r docs/site/requirements.txt",
+  tofu: "conda install -c conda-forge opentofu, or brew install opentofu",
 } as const;
 
 export type ProgramName = keyof typeof sources;

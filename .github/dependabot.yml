@@ -1,0 +1,33 @@
+version: 2
+updates:
+  - package-ecosystem: npm
+    directory: /
+    schedule:
+      interval: weekly
+    # Most hijacked versions are withdrawn within days. Security updates don't wait.
+    cooldown:
+      default-days: 7
+    groups:
+      small:
+        update-types: [minor, patch]
+    ignore:
+      # All systems move to the next major version of Node together, by hand.
+      - dependency-name: "node-*-x64"
+        update-types: [version-update:semver-major]
+      - dependency-name: "node-*-arm64"
+        update-types: [version-update:semver-major]
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+  - package-ecosystem: docker
+    directory: /
+    schedule:
+      interval: weekly
+    ignore:
+      - dependency-name: node
+        update-types: [version-update:semver-major]
+  - package-ecosystem: terraform
+    directory: /deploy/terraform/azure
+    schedule:
+      interval: monthly
