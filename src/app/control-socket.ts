@@ -19,8 +19,8 @@ export interface ControlSocket {
 }
 
 /** What a running node can be asked for, in addition to a backup. */
-export type Question = "checkup" | "leave";
-export type Answerers = { readonly [Name in Question]: () => Promise<JsonValue> };
+export type Question = "checkup" | "leave" | "move";
+export type Answerers = { readonly [Name in Question]: (input: JsonValue) => Promise<JsonValue> };
 
 /** The node refused. The message says why. */
 export class NodeRefused extends Error {
@@ -47,7 +47,7 @@ export async function openControlSocket(parts: {
     const { method, url = "/" } = incoming;
     const question = method === "POST" ? questionIn(url) : null;
     if (question !== null) {
-      parts.answerers[question]().then(
+      json(incoming).then((input) => parts.answerers[question](input as JsonValue)).then(
         (answer) => response.end(JSON.stringify({ answer })),
         (error: unknown) => {
           const message = error instanceof Error ? error.message : String(error);
@@ -95,8 +95,9 @@ export async function isNodeRunning(dataFolder: string): Promise<boolean> {
 export async function askRunningNode(
   dataFolder: string,
   question: Question,
+  input: JsonValue = null,
 ): Promise<{ readonly answer: JsonValue } | null> {
-  const response = await ask(dataFolder, "POST", `/${question}`);
+  const response = await ask(dataFolder, "POST", `/${question}`, JSON.stringify(input));
   if (response === null) return null;
   const said = (await json(response)) as { readonly answer: JsonValue } | { readonly refused: string };
   if ("refused" in said) throw new NodeRefused(said.refused);
@@ -104,11 +105,11 @@ export async function askRunningNode(
 }
 
 function questionIn(url: string): Question | null {
-  const questions: readonly Question[] = ["checkup", "leave"];
+  const questions: readonly Question[] = ["checkup", "leave", "move"];
   return questions.find((each) => url === `/${each}`) ?? null;
 }
 
-function ask(dataFolder: string, method: string, path: string): Promise<IncomingMessage | null> {
+function ask(dataFolder: string, method: string, path: string, body = ""): Promise<IncomingMessage | null> {
   const socket = socketPath(dataFolder);
   if (socket === null) return Promise.resolve(null);
   return new Promise((resolve, reject) => {
@@ -117,7 +118,7 @@ function ask(dataFolder: string, method: string, path: string): Promise<Incoming
       if (error.code === "ENOENT" || error.code === "ECONNREFUSED") resolve(null);
       else reject(error);
     });
-    asking.end();
+    asking.end(body);
   });
 }
 

@@ -10,6 +10,7 @@ import { Unavailable } from "#engines/errors.ts";
 import { JoinRefused } from "#engines/peer/port.ts";
 import { JoinTokenInvalid } from "#engines/peer/trust/join-token.ts";
 import { DataFolderRefused } from "#engines/store/folder-refused.ts";
+import { MoveRefused } from "#engines/store/move/departure.ts";
 import { isStorageFault } from "#engines/store/sqlite/storage-fault.ts";
 import { ArchiveDamaged } from "./backup/archive.ts";
 import { RestoreRefused } from "./backup/restore.ts";
@@ -70,12 +71,27 @@ const nodeCommands: readonly NodeCommand[] = [
   },
   {
     name: "restore",
-    summary: "Restores a backup into an empty data folder, optionally up to a later time (--to).",
+    summary: "Restores a backup into an empty data folder or database, optionally up to a later time (--to).",
     takes: { operand: "file", flags: { to: "value", "files-from": "value" } },
     async run(config, { operand, flags }) {
       const { restore } = await import("./commands/restore.ts");
       return restore(config, { file: operand, to: flags.to, filesFrom: flags["files-from"] }, say);
     },
+  },
+  {
+    name: "move",
+    summary: "Moves the school to PostgreSQL and S3, or back to a data folder. The school can keep running.",
+    takes: {
+      flags: {
+        "to-database-url": "value",
+        "to-blobs-url": "value",
+        "to-data": "value",
+        "skip-lost-files": true,
+        cancel: true,
+      },
+      findsSchool: true,
+    },
+    run: async (config, { flags }) => (await import("./move/command.ts")).move(config, flags, say),
   },
   {
     name: "cluster init",
@@ -138,7 +154,7 @@ function explain(error: unknown): { readonly message: string; readonly status: n
   if (error instanceof ConfigError) return { message: error.message, status: exits.badConfig };
   if (error instanceof WebNotBuilt) return { message: error.message, status: exits.badConfig };
   if (error instanceof WebBuildFailed) return { message: error.message, status: exits.fault };
-  if (error instanceof RestoreRefused || error instanceof ArchiveDamaged)
+  if (error instanceof RestoreRefused || error instanceof MoveRefused || error instanceof ArchiveDamaged)
     return { message: error.message, status: exits.folderRefused };
   if (error instanceof StorageUnavailable) return { message: error.problem, status: exits.unavailable };
   if (error instanceof NodeRefused || error instanceof Unavailable)

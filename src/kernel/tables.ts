@@ -1,4 +1,5 @@
 /** The kernel's own tables: their migrations, in order, and the columns with personal data. */
+import { moveMigration } from "#engines/store/move/move-table.ts";
 import type { Migration } from "#engines/store/port.ts";
 import { keyringMigrations } from "./access/keyring.ts";
 import { openingMigrations } from "./access/restored-copy.ts";
@@ -20,6 +21,7 @@ export const kernelMigrations: readonly Migration[] = [
   jobQueuesMigration,
   roomsMigration,
   sharedStorageMigration,
+  moveMigration,
 ];
 
 /** The tables that the kernel creates. Idempotency records can contain names. They are kept for days and erased by actor. */
@@ -36,6 +38,7 @@ export const kernelTables: Readonly<Record<string, TableFacts>> = {
   blob_deletions: { personal: [] },
   uploads: { personal: ["file_name"] },
   upload_chunks: { personal: [] },
+  school_move: { personal: [] },
   kernel_keys: { personal: [] },
   kernel_openings: { personal: [] },
   room_leases: { personal: [] },

@@ -49,10 +49,10 @@ async function* entriesOf(source: BackupSource, snapshotFile: string): AsyncGene
       // The file is no longer used and was deleted in the meantime.
       if (holders === 0) continue;
       throw new Error(
-        `The file ${sha256} is in use, but missing from the data folder. No backup was created. For details, run: lyceum doctor`,
+        `The file ${sha256} is in use, but missing. No backup was created. For details, run: lyceum doctor`,
       );
     }
-    yield { name: blobName(sha256), bytes: stat.bytes, content: await blobs.open(sha256) };
+    yield { name: blobName(sha256), bytes: stat.bytes, content: await blobs.open(sha256, undefined, { skipsCache: true }) };
     files.push({ name: blobName(sha256), bytes: stat.bytes, sha256 });
   }
   const manifest: Manifest = {

@@ -168,6 +168,7 @@ test("a running node gives its backup over a socket that only its own user can o
     backUp: () => backUp(source()),
     answerers: {
       checkup: async () => ["looked"],
+      move: async (input) => input,
       leave: () => Promise.reject(new Error("Not now.")),
     },
     log: () => {},

@@ -7,36 +7,32 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { systemClock } from "#base/clock.ts";
 import { systemRandom } from "#base/random.ts";
-import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
-import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { backUp } from "../backup/back-up.ts";
 import { noteBackup } from "../backup/last-backup.ts";
+import { snapshotInSqlite } from "../backup/other-places.ts";
 import { checkBackup } from "../backup/restore.ts";
 import { backupOfRunningNode } from "../control-socket.ts";
 import { exits } from "../lifecycle/run-node.ts";
-import { logArchiveKeepMs } from "../open-store.ts";
+import { openOwnStore } from "../move/places.ts";
+import { openBlobs } from "../open-blobs.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
-import { type DataPaths, dataPathsOf } from "../settings/data-paths.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { version } from "../version.ts";
 import { progressLine, sizeText } from "./progress.ts";
 
 /** Writes the backup, reads it again to check every hash, and only then gives it its name. */
 export async function backup(config: Config, file: string, say: (text: string) => void): Promise<number> {
-  if (config.databaseUrl !== null)
-    throw new ConfigError(
-      "This school uses PostgreSQL. Back up the database with its own tools (pg_dump), and copy the folder of files.",
-    );
   const paths = dataPathsOf(config);
   const target = resolve(file);
   if (existsSync(target)) throw new ConfigError(`${target} already exists. Choose another name.`);
-  if (!existsSync(paths.store))
+  if (config.databaseUrl === null && !existsSync(paths.store))
     throw new ConfigError(`There is no school in ${paths.data}. Choose its folder with --data.`);
   await mkdir(dirname(target), { recursive: true });
   const draft = `${target}.part`;
   const progress = progressLine(say);
   try {
-    const running = await backupOfRunningNode(paths.data);
-    const source = running ?? ownBackup(config, paths);
+    const running = config.databaseUrl === null ? await backupOfRunningNode(paths.data) : null;
+    const source = running ?? ownBackup(config, progress.show);
     await pipeline(
       Readable.from(
         counted(source, (bytes) => progress.show(`Writing ${sizeText(bytes)}`)),
@@ -61,28 +57,14 @@ export async function backup(config: Config, file: string, say: (text: string) =
   }
 }
 
-/** Backs up a stopped node by opening its store. */
-async function* ownBackup(config: Config, paths: DataPaths): AsyncGenerator<Uint8Array> {
-  const store = await openSqliteStore({
-    folder: paths.store,
-    // The open store may delete parts of its log, which must be in the archive first.
-    logArchive: config.logArchive,
-    logArchiveKeepMs: logArchiveKeepMs(config),
-  });
-  try {
-    const blobs = await openLocalBlobStore({
-      folder: paths.blobs,
-      clock: systemClock,
-      random: systemRandom,
-    });
-    try {
-      yield* backUp({ store, blobs, scratchFolder: paths.data, version, now: systemClock.now() });
-    } finally {
-      await blobs.close();
-    }
-  } finally {
-    await store.close();
-  }
+/** Backs up a stopped node or a school on PostgreSQL, by opening its store. */
+async function* ownBackup(config: Config, progress: (text: string) => void): AsyncGenerator<Uint8Array> {
+  await using cleanUp = new AsyncDisposableStack();
+  const school = await openOwnStore(config, cleanUp);
+  const parts = { config, store: school, clock: systemClock, random: systemRandom, log: () => {} };
+  const blobs = cleanUp.adopt(await openBlobs(parts), (each) => each.close());
+  const store = school.engine === "sqlite" ? school : await snapshotInSqlite(config, school, cleanUp, progress);
+  yield* backUp({ store, blobs, scratchFolder: dataPathsOf(config).data, version, now: systemClock.now() });
 }
 
 async function* counted(

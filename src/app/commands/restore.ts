@@ -1,5 +1,5 @@
 /**
- * `lyceum restore <file>`: restores a backup into an empty data folder. With the log archive, also up to a later time.
+ * `lyceum restore <file>`: restores a backup into an empty data folder or database. With the log archive, also up to a later time.
  */
 import { existsSync } from "node:fs";
 import { systemClock } from "#base/clock.ts";
@@ -8,9 +8,11 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
 import type { RestoredToMoment, Until } from "#engines/store/sqlite/restore/restore-to-moment.ts";
 import { usedBlobs } from "../backup/back-up.ts";
+import { fillDatabase, forgetOldPlace, moveFilesToStorage, openRestoreTarget, scratchSchool } from "../backup/other-places.ts";
 import { type LaterMoment, restoreBackup } from "../backup/restore.ts";
 import { takeFilesFrom } from "../backup/take-files.ts";
 import { exits } from "../lifecycle/run-node.ts";
+import { placeOf } from "../move/places.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { type DataPaths, dataPathsOf } from "../settings/data-paths.ts";
 import { progressLine, sizeText } from "./progress.ts";
@@ -28,25 +30,34 @@ export async function restore(
   options: RestoreOptions,
   say: (text: string) => void,
 ): Promise<number> {
-  if (config.databaseUrl !== null)
-    throw new ConfigError("You can only restore a backup into a data folder. Leave out LYCEUM_DATABASE_URL.");
   if (!existsSync(options.file)) throw new ConfigError(`${options.file} doesn't exist.`);
   const paths = dataPathsOf(config);
   const moment = laterMoment(config, options);
   const progress = progressLine(say);
+  await using cleanUp = new AsyncDisposableStack();
+  cleanUp.defer(progress.end);
+  const database = config.databaseUrl === null ? null : await openRestoreTarget(config, cleanUp);
+  // Every backup is a SQLite database, so one for PostgreSQL takes a detour.
+  const unpacked = database === null ? config : await scratchSchool(config, cleanUp);
   const restored = await restoreBackup(
     options.file,
-    paths,
+    dataPathsOf(unpacked),
     (bytes) => progress.show(`Restoring ${sizeText(bytes)}`),
     moment,
-  ).finally(() => progress.end());
-  const made = new Date(restored.manifest.createdAt).toISOString();
-  say(
-    `Restored ${restored.rows} rows and ${restored.files} files into ${paths.data}, as of ${made}. Everything was checked.\n`,
   );
-  const { added } = restored;
-  if (added !== null) for (const line of describeAdded(added)) say(`${line}\n`);
-  if (added !== null) await completeFiles(paths, options.filesFrom ?? null, say);
+  progress.end();
+  const { added, manifest } = restored;
+  const notes = added === null ? [] : describeAdded(added).map((line) => `${line}\n`);
+  if (added !== null) await completeFiles(dataPathsOf(unpacked), options.filesFrom ?? null, (line) => notes.push(line));
+  await forgetOldPlace(unpacked, manifest);
+  if (database !== null) await fillDatabase(unpacked, config, database, progress.show);
+  else if (config.blobsUrl !== null) await moveFilesToStorage(config, progress.show);
+  progress.end();
+  const made = new Date(manifest.createdAt).toISOString();
+  say(
+    `Restored ${restored.rows} rows and ${restored.files} files into ${placeOf(config)}, as of ${made}. Everything was checked.\n`,
+  );
+  for (const note of notes) say(note);
   if (!existsSync(paths.masterKey))
     say(
       `Now copy the school's master key to ${paths.masterKey}. Backups don't include it, and the school can't start without it.\n`,

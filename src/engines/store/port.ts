@@ -7,6 +7,7 @@
 import type { CompiledQuery, Kysely, SchemaModule } from "kysely";
 import type { Changes } from "./changes.ts";
 import type { UnorderedEvent } from "./event-log.ts";
+import type { Departure } from "./move/departure.ts";
 import type { Cluster } from "./replica/cluster.ts";
 
 export const runCompiled = Symbol("runCompiled");
@@ -121,6 +122,8 @@ export interface Store {
    * engines do this at the next start. For others, the admin has to.
    */
   leaveNoTraceOf(deletedAt: number): void;
+  /** Only on SQLite, where the process that writes has to take part in a move. */
+  readonly departure?: Departure;
   status(): StoreStatus;
   /** Finishes running work, then releases every file and connection. */
   close(): Promise<void>;

@@ -3,6 +3,7 @@
  * SQLite's `sqlite3session.c` describes: for each table a header, then its changes.
  */
 import { idColumn, rowKey } from "../changes.ts";
+import type { ChangedRow } from "../move/departure.ts";
 import type { Connection } from "./connection.ts";
 
 const tableMark = 0x54;
@@ -21,9 +22,7 @@ export function changedRows(connection: Connection, changesets: readonly Uint8Ar
 
 function readTable(connection: Connection, reader: ChangesetReader, keys: Set<string>): void {
   const { table, isKey } = reader.header();
-  const columns = connection
-    .run("select name from pragma_table_info(?) order by cid", [table])
-    .rows.map(({ name }) => String(name));
+  const columns = columnsOf(connection, table);
   const ids = columns.filter((column) => idColumn.test(column));
   const byKey = columns.filter((_, at) => isKey[at]).map((column) => `"${column}" = ?`);
   const lookUp = `select "${ids.join('", "')}" from "${table}" where ${byKey.join(" and ")}`;
@@ -32,7 +31,7 @@ function readTable(connection: Connection, reader: ChangesetReader, keys: Set<st
   };
 
   keys.add(table);
-  while (reader.next !== undefined && reader.next !== tableMark) {
+  while (reader.isAtChange) {
     const [mark] = reader.take(2);
     const row = isKey.map(() => reader.value());
     for (const column of ids) add(column, row[columns.indexOf(column)]);
@@ -46,6 +45,31 @@ function readTable(connection: Connection, reader: ChangesetReader, keys: Set<st
   }
 }
 
+/** The primary keys of all rows in changesets that `connection` has just committed. */
+export function* changedKeys(connection: Connection, changesets: readonly Uint8Array[]): Generator<ChangedRow> {
+  for (const reader of changesets.map((changeset) => new ChangesetReader(changeset)))
+    while (reader.next === tableMark) {
+      const { table, isKey } = reader.header();
+      const columns = columnsOf(connection, table);
+      while (reader.isAtChange) {
+        const [mark] = reader.take(2);
+        const row = columns.map((column) => [column, reader.value()] as const);
+        // A new key is a deletion and an insertion, so the new values of an update don't matter.
+        if (mark === updateMark) for (const _ of columns) reader.value();
+        const key = row
+          .filter((_, at) => isKey[at])
+          .map(([column, value]) => [column, typeof value === "string" ? value : Number(value)]);
+        yield { table, key: Object.fromEntries(key) };
+      }
+    }
+}
+
+function columnsOf(connection: Connection, table: string): string[] {
+  return connection
+    .run("select name from pragma_table_info(?) order by cid", [table])
+    .rows.map(({ name }) => String(name));
+}
+
 class ChangesetReader {
   readonly #bytes: Buffer;
   #at = 0;
@@ -56,6 +80,10 @@ class ChangesetReader {
 
   get next(): number | undefined {
     return this.#bytes[this.#at];
+  }
+
+  get isAtChange(): boolean {
+    return this.next !== undefined && this.next !== tableMark;
   }
 
   take(count: number): Buffer {

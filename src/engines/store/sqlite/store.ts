@@ -6,6 +6,7 @@ import { Unavailable } from "../../errors.ts";
 import type { Changes } from "../changes.ts";
 import type { Archiver, ArchiverOptions } from "../log/archiver.ts";
 import type { RaftDisk } from "../log/disk-port.ts";
+import { SqliteDeparture } from "../move/sqlite.ts";
 import type {
   Answer,
   Database,
@@ -74,6 +75,7 @@ export class SqliteStore implements Store {
   readonly engine = "sqlite";
   readonly cluster: GroupCluster;
   readonly history: string;
+  readonly departure: SqliteDeparture;
   readonly #parts: SqliteStoreParts;
   readonly #schema = new Schema();
   readonly #trouble: Trouble;
@@ -123,6 +125,11 @@ export class SqliteStore implements Store {
       isMark: (entry) => this.#hashRounds.isMark(entry),
       onMark: (entry) => this.#hashRounds.met(entry),
       onDiverged: (error) => this.#rebuild.begin(error.message),
+    });
+    this.departure = new SqliteDeparture({
+      clock,
+      connection: () => this.#writer.generation.connection,
+      submit: (work) => this.#writer.submit(work),
     });
     this.#readers = new Readers({
       file: this.#writer.generation.paths.database,
@@ -214,7 +221,10 @@ export class SqliteStore implements Store {
   }
 
   write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<Answer<T>> {
-    return this.#writer.submit(work);
+    return this.#writer.submit((tx) => {
+      this.departure.demandOpen();
+      return work(tx);
+    });
   }
 
   async read<T>(work: (database: Database) => Promise<T>, options: ReadOptions = {}): Promise<Answer<T>> {
@@ -413,6 +423,7 @@ export class SqliteStore implements Store {
 
   #committed(position: number, changesets?: readonly Uint8Array[]): void {
     this.#readers.committed(position);
+    this.departure.committed(changesets);
     this.#archiver?.committed();
     for (const listener of [...this.#listeners]) {
       try {

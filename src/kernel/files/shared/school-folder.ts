@@ -59,38 +59,24 @@ export interface FolderParts {
 
 type School = Pick<Store, "read" | "history" | "origin">;
 
-export function schoolFolder({ store, bucket, clock, random }: FolderParts): SchoolFolder {
-  const rows = sharedRows(store);
+export function schoolFolder(parts: FolderParts): SchoolFolder {
+  const { store, bucket, clock } = parts;
   let opening: Promise<Keys> | null = null;
   let seen: { readonly at: number; readonly others: readonly string[] } | null = null;
 
-  const claim = ({ ownClaim }: Keys) =>
-    bucket.put(ownClaim, { bytes: 0, sha256: hash("sha256", ""), open: () => Readable.from([]) });
-
-  /** The claim comes first, so that a node that finds the row also finds the claim. */
-  async function setUp(): Promise<void> {
-    const schoolId = uuidv7(clock.now(), random);
-    const keys = keysIn(bucket, store, schoolId);
-    const inUse = await rows.read((db) =>
+  /** A school with files that starts with empty storage has the wrong settings. */
+  async function open(): Promise<Keys> {
+    const known = await findFolder(store, bucket);
+    if (known !== null) return known;
+    const inUse = await sharedRows(store).read((db) =>
       db.selectFrom("blobs").select("sha256").where("released_at", "is", null).limit(20).execute(),
     );
-    const found = await Promise.all(inUse.map(({ sha256 }) => bucket.stat(keys.blob(sha256))));
+    const found = await Promise.all(inUse.map(({ sha256 }) => bucket.stat(blobKey(sha256))));
     if (found.length > 0 && found.every((each) => each === null))
       throw new WrongStorage(bucket.location, "the data folder of the node that received them");
-    await bucket.create();
-    await claim(keys);
-    await rows.write((db) =>
-      db
-        .insertInto("blob_storage")
-        .values({ only_row: 1, school_id: schoolId, location: bucket.location })
-        .onConflict((conflict) => conflict.doNothing())
-        .execute(),
-    );
-    // Another node was faster.
-    if ((await recordedStorage(store))?.school_id !== schoolId) await bucket.remove(keys.ownClaim);
+    await setUpFolder(parts);
+    return open();
   }
-
-  const open = async (): Promise<Keys> => (await findFolder(store, bucket)) ?? setUp().then(open);
 
   function keys(): Promise<Keys> {
     opening ??= open().catch((error: unknown) => {
@@ -104,12 +90,33 @@ export function schoolFolder({ store, bucket, clock, random }: FolderParts): Sch
     keys,
     async otherClaims() {
       if (seen === null || clock.monotonic() - seen.at >= renewEveryMs) {
-        await claim(await keys());
+        await claim(bucket, await keys());
         seen = { at: clock.monotonic(), others: await otherClaimsIn(bucket, await keys()) };
       }
       return seen.others;
     },
   };
+}
+
+/** Gives the school a new folder. The claim comes first, so that a node that finds the row also finds the claim. */
+export async function setUpFolder({ store, bucket, clock, random }: FolderParts): Promise<void> {
+  const schoolId = uuidv7(clock.now(), random);
+  const keys = keysIn(bucket, store, schoolId);
+  await bucket.create();
+  await claim(bucket, keys);
+  await sharedRows(store).write((db) =>
+    db
+      .insertInto("blob_storage")
+      .values({ only_row: 1, school_id: schoolId, location: bucket.location })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute(),
+  );
+  // Another node was faster.
+  if ((await recordedStorage(store))?.school_id !== schoolId) await bucket.remove(keys.ownClaim);
+}
+
+function claim(bucket: Bucket, { ownClaim }: Keys): Promise<void> {
+  return bucket.put(ownClaim, { bytes: 0, sha256: hash("sha256", ""), open: () => Readable.from([]) });
 }
 
 /** Null if the school has never used shared storage. Throws `WrongStorage` if its folder isn't in this bucket. */
@@ -144,6 +151,11 @@ export async function recordedStorage(store: Pick<Store, "read">) {
   return value;
 }
 
+/** Inside the school's folder. A node that keeps its own files has them at the same paths. */
+export function blobKey(sha256: string): string {
+  return `blobs/${sha256.slice(0, 2)}/${sha256.slice(2, 4)}/${sha256}`;
+}
+
 function keysIn(bucket: Bucket, store: School, schoolId: string): Keys {
   const prefix = bucket.prefixOf(schoolId);
   return {
@@ -151,7 +163,7 @@ function keysIn(bucket: Bucket, store: School, schoolId: string): Keys {
     chunks: `${prefix}chunks/`,
     claims: `${prefix}claims/`,
     ownClaim: `${prefix}claims/${schoolId}.${store.origin === null ? "original" : copyIdOf(store)}`,
-    blob: (sha256) => `${prefix}blobs/${sha256.slice(0, 2)}/${sha256.slice(2, 4)}/${sha256}`,
+    blob: (sha256) => prefix + blobKey(sha256),
     chunk: (uploadId, sha256) => `${prefix}chunks/${uploadId}.${sha256}`,
   };
 }

@@ -35,6 +35,9 @@ export interface SharedTables extends BlobTables {
   blob_deletions: { sha256: string; started_at: number };
 }
 
+/** Their rows only make sense together with one storage, so they stay behind in a move or a restore. */
+export const storageTables = ["blob_storage", "blob_deletions", "uploads", "upload_chunks"] as const;
+
 export const sharedStorageMigration: Migration = {
   name: "kernel/0020-shared-storage",
   up: (schema) => [
