@@ -78,13 +78,19 @@ export async function fillDatabase(unpacked: Config, config: Config, target: Sto
 
 /** For a school that was just restored into the data folder, and has shared storage in its settings. */
 export async function moveFilesToStorage(config: Config, progress: Progress): Promise<void> {
-  await using cleanUp = new AsyncDisposableStack();
-  const store = await openOwnStore({ ...config, logArchive: null }, cleanUp);
-  await store.migrate(migrationsOf(slices));
-  const storage = await openNewFiles(config, store, cleanUp);
-  await copyFiles(config, store, storage, progress);
-  const { blobs } = dataPathsOf(config);
-  if (storage.bucket.location !== blobs) await rm(blobs, { recursive: true });
+  const { store: folder, blobs } = dataPathsOf(config);
+  try {
+    await using cleanUp = new AsyncDisposableStack();
+    const store = await openOwnStore({ ...config, logArchive: null }, cleanUp);
+    await store.migrate(migrationsOf(slices));
+    const storage = await openNewFiles(config, store, cleanUp);
+    await copyFiles(config, store, storage, progress);
+    if (storage.bucket.location !== blobs) await rm(blobs, { recursive: true });
+  } catch (error) {
+    // No one should start a school that has only some of its files.
+    for (const each of [folder, blobs]) await rm(each, { recursive: true, force: true });
+    throw error;
+  }
 }
 
 /** A restored school has its files with it, and hasn't moved away, whatever its original did. */

@@ -11,7 +11,7 @@ import { openBucket } from "#app/open-blobs.ts";
 import { present } from "#base/assert.ts";
 import { hourMs } from "#base/time-units.ts";
 import { parseStorageAddress } from "#engines/blobs/bucket/address.ts";
-import type { ProofOptions } from "./run.ts";
+import type { ProofOptions } from "../run.ts";
 import { credentials, type Engines, renewedCredentials, startEngines } from "./storage/engines.ts";
 import { launch, recording, signIn, startNode } from "./storage/nodes.ts";
 
@@ -127,6 +127,16 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const refused = await launch(cleanUp, ["serve", "--web-root", folder], astray).ended;
   assert.match(refused.output, /This node doesn't see the school's files/);
   print("check-files and doctor find nothing wrong; a node with other storage refuses to start");
+
+  const backup = join(folder, "school.backup");
+  assert.match((await launch(cleanUp, ["backup", backup], settings("b")).ended).output, /Everything was checked/);
+  const copy = { ...settings("copy"), LYCEUM_DATABASE_URL: await engines.newDatabase("copy") };
+  assert.match((await launch(cleanUp, ["restore", backup], copy).ended).output, /Everything was checked/);
+  const restored = await startNode(cleanUp, copy, "serve");
+  assert.equal((await fetch(`${restored.url}/readyz`)).status, 503, "a restored school starts closed");
+  await (await signIn(restored.url)).demandFile(restored.url, largeId, large);
+  assert.doesNotMatch(restored.output() + (await doctor()).output, /another copy/i);
+  print("a backup of the running school was restored into another database and the same bucket");
 
   await proveBucket(engines, print);
 }

@@ -8,7 +8,7 @@ import { bareEnvironment } from "#app/testing/environment.ts";
 import { eventually } from "#app/testing/two-processes.ts";
 import { credentials } from "./engines.ts";
 
-const program = join(import.meta.dirname, "../../../src/app/main.ts");
+const program = join(import.meta.dirname, "../../../../src/app/main.ts");
 export const password = "correct horse battery";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -50,8 +50,8 @@ export async function startNode(cleanUp: AsyncDisposableStack, environment: Envi
   return { ...node, url };
 }
 
-/** The demo school's admin. The session works on every node. */
-export async function signIn(url: string, email: string = people.rowan.email) {
+/** Signs in, by default as the demo school's admin. The session works on every node. */
+export async function signIn(url: string, account: { email: string; password: string } = { email: people.rowan.email, password }) {
   let token = "";
   const send = (at: string, path: string, init: RequestInit & { headers?: Record<string, string> } = {}) =>
     fetch(new URL(path, `${at}/api/v1/`), {
@@ -65,7 +65,7 @@ export async function signIn(url: string, email: string = people.rowan.email) {
     assert.ok(response.ok, await response.clone().text());
     return (await response.json()) as T;
   }
-  token = (await json<{ token: string }>(post(url, "identity/sign-in", { email, password }))).token;
+  token = (await json<{ token: string }>(post(url, "identity/sign-in", account))).token;
 
   const tus = { "tus-resumable": "1.0.0" };
   async function beginUpload(at: string, bytes: Uint8Array): Promise<string> {
