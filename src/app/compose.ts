@@ -38,6 +38,7 @@ import { joinFleet } from "./fleet/join-fleet.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { jobFigures, type Load, loadOf } from "./load.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
+import { answerMove, untilSchoolIsHere, watchForDeparture } from "./move/node-side.ts";
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
 import { openLimiter, openOwnBus, openSharedBus } from "./open-bus.ts";
 import { openDestinations } from "./open-destinations.ts";
@@ -75,8 +76,8 @@ export interface Addresses {
 export interface Node {
   readonly kernel: Kernel;
   readonly publicUrl: () => string;
-  /** Resolves once this node has left its cluster and should stop. */
-  readonly left: Promise<void>;
+  /** Resolves with the reason once this node should stop: it has left its cluster, or the school has moved. */
+  readonly left: Promise<string>;
   /** How long `close` waits for the load balancer before it closes the ports. */
   readonly drainMs: number;
   /** Opens the doors that its roles need. Null without the role web: then it has no address for people or programs. */
@@ -96,9 +97,9 @@ export async function openNode(parts: NodeParts): Promise<Node> {
   const random = parts.random ?? systemRandom;
   const paths = dataPathsOf(config);
   const needs = needsOfRoles(config.roles);
-  const left = Promise.withResolvers<void>();
+  const left = Promise.withResolvers<string>();
   const noteDeparture = departureFrom(paths.cluster, clock);
-  const depart = () => noteDeparture().then(left.resolve);
+  const depart = () => noteDeparture().then(() => left.resolve("this node is no longer a member of its cluster"));
   // Everything that is opened is closed again in reverse order, when a later step fails or the node stops.
   const opened: (() => Promise<void> | void)[] = [];
   const closeAll = async () => {
@@ -138,6 +139,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       log,
     });
     opened.push(() => store.close());
+    await untilSchoolIsHere(store, membership !== null, log);
+    opened.push(watchForDeparture(store, clock, left.resolve));
     const { cluster } = store;
     seen.cluster = cluster;
     const ownBlobs = await openBlobs({ config, store, clock, random, log });
@@ -253,6 +256,7 @@ export async function openNode(parts: NodeParts): Promise<Node> {
         backUp: backUpNow,
         answerers: {
           checkup: async () => (await checkup()).map((finding) => ({ ...finding })),
+          move: answerMove(store, blobs),
           async leave() {
             await leaveCluster({ kernel, cluster, clock });
             await depart();

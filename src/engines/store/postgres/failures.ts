@@ -5,6 +5,7 @@
  */
 import pg from "pg";
 import { OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import { movingMessage } from "../move/departure.ts";
 
 /** The primary is gone, or isn't the primary anymore. Nothing was done, and another connection may have more luck. */
 export class Unreachable extends Unavailable {}
@@ -79,8 +80,12 @@ export function toStoreError(error: unknown): unknown {
   return reason === undefined ? error : new Unavailable(reason[1], { retryAfterMs: reason[2], cause: error });
 }
 
+/** Our own SQLSTATE, for a database that the school is moving away from. */
+export const movingCode = "LY001";
+
 /** Error classes that go away, or that an admin can fix. */
 const temporary: readonly (readonly [pattern: RegExp, message: string, retryAfterMs: number])[] = [
+  [new RegExp(movingCode), movingMessage, 5_000],
   [/^53100$/, "The database's disk is full. Nothing can be changed until there is space.", 30_000],
   [/^53/, "The database has run out of memory or connections.", 5_000],
   [/^57/, "This took longer than the database allows.", 5_000],
