@@ -46,7 +46,7 @@ export async function move(from: Config, flags: Flags, say: (text: string) => vo
   const pause = moved === null ? "" : ` The last changes took ${(moved.pauseMs / 1_000).toFixed(1)} s.`;
   report.done(`The school is now in ${placeOf(to)}.${pause} The old nodes stop by themselves.`);
   report.done(`Start it now, with the same master key and these settings:\n\n${settingsOf(to).join("\n")}\n`);
-  return moved === null ? exits.ok : compareAgain(moved, report);
+  return moved === null ? exits.ok : await compareAgain(moved, report);
 }
 
 /** The same settings, with another database and other storage. */
