@@ -1,11 +1,11 @@
 /**
- * A node's copies of recently used files, and space for those that are arriving. Nothing in it is needed: it's emptied
- * at each start.
+ * A node's copies of recently used files, and space for those that are arriving. Nothing in it is needed: each
+ * start begins with an empty one.
  */
 import { randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdir, mkdtemp, readdir, rename, rm, stat, utimes } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { Clock } from "#base/clock.ts";
 import { NoDiskSpace } from "#engines/errors.ts";
@@ -16,6 +16,7 @@ import type { BlobStat, Sha256 } from "../port.ts";
 export const inUseMs = 60_000;
 /** Unused copies are deleted after this time, so none outlives a file that was erased. */
 export const idleMsMax = 3_600_000;
+const abandonedMs = 15 * inUseMs;
 /** Even an empty file takes this much space. */
 const blockBytes = 4_096;
 
@@ -45,11 +46,9 @@ export async function openFileCache(options: {
   readonly clock: Clock;
 }): Promise<FileCache> {
   const { parent, bytesMax, clock } = options;
-  const folder = join(parent, String(process.pid));
   await mkdir(parent, { recursive: true, mode: 0o700 });
-  for (const name of await readdir(parent))
-    if (!isOtherProcess(Number(name))) await rm(join(parent, name), { recursive: true, force: true });
-  await mkdir(folder);
+  const folder = await mkdtemp(join(parent, "files-"));
+  await removeAbandoned(folder);
   /** The least recently used first. */
   const entries = new Map<Sha256, CachedFile & { readonly usedAt: number }>();
   const loading = new Map<Sha256, Promise<CachedFile>>();
@@ -109,8 +108,8 @@ export async function openFileCache(options: {
   function trimRegularly(): void {
     stopTrimming = clock.after(inUseMs, () => {
       trimRegularly();
-      // A file that can't be deleted now goes at the next start.
-      trim().catch(() => {});
+      // What can't be deleted now goes later, with the whole folder.
+      Promise.all([trim(), removeAbandoned(folder)]).catch(() => {});
     });
   }
   trimRegularly();
@@ -139,10 +138,13 @@ export async function openFileCache(options: {
   };
 }
 
-function isOtherProcess(pid: number): boolean {
-  try {
-    return pid !== process.pid && process.kill(pid, 0);
-  } catch {
-    return false;
+/** Shows that `own` is in use, and deletes the folders next to it whose process has died. */
+async function removeAbandoned(own: string): Promise<void> {
+  const now = new Date();
+  await utimes(own, now, now);
+  for (const name of await readdir(dirname(own))) {
+    const folder = join(dirname(own), name);
+    const touchedAt = (await stat(folder).catch(() => null))?.mtimeMs ?? Number(now);
+    if (Number(now) - touchedAt > abandonedMs) await rm(folder, { recursive: true, force: true });
   }
 }
