@@ -99,7 +99,8 @@ export async function openNode(parts: NodeParts): Promise<Node> {
   const needs = needsOfRoles(config.roles);
   const left = Promise.withResolvers<string>();
   const noteDeparture = departureFrom(paths.cluster, clock);
-  const depart = () => noteDeparture().then(() => left.resolve("this node is no longer a member of its cluster"));
+  const depart = () =>
+    noteDeparture().then(() => left.resolve("this node is no longer a member of its cluster"));
   // Everything that is opened is closed again in reverse order, when a later step fails or the node stops.
   const opened: (() => Promise<void> | void)[] = [];
   const closeAll = async () => {

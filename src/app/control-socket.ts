@@ -47,13 +47,15 @@ export async function openControlSocket(parts: {
     const { method, url = "/" } = incoming;
     const question = method === "POST" ? questionIn(url) : null;
     if (question !== null) {
-      json(incoming).then((input) => parts.answerers[question](input as JsonValue)).then(
-        (answer) => response.end(JSON.stringify({ answer })),
-        (error: unknown) => {
-          const message = error instanceof Error ? error.message : String(error);
-          response.writeHead(409).end(JSON.stringify({ refused: message }));
-        },
-      );
+      json(incoming)
+        .then((input) => parts.answerers[question](input as JsonValue))
+        .then(
+          (answer) => response.end(JSON.stringify({ answer })),
+          (error: unknown) => {
+            const message = error instanceof Error ? error.message : String(error);
+            response.writeHead(409).end(JSON.stringify({ refused: message }));
+          },
+        );
       return;
     }
     if (method !== "GET" || url !== "/backup") {

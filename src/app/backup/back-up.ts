@@ -52,7 +52,11 @@ async function* entriesOf(source: BackupSource, snapshotFile: string): AsyncGene
         `The file ${sha256} is in use, but missing. No backup was created. For details, run: lyceum doctor`,
       );
     }
-    yield { name: blobName(sha256), bytes: stat.bytes, content: await blobs.open(sha256, undefined, { skipsCache: true }) };
+    yield {
+      name: blobName(sha256),
+      bytes: stat.bytes,
+      content: await blobs.open(sha256, undefined, { skipsCache: true }),
+    };
     files.push({ name: blobName(sha256), bytes: stat.bytes, sha256 });
   }
   const manifest: Manifest = {

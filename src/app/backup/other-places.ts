@@ -60,7 +60,12 @@ export async function openRestoreTarget(config: Config, cleanUp: AsyncDisposable
 }
 
 /** Copies the school that was restored in `unpacked` into PostgreSQL. Like every restored school, it starts closed. */
-export async function fillDatabase(unpacked: Config, config: Config, target: Store, progress: Progress): Promise<void> {
+export async function fillDatabase(
+  unpacked: Config,
+  config: Config,
+  target: Store,
+  progress: Progress,
+): Promise<void> {
   await using cleanUp = new AsyncDisposableStack();
   const restored = await openOwnStore(unpacked, cleanUp);
   await restored.migrate(migrationsOf(slices));
@@ -113,7 +118,12 @@ async function copyRows(source: RowSource, target: Store, progress: Progress): P
 }
 
 /** The restore has already reported files that are missing. */
-async function copyFiles(unpacked: Config, store: Store, storage: FilePlace, progress: Progress): Promise<void> {
+async function copyFiles(
+  unpacked: Config,
+  store: Store,
+  storage: FilePlace,
+  progress: Progress,
+): Promise<void> {
   const own = { bucket: folderBucket(dataPathsOf(unpacked).blobs), keyOf: blobKey };
   const files = new FileCopy(rowSource(store), own, storage);
   await files.copyAll(() => progress(`Copying ${files.files} files, ${sizeText(files.bytes)}`));

@@ -63,7 +63,8 @@ async function* ownBackup(config: Config, progress: (text: string) => void): Asy
   const school = await openOwnStore(config, cleanUp);
   const parts = { config, store: school, clock: systemClock, random: systemRandom, log: () => {} };
   const blobs = cleanUp.adopt(await openBlobs(parts), (each) => each.close());
-  const store = school.engine === "sqlite" ? school : await snapshotInSqlite(config, school, cleanUp, progress);
+  const store =
+    school.engine === "sqlite" ? school : await snapshotInSqlite(config, school, cleanUp, progress);
   yield* backUp({ store, blobs, scratchFolder: dataPathsOf(config).data, version, now: systemClock.now() });
 }
 

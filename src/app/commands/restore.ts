@@ -8,7 +8,13 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
 import type { RestoredToMoment, Until } from "#engines/store/sqlite/restore/restore-to-moment.ts";
 import { usedBlobs } from "../backup/back-up.ts";
-import { fillDatabase, forgetOldPlace, moveFilesToStorage, openRestoreTarget, scratchSchool } from "../backup/other-places.ts";
+import {
+  fillDatabase,
+  forgetOldPlace,
+  moveFilesToStorage,
+  openRestoreTarget,
+  scratchSchool,
+} from "../backup/other-places.ts";
 import { type LaterMoment, restoreBackup } from "../backup/restore.ts";
 import { takeFilesFrom } from "../backup/take-files.ts";
 import { exits } from "../lifecycle/run-node.ts";
@@ -48,7 +54,8 @@ export async function restore(
   progress.end();
   const { added, manifest } = restored;
   const notes = added === null ? [] : describeAdded(added).map((line) => `${line}\n`);
-  if (added !== null) await completeFiles(dataPathsOf(unpacked), options.filesFrom ?? null, (line) => notes.push(line));
+  if (added !== null)
+    await completeFiles(dataPathsOf(unpacked), options.filesFrom ?? null, (line) => notes.push(line));
   await forgetOldPlace(unpacked, manifest);
   if (database !== null) await fillDatabase(unpacked, config, database, progress.show);
   else if (config.blobsUrl !== null) await moveFilesToStorage(config, progress.show);

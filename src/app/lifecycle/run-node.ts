@@ -66,14 +66,11 @@ export function untilStopped(
     });
     // A closed terminal ends its programs. For a service, the same signal means that a file has changed.
     process.on("SIGHUP", () => (process.stdout.isTTY ? stop("SIGHUP") : void node.reload()));
-    node.left?.then(
-      stop,
-      (error: unknown) => {
-        log("error", "this node was removed from its cluster, but couldn't save that", {
-          error: String(error),
-        });
-        stop("this node was removed from its cluster");
-      },
-    );
+    node.left?.then(stop, (error: unknown) => {
+      log("error", "this node was removed from its cluster, but couldn't save that", {
+        error: String(error),
+      });
+      stop("this node was removed from its cluster");
+    });
   });
 }

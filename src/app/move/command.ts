@@ -57,17 +57,34 @@ async function targetOf(from: Config, flags: Flags): Promise<Config> {
     if (text !== undefined && value === null) throw new ConfigError(`--to-${name} must be ${takes}.`);
     return value;
   };
-  const [data, databaseUrl, blobsUrl] = [option(settings.data), option(settings.databaseUrl), option(settings.blobsUrl)];
+  const [data, databaseUrl, blobsUrl] = [
+    option(settings.data),
+    option(settings.databaseUrl),
+    option(settings.blobsUrl),
+  ];
   if (data === null && databaseUrl === null)
     throw new ConfigError(
       "Say where the school should go: --to-database-url postgres://… --to-blobs-url s3://…, or --to-data FOLDER for a single node.",
     );
-  const to = { ...from, data: data ?? from.data, databaseUrl, databaseReplicaUrls: [], blobsUrl, logArchive: null };
+  const to = {
+    ...from,
+    data: data ?? from.data,
+    databaseUrl,
+    databaseReplicaUrls: [],
+    blobsUrl,
+    logArchive: null,
+  };
   if (placeOf(to) === placeOf(from)) throw new ConfigError(`The school is already in ${placeOf(to)}.`);
   const paths = dataPathsOf(to);
   if (data === null && existsSync(paths.clusterNote))
-    throw new ConfigError("The new nodes can't use a cluster's data folder. Choose a new one with --to-data.");
-  if (databaseUrl === null && !existsSync(paths.store) && (await readdir(paths.blobs).catch(() => [])).length > 0)
+    throw new ConfigError(
+      "The new nodes can't use a cluster's data folder. Choose a new one with --to-data.",
+    );
+  if (
+    databaseUrl === null &&
+    !existsSync(paths.store) &&
+    (await readdir(paths.blobs).catch(() => [])).length > 0
+  )
     throw new ConfigError(`${paths.data} already has files. Choose an empty folder.`);
   return to;
 }
@@ -81,18 +98,29 @@ async function stayIfSafe(options: MoveOptions): Promise<void> {
   } catch {
     // The first error is the one to show.
     if ((await readMove(old.store).catch(() => null))?.state === "leaving")
-      report.done("The school is paused. To finish the move, run this command again. To stay here, add --cancel.");
+      report.done(
+        "The school is paused. To finish the move, run this command again. To stay here, add --cancel.",
+      );
   }
 }
 
 /** Every row was compared when it was copied. This also proves that no change was missed, and no one waits for it. */
 async function compareAgain({ rows, files }: Moved, report: MoveReporter): Promise<number> {
-  const old = await rows.hashSource((count) => report.progress(`Reading the old database once more: ${count} rows`));
-  report.done(`Old database: ${old.rows} rows, hash ${old}\nNew database: ${rows.hash.rows} rows, hash ${rows.hash}`);
-  for (const sha256 of files.lost) report.done(`The file ${sha256} was missing or damaged, and wasn't moved.`);
+  const old = await rows.hashSource((count) =>
+    report.progress(`Reading the old database once more: ${count} rows`),
+  );
+  report.done(
+    `Old database: ${old.rows} rows, hash ${old}\nNew database: ${rows.hash.rows} rows, hash ${rows.hash}`,
+  );
+  for (const sha256 of files.lost)
+    report.done(`The file ${sha256} was missing or damaged, and wasn't moved.`);
   if (String(old) !== String(rows.hash))
-    throw new MoveRefused("The databases differ. Was the old one changed by hand? Keep it, and report this as a bug.");
-  report.done(`Both are equal, and so are ${files.files} files. You can delete the old copy once you have a new backup.`);
+    throw new MoveRefused(
+      "The databases differ. Was the old one changed by hand? Keep it, and report this as a bug.",
+    );
+  report.done(
+    `Both are equal, and so are ${files.files} files. You can delete the old copy once you have a new backup.`,
+  );
   return exits.ok;
 }
 

@@ -53,7 +53,10 @@ export class FileCopy {
     while (unique.length > 0) {
       const rows = await this.#select("in", unique.splice(-pageMax));
       const found = await Promise.all(rows.map(({ sha256 }) => bucket.stat(keyOf(sha256))));
-      await this.#copyEach(rows.filter((_row, index) => found[index] === null), () => {});
+      await this.#copyEach(
+        rows.filter((_row, index) => found[index] === null),
+        () => {},
+      );
     }
   }
 
@@ -85,7 +88,8 @@ export class FileCopy {
     const [source, target] = [this.#source, this.#target];
     if (!(await isIntact(target, sha256))) {
       await source.fetch?.(sha256);
-      const open = async () => present(await source.bucket.get(source.keyOf(sha256)), "the file was just there");
+      const open = async () =>
+        present(await source.bucket.get(source.keyOf(sha256)), "the file was just there");
       const isCopied =
         (await source.bucket.stat(source.keyOf(sha256))) !== null &&
         (await unlessDamaged(target.bucket.put(target.keyOf(sha256), { sha256, bytes, open })));
@@ -94,7 +98,9 @@ export class FileCopy {
         return;
       }
       if (!(await isIntact(target, sha256)))
-        throw new MoveRefused(`${target.bucket.location} returns other bytes than it got for the file ${sha256}.`);
+        throw new MoveRefused(
+          `${target.bucket.location} returns other bytes than it got for the file ${sha256}.`,
+        );
     }
     this.lost.delete(sha256);
     this.files++;
@@ -105,9 +111,11 @@ export class FileCopy {
 async function isIntact({ bucket, keyOf }: FilePlace, sha256: string): Promise<boolean> {
   const body = await bucket.get(keyOf(sha256));
   if (body === null) return false;
-  return unlessDamaged((async () => {
-    for await (const _chunk of verified(body, sha256));
-  })());
+  return unlessDamaged(
+    (async () => {
+      for await (const _chunk of verified(body, sha256));
+    })(),
+  );
 }
 
 /** Returns false if `work` met a damaged file. */

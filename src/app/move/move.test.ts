@@ -88,7 +88,10 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
       old.departure.close(state).then(() => Promise.reject(new Error("killed")));
     const dying = { ...old, departure: { ...old.departure, close } };
     const report = { progress: quiet, done: quiet };
-    await assert.rejects(moveSchool({ from: small, to: large, old: dying, target, report, skipsLostFiles: false }), /killed/);
+    await assert.rejects(
+      moveSchool({ from: small, to: large, old: dying, target, report, skipsLostFiles: false }),
+      /killed/,
+    );
     await assert.rejects(addFile(first, "refused"), /moving/);
     assert.equal((await readMove(target))?.state, "arriving");
     await cancelMove({ old, target });
@@ -101,15 +104,18 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
   const second = await run(large);
   await demandFiles(second, acknowledged);
 
-  await t.test("a backup of PostgreSQL is restored on a single node with shared storage, and starts closed", async () => {
-    const file = join(folder, "school.backup");
-    await backup(large, file, quiet);
-    const copy = configOf("c", { "blobs-url": storage });
-    await restore(copy, { file }, quiet);
-    const node = await run(copy);
-    await demandFiles(node, acknowledged);
-    present(node.kernel.services.restoredCopy.closedSince(), "it is closed");
-  });
+  await t.test(
+    "a backup of PostgreSQL is restored on a single node with shared storage, and starts closed",
+    async () => {
+      const file = join(folder, "school.backup");
+      await backup(large, file, quiet);
+      const copy = configOf("c", { "blobs-url": storage });
+      await restore(copy, { file }, quiet);
+      const node = await run(copy);
+      await demandFiles(node, acknowledged);
+      present(node.kernel.services.restoredCopy.closedSince(), "it is closed");
+    },
+  );
 
   await moveWhileWriting(second, large, { "to-data": join(folder, "d") });
   await assert.rejects(open(large), /has moved to/);

@@ -52,16 +52,21 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
   const { from, to, old, target, report } = options;
   const [departing, arriving] = [await readMove(old.store), await readMove(target)];
   const isClosed = hasClosed(departing);
-  if (departing?.state === "arriving") throw new MoveRefused(`The school hasn't completely arrived in ${placeOf(from)}.`);
+  if (departing?.state === "arriving")
+    throw new MoveRefused(`The school hasn't completely arrived in ${placeOf(from)}.`);
   if (isClosed && departing.id !== arriving?.id)
-    throw new MoveRefused(`This school ${departing.state === "moved" ? "has moved" : "is moving"} to ${departing.place}.`);
+    throw new MoveRefused(
+      `This school ${departing.state === "moved" ? "has moved" : "is moving"} to ${departing.place}.`,
+    );
   const move = { id: isClosed ? departing.id : randomUUID(), place: placeOf(to) };
   if (isClosed && arriving?.state !== "arriving") {
     await old.departure.close({ ...move, state: "moved" });
     return null;
   }
   if (old.store.origin !== null && (await findOpening(old.store)) === null)
-    throw new MoveRefused("This school was restored and is still closed. Open it first, or restore it into the new place.");
+    throw new MoveRefused(
+      "This school was restored and is still closed. Open it first, or restore it into the new place.",
+    );
 
   await using cleanUp = new AsyncDisposableStack();
   await prepareTarget(target, to);
@@ -69,7 +74,10 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
   const rows = await RowCopy.between(source, target);
   const arrival = { id: move.id, place: placeOf(from) };
   await target.write(({ database }) => saveMove(database, { ...arrival, state: "arriving" }));
-  const oldFiles = { ...(await openFiles(from, old.store, cleanUp)), ...(old.departure.fetch && { fetch: old.departure.fetch }) };
+  const oldFiles = {
+    ...(await openFiles(from, old.store, cleanUp)),
+    ...(old.departure.fetch && { fetch: old.departure.fetch }),
+  };
   const files = new FileCopy(source, oldFiles, await openNewFiles(to, target, cleanUp));
   const demandAllFiles = () => {
     if (files.lost.size === 0 || options.skipsLostFiles) return;
@@ -79,11 +87,17 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
   };
 
   if (!isClosed) await old.departure.record(move.id);
-  const takeChanges = isClosed ? async () => [] : keepTaking(() => old.departure.takeChanges(move.id), cleanUp);
-  await files.copyAll((fraction) => report.progress(`Copying files: ${percent(fraction)}, ${sizeText(files.bytes)}`));
+  const takeChanges = isClosed
+    ? async () => []
+    : keepTaking(() => old.departure.takeChanges(move.id), cleanUp);
+  await files.copyAll((fraction) =>
+    report.progress(`Copying files: ${percent(fraction)}, ${sizeText(files.bytes)}`),
+  );
   demandAllFiles();
   report.done(`Copied and compared ${files.files} files, ${sizeText(files.bytes)}.`);
-  await rows.copyAll((table, fraction) => report.progress(`Copying rows: ${percent(fraction)} of the tables, ${rows.hash.rows} rows, now ${table}`));
+  await rows.copyAll((table, fraction) =>
+    report.progress(`Copying rows: ${percent(fraction)} of the tables, ${rows.hash.rows} rows, now ${table}`),
+  );
   report.done(`Copied and compared ${rows.hash.rows} rows.`);
 
   async function catchUp(): Promise<void> {
@@ -91,7 +105,9 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
     rows.markStale(changes);
     report.progress(`Catching up with ${rows.staleCount} changed rows`);
     await rows.catchUp();
-    await files.copyNew(changes.filter(({ table }) => table === "blobs").map(({ key }) => String(key.sha256)));
+    await files.copyNew(
+      changes.filter(({ table }) => table === "blobs").map(({ key }) => String(key.sha256)),
+    );
   }
   for (let round = 1; round <= roundsMax; round++) {
     const startedAt = performance.now();
@@ -112,7 +128,11 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
 }
 
 /** The last step of filling a database. From then on, nodes can use it. */
-export async function openTarget(source: RowSource, target: Store, arrival: Omit<Move, "state">): Promise<void> {
+export async function openTarget(
+  source: RowSource,
+  target: Store,
+  arrival: Omit<Move, "state">,
+): Promise<void> {
   const tail = await source.read((database) => readEventLogTail(database, source.engine));
   await target.write(async (tx) => {
     await demandArriving(tx.database, arrival.id);

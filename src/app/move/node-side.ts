@@ -22,7 +22,9 @@ export function answerMove(store: Store, blobs: Blobs): (input: JsonValue) => Pr
   return async (input) => {
     const { method, argument } = input as { method: keyof NodeDeparture; argument: never };
     if (method === "record" && store.cluster?.view().leaderId !== store.cluster?.view().selfId)
-      throw new MoveRefused("Run this command on the cluster's leader. To find it, run: lyceum cluster status");
+      throw new MoveRefused(
+        "Run this command on the cluster's leader. To find it, run: lyceum cluster status",
+      );
     const answer = await (method === "fetch" ? blobs.stat(argument) : departure[method](argument));
     return (answer ?? null) as JsonValue;
   };
@@ -32,7 +34,8 @@ export function answerMove(store: Store, blobs: Blobs): (input: JsonValue) => Pr
 export function departureOfNode(data: string, isInCluster: boolean): Departure & Partial<NodeDeparture> {
   async function ask<Answer>(method: keyof NodeDeparture, argument: string | Move | null): Promise<Answer> {
     const said = await askRunningNode(data, "move", { method, argument } as JsonValue);
-    if (said === null) throw new MoveRefused("The school was stopped during the move. Run the command again.");
+    if (said === null)
+      throw new MoveRefused("The school was stopped during the move. Run the command again.");
     return said.answer as Answer;
   }
   return {
@@ -47,10 +50,15 @@ export function departureOfNode(data: string, isInCluster: boolean): Departure &
 /** Refuses a school that has moved away. Waits for one that is arriving, so that new nodes can be started early. */
 export async function untilSchoolIsHere(store: Store, isInCluster: boolean, log: Log): Promise<void> {
   // A node of a cluster may have no data yet, and its leader is needed to finish or cancel a move.
-  const look = () => readMove(store).catch((error: unknown) => (isInCluster && error instanceof Unavailable ? null : Promise.reject(error)));
+  const look = () =>
+    readMove(store).catch((error: unknown) =>
+      isInCluster && error instanceof Unavailable ? null : Promise.reject(error),
+    );
   let move = await look();
   if (move?.state === "moved")
-    throw new MoveRefused(`This school has moved to ${move.place}. Start Lyceum with the settings for that place.`);
+    throw new MoveRefused(
+      `This school has moved to ${move.place}. Start Lyceum with the settings for that place.`,
+    );
   if (move?.state === "leaving" && !isInCluster)
     throw new MoveRefused(
       `This school's move to ${move.place} was interrupted. To finish it, run lyceum move again. To stay here, add --cancel.`,
@@ -58,7 +66,8 @@ export async function untilSchoolIsHere(store: Store, isInCluster: boolean, log:
   if (move?.state !== "arriving") return;
   const unfinished = `The school hasn't completely arrived from ${move.place}.`;
   // This node would keep the folder locked.
-  if (store.engine === "sqlite") throw new MoveRefused(`${unfinished} Run the same command again to finish it.`);
+  if (store.engine === "sqlite")
+    throw new MoveRefused(`${unfinished} Run the same command again to finish it.`);
   log("warn", `${unfinished} This node starts as soon as it has.`);
   for (; move?.state === "arriving"; move = await look()) await sleep(arrivalPollMs);
 }

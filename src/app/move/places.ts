@@ -1,7 +1,7 @@
 /** Opens the two ends of a move: a school that may be running, and an empty database. */
 import { existsSync } from "node:fs";
-import { systemClock as clock } from "#base/clock.ts";
 import { present } from "#base/assert.ts";
+import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { folderBucket } from "#engines/blobs/bucket/folder.ts";
 import { type Departure, MoveRefused } from "#engines/store/move/departure.ts";
@@ -47,12 +47,17 @@ export async function openOldSchool(config: Config, cleanUp: AsyncDisposableStac
     const store = await openOwnStore(config, cleanUp);
     return { store, departure: cleanUp.use(openPostgresDeparture(config.databaseUrl)) };
   }
-  if (!existsSync(folder)) throw new MoveRefused(`There is no school in ${data}. Choose its folder with --data.`);
+  if (!existsSync(folder))
+    throw new MoveRefused(`There is no school in ${data}. Choose its folder with --data.`);
   if (await isNodeRunning(data)) {
     const reader = cleanUp.adopt(openSqliteReader({ folder }), (each) => each.close());
-    return { store: { ...reader, engine: "sqlite" }, departure: departureOfNode(data, existsSync(clusterNote)) };
+    return {
+      store: { ...reader, engine: "sqlite" },
+      departure: departureOfNode(data, existsSync(clusterNote)),
+    };
   }
-  if (existsSync(clusterNote)) throw new MoveRefused("Start the cluster, and run this command on its leader.");
+  if (existsSync(clusterNote))
+    throw new MoveRefused("Start the cluster, and run this command on its leader.");
   const store = await openOwnStore(config, cleanUp);
   return { store, departure: present(store.departure, "SQLite records its own changes") };
 }
@@ -85,12 +90,17 @@ export async function openFiles(
   }
   const bucket = cleanUp.adopt(await openBucket(address, quiet), (each) => each.close());
   const keys = await findFolder(store, bucket);
-  if (keys === null) throw new MoveRefused(`This school has never used ${bucket.location}. Check LYCEUM_BLOBS_URL.`);
+  if (keys === null)
+    throw new MoveRefused(`This school has never used ${bucket.location}. Check LYCEUM_BLOBS_URL.`);
   return { bucket, keyOf: keys.blob };
 }
 
 /** The same for a database that is still being filled. It gets its own folder in shared storage. */
-export async function openNewFiles(config: Config, store: Store, cleanUp: AsyncDisposableStack): Promise<FilePlace> {
+export async function openNewFiles(
+  config: Config,
+  store: Store,
+  cleanUp: AsyncDisposableStack,
+): Promise<FilePlace> {
   const address = storageAddressOf(config);
   if (address !== null && (await recordedStorage(store)) === undefined) {
     const bucket = cleanUp.adopt(await openBucket(address, quiet), (each) => each.close());

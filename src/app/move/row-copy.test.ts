@@ -41,7 +41,10 @@ eachEngine("copying rows", (engine) => {
     for (const store of [source, target]) await store.migrate([migration]);
     const reseated = seats.map((seat) => ({ ...seat, person: `person ${299 - seat.number}` }));
     await fill(source, seats);
-    await fill(target, [...reseated.slice(10), { room: "😀", number: 999, person: "gone", score: 1, photo: null }]);
+    await fill(target, [
+      ...reseated.slice(10),
+      { room: "😀", number: 999, person: "gone", score: 1, photo: null },
+    ]);
     const copy = await RowCopy.between(rowSource(source), target);
     await copy.copyAll(() => {});
     await copy.finish();
@@ -53,6 +56,7 @@ eachEngine("copying rows", (engine) => {
     await copy.finish();
     const independent = await (await RowCopy.between(rowSource(target), source)).hashSource(() => {});
     assert.equal(independent.rows, 299);
-    for (const sum of [independent, await copy.hashSource(() => {})]) assert.equal(String(copy.hash), String(sum));
+    for (const sum of [independent, await copy.hashSource(() => {})])
+      assert.equal(String(copy.hash), String(sum));
   });
 });

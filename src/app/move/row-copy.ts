@@ -70,7 +70,11 @@ export class RowCopy {
       throw new MoveRefused(
         "The school's tables aren't those of this version of Lyceum. Use the version that the school runs, or start it once with this one.",
       );
-    return new RowCopy(source, target, tables.filter(({ name }) => !localTables.includes(name)));
+    return new RowCopy(
+      source,
+      target,
+      tables.filter(({ name }) => !localTables.includes(name)),
+    );
   }
 
   private constructor(source: RowSource, target: Store, tables: readonly Table[]) {
@@ -96,7 +100,9 @@ export class RowCopy {
       }
       // Without statistics, the school's first queries would be slow.
       if (this.#target.engine === "postgres")
-        await this.#target.write(({ database }) => sql`analyze ${sql.table(table.name)}`.execute(tablesOf(database)));
+        await this.#target.write(({ database }) =>
+          sql`analyze ${sql.table(table.name)}`.execute(tablesOf(database)),
+        );
     }
   }
 
@@ -134,7 +140,10 @@ export class RowCopy {
     const sum = new RowHash();
     for (const table of this.#tables)
       for await (const { rows } of this.#pagesOf(table)) {
-        sum.add(table, rows.map((row) => encode(row, table.columns)));
+        sum.add(
+          table,
+          rows.map((row) => encode(row, table.columns)),
+        );
         onProgress(sum.rows);
       }
     return sum;
@@ -149,7 +158,9 @@ export class RowCopy {
       yield { rows, isLast };
       if (isLast) return;
       after = rows.at(-1) ?? null;
-      const fitting = Math.floor((limit * pageCharactersMax) / rows.reduce((sum, row) => sum + sizeOf(row), 1));
+      const fitting = Math.floor(
+        (limit * pageCharactersMax) / rows.reduce((sum, row) => sum + sizeOf(row), 1),
+      );
       limit = Math.max(pageRowsMin, Math.min(fitting, 4 * limit, pageRowsMax));
     }
   }
@@ -179,7 +190,9 @@ export class RowCopy {
       });
     }
     // In a command, PostgreSQL uses the primary key even before it has statistics.
-    const after = isChanged ? byText((await this.#target.write(({ database }) => select(database))).value) : before;
+    const after = isChanged
+      ? byText((await this.#target.write(({ database }) => select(database))).value)
+      : before;
     if (areHashed) this.hash.add(table, before.keys(), -1);
     this.hash.add(table, after.keys());
     for (const row of [...only(wanted, after), ...only(after, wanted)]) this.#markStale(table, row);
@@ -203,12 +216,15 @@ function encode(row: Row, columns: readonly string[]): string {
 
 function sizeOf(row: Row): number {
   let size = 0;
-  for (const value of Object.values(row)) size += typeof value === "string" || value instanceof Uint8Array ? value.length : 8;
+  for (const value of Object.values(row))
+    size += typeof value === "string" || value instanceof Uint8Array ? value.length : 8;
   return size;
 }
 
 /** At least one batch. A page can be far larger than expected, and a command has a limit. */
-function* batchesBySize(rows: readonly Row[]): Generator<{ readonly rows: Row[]; readonly isFirst: boolean }> {
+function* batchesBySize(
+  rows: readonly Row[],
+): Generator<{ readonly rows: Row[]; readonly isFirst: boolean }> {
   let start = 0;
   let size = 0;
   for (const [index, row] of rows.entries()) {

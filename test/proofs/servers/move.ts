@@ -27,8 +27,21 @@ export async function prove({ count: people, seed, print }: ProofOptions): Promi
   };
   const smallAgain = { LYCEUM_DATA: join(engines.folder, "small-again") };
   // Everyone is in one course. With the work of a whole year, seeding alone would take a quarter of an hour.
-  const size = { people, courses: Math.ceil(people / 100), studentsPerCourse: Math.min(100, Math.ceil(people / 2)), assignments: 2, materials: 3, queries: 3 };
-  const school = await seedSchool({ data: small.LYCEUM_DATA, databaseUrl: null, size, seed, print: () => {} });
+  const size = {
+    people,
+    courses: Math.ceil(people / 100),
+    studentsPerCourse: Math.min(100, Math.ceil(people / 2)),
+    assignments: 2,
+    materials: 3,
+    queries: 3,
+  };
+  const school = await seedSchool({
+    data: small.LYCEUM_DATA,
+    databaseUrl: null,
+    size,
+    seed,
+    print: () => {},
+  });
   print(`${people} people in ${size.courses} courses`);
 
   let node = await startNode(cleanUp, small, "serve");
@@ -73,7 +86,10 @@ export async function prove({ count: people, seed, print }: ProofOptions): Promi
 
     const startedAt = performance.now();
     const moving = launch(cleanUp, ["move", ...flags], from);
-    while (!moving.output().includes("Pausing") && (await Promise.race([moving.ended, sleep(100)])) === undefined);
+    while (
+      !moving.output().includes("Pausing") &&
+      (await Promise.race([moving.ended, sleep(100)])) === undefined
+    );
     await moving.lineWith("The school is now in");
     const seconds = (performance.now() - startedAt) / 1_000;
     const old = node;
@@ -83,7 +99,9 @@ export async function prove({ count: people, seed, print }: ProofOptions): Promi
     const { status, output } = await moving.ended;
     assert.equal(status, 0, output);
     for (const line of output.split("\n")) if (/took|hash|equal/.test(line)) print(line);
-    print(`${seconds.toFixed(0)} s to move; no writes for ${(longestGapMs / 1_000).toFixed(1)} s, with the new node's start`);
+    print(
+      `${seconds.toFixed(0)} s to move; no writes for ${(longestGapMs / 1_000).toFixed(1)} s, with the new node's start`,
+    );
     const refused = await launch(cleanUp, ["serve", "--web-root", engines.folder], from).ended;
     assert.match(refused.output, /This school has moved to/);
   }

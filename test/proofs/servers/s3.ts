@@ -96,8 +96,14 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   proxy.fault = "gone";
   const waiting = newFile();
   const waitingId = await admin.beginUpload(b, waiting);
-  const firstMs = await demandRefusal(admin.append(b, waitingId, 0, waiting), /Files aren't available right now/);
-  const laterMs = await demandRefusal(fetch(await admin.fileUrl(b, uncachedId)), /Files aren't available right now/);
+  const firstMs = await demandRefusal(
+    admin.append(b, waitingId, 0, waiting),
+    /Files aren't available right now/,
+  );
+  const laterMs = await demandRefusal(
+    fetch(await admin.fileUrl(b, uncachedId)),
+    /Files aren't available right now/,
+  );
   await admin.demandFile(b, smallId, small);
   await admin.createCourse(b, "S3-2");
   const doctor = () => launch(cleanUp, ["doctor"], settings("b")).ended;
@@ -105,7 +111,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   proxy.fault = null;
   await admin.demandFile(b, uncachedId, uncached);
   await second.lineWith("the file storage works again");
-  print(`storage gone: 503 after ${firstMs} ms, then after ${laterMs} ms; cached files and the rest work; it recovers`);
+  print(
+    `storage gone: 503 after ${firstMs} ms, then after ${laterMs} ms; cached files and the rest work; it recovers`,
+  );
 
   proxy.fault = { status: 507, code: "XMinioStorageFull", matches: /^PUT/ };
   await demandRefusal(admin.append(b, waitingId, 0, waiting), /file storage is full/);
@@ -120,7 +128,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   proxy.fault = null;
   print("expired credentials: refused, and renewed ones are used without a restart");
 
-  const checked = await admin.send(b, "system/check-files", { method: "POST", headers: { accept: "text/event-stream" } });
+  const checked = await admin.send(b, "system/check-files", {
+    method: "POST",
+    headers: { accept: "text/event-stream" },
+  });
   assert.match(await checked.text(), /"problems":0/);
   assert.match((await doctor()).output, /ok +\d+ files in s3:\/\/school/);
   const astray = { ...settings("c"), LYCEUM_BLOBS_URL: engines.bucketUrl("school/other") };
@@ -129,7 +140,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   print("check-files and doctor find nothing wrong; a node with other storage refuses to start");
 
   const backup = join(folder, "school.backup");
-  assert.match((await launch(cleanUp, ["backup", backup], settings("b")).ended).output, /Everything was checked/);
+  assert.match(
+    (await launch(cleanUp, ["backup", backup], settings("b")).ended).output,
+    /Everything was checked/,
+  );
   const copy = { ...settings("copy"), LYCEUM_DATABASE_URL: await engines.newDatabase("copy") };
   assert.match((await launch(cleanUp, ["restore", backup], copy).ended).output, /Everything was checked/);
   const restored = await startNode(cleanUp, copy, "serve");
@@ -143,7 +157,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
 
 async function proveBucket(engines: Engines, print: ProofOptions["print"]): Promise<void> {
   Object.assign(process.env, credentials);
-  const address = present(parseStorageAddress(`${engines.bucketUrl("school")}&downloads=direct`), "it is valid");
+  const address = present(
+    parseStorageAddress(`${engines.bucketUrl("school")}&downloads=direct`),
+    "it is valid",
+  );
   const bucket = await openBucket(address, () => {});
   const bytes = randomBytes(100);
   const content = { bytes: 100, sha256: hash("sha256", bytes), open: () => Readable.from([bytes]) };

@@ -47,4 +47,3 @@ export const recordingLost = () =>
 
 export const movingMessage = "The school is moving to a new server. Try again in a moment.";
 export const moving = () => new Unavailable(movingMessage, { retryAfterMs: 5_000 });
-

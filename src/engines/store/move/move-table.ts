@@ -56,7 +56,9 @@ export async function demandArriving(database: Database, moveId: string): Promis
   const move = await findMove(database);
   if (move?.id !== moveId) throw new MoveRefused("The new database belongs to another move.");
   if (move.state !== "arriving")
-    throw new MoveRefused("The new database is already open, and may have new work. To go back, move it again.");
+    throw new MoveRefused(
+      "The new database is already open, and may have new work. To go back, move it again.",
+    );
 }
 
 function findMove(database: Database): Promise<Move | undefined> {

@@ -3,10 +3,17 @@
  * triggers that only exist during the move. Every change passes through one table, so closing that table closes all.
  */
 import type pg from "pg";
-import { clientDatabase, runOn } from "../postgres/dialect.ts";
 import { openPool, queryEach, withClient } from "../postgres/connections.ts";
+import { clientDatabase, runOn } from "../postgres/dialect.ts";
 import { hasCode, movingCode, toStoreError } from "../postgres/failures.ts";
-import { type ChangedRow, type Departure, MoveRefused, movingMessage, recordingIdleMsMax, recordingLost } from "./departure.ts";
+import {
+  type ChangedRow,
+  type Departure,
+  MoveRefused,
+  movingMessage,
+  recordingIdleMsMax,
+  recordingLost,
+} from "./departure.ts";
 import { forgetDeparture, moveTable, saveMove } from "./move-table.ts";
 import { tablesIn } from "./tables.ts";
 
@@ -61,22 +68,24 @@ export function openPostgresDeparture(url: string): Departure & AsyncDisposable 
   const rowsOf = async (text: string) => (await using((client) => client.query(text))).rows;
 
   async function removeRecorder(): Promise<void> {
-    const triggers = await rowsOf("select tgrelid::regclass::text as name from pg_trigger where tgname = 'store_move'");
+    const triggers = await rowsOf(
+      "select tgrelid::regclass::text as name from pg_trigger where tgname = 'store_move'",
+    );
     for (const { name } of triggers) await locking(`drop trigger if exists store_move on ${name}`);
     await locking(`drop table if exists store_move_changes, store_move_recording;
       drop function if exists store_move_record, store_move_refuse; drop sequence if exists store_move_deadline`);
   }
 
-    async function reopen(moveId: string | null): Promise<void> {
-      await locking(async (client) => {
-        await client.query(`lock table ${moveTable} in exclusive mode`);
-        await forgetDeparture(databaseOf(client), moveId);
-        await client.query(`do $$ begin if to_regclass('store_move_changes') is not null then
+  async function reopen(moveId: string | null): Promise<void> {
+    await locking(async (client) => {
+      await client.query(`lock table ${moveTable} in exclusive mode`);
+      await forgetDeparture(databaseOf(client), moveId);
+      await client.query(`do $$ begin if to_regclass('store_move_changes') is not null then
           drop trigger if exists store_move_closed on store_move_changes; delete from store_move_recording;
         end if; end $$`);
-      });
-      await removeRecorder();
-    }
+    });
+    await removeRecorder();
+  }
 
   /** With half of the time to spare, so that no change can have slipped through. */
   async function extendRecording(client: pg.PoolClient, moveId: string, until: string): Promise<void> {
@@ -92,7 +101,9 @@ export function openPostgresDeparture(url: string): Departure & AsyncDisposable 
 
   return {
     async record(moveId) {
-      const [{ has_citus: hasCitus }] = await rowsOf("select to_regclass('pg_dist_partition') is not null as has_citus");
+      const [{ has_citus: hasCitus }] = await rowsOf(
+        "select to_regclass('pg_dist_partition') is not null as has_citus",
+      );
       if (hasCitus === 1 && (await rowsOf("select from pg_dist_partition limit 1")).length > 0)
         throw new MoveRefused(
           "Citus can't record the changes of distributed tables. Stop the nodes, and use lyceum backup and lyceum restore instead.",

@@ -3,7 +3,14 @@ import type { Clock } from "#base/clock.ts";
 import type { WriteTransaction } from "../port.ts";
 import { changedKeys } from "../sqlite/changed-rows.ts";
 import type { Connection } from "../sqlite/connection.ts";
-import { type ChangedRow, type Departure, type Move, moving, recordingIdleMsMax, recordingLost } from "./departure.ts";
+import {
+  type ChangedRow,
+  type Departure,
+  type Move,
+  moving,
+  recordingIdleMsMax,
+  recordingLost,
+} from "./departure.ts";
 import { forgetDeparture, moveTable, saveMove } from "./move-table.ts";
 
 export interface SqliteDepartureOptions {

@@ -55,7 +55,12 @@ export interface KeyRange {
 }
 
 /** In the order of their keys, which is the same on every engine. */
-export function rowsInRange(database: Database, table: Table, range: KeyRange, limit?: number): Promise<Row[]> {
+export function rowsInRange(
+  database: Database,
+  table: Table,
+  range: KeyRange,
+  limit?: number,
+): Promise<Row[]> {
   const key = sql.join(table.key.map((column) => sql.ref(column)));
   const valuesOf = (row: Row) => sql.join(table.key.map((column) => row[column]));
   let query = anyTables(database).selectFrom(table.name).selectAll();
@@ -68,7 +73,9 @@ export function rowsInRange(database: Database, table: Table, range: KeyRange, l
 export async function rowsWithKeys(database: Database, table: Table, keys: readonly Row[]): Promise<Row[]> {
   const rows: Row[] = [];
   for (const some of batchesOf(keys))
-    rows.push(...(await anyTables(database).selectFrom(table.name).selectAll().where(hasKey(table, some)).execute()));
+    rows.push(
+      ...(await anyTables(database).selectFrom(table.name).selectAll().where(hasKey(table, some)).execute()),
+    );
   return rows;
 }
 
@@ -97,7 +104,8 @@ function hasKey({ key }: Table, rows: readonly Row[]): Expression<SqlBool> {
 }
 
 function* batchesOf(rows: readonly Row[]): Generator<Row[]> {
-  for (let start = 0; start < rows.length; start += statementRowsMax) yield rows.slice(start, start + statementRowsMax);
+  for (let start = 0; start < rows.length; start += statementRowsMax)
+    yield rows.slice(start, start + statementRowsMax);
 }
 
 /** What an engine knows about the event log outside its table. */
@@ -113,7 +121,9 @@ export async function readEventLogTail(database: Database, engine: Engine): Prom
   const counter =
     engine === "sqlite"
       ? sql<{ last: number }>`select last from _feed`
-      : sql<{ last: number }>`select case when is_called then last_value else 0 end as last from store_feed_positions`;
+      : sql<{
+          last: number;
+        }>`select case when is_called then last_value else 0 end as last from store_feed_positions`;
   const pending = sql<UnorderedEvent>`select type, data, at from store_pending_events where position is null order by serial`;
   return {
     last: (await counter.execute(db)).rows[0]?.last ?? 0,
@@ -122,7 +132,11 @@ export async function readEventLogTail(database: Database, engine: Engine): Prom
 }
 
 /** Makes a copy of the event log continue where the original ended. */
-export async function continueEventLog(tx: WriteTransaction, engine: Engine, { last, pending }: EventLogTail): Promise<void> {
+export async function continueEventLog(
+  tx: WriteTransaction,
+  engine: Engine,
+  { last, pending }: EventLogTail,
+): Promise<void> {
   const setCounter =
     engine === "sqlite"
       ? sql`update _feed set last = ${last}`

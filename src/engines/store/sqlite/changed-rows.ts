@@ -46,7 +46,10 @@ function readTable(connection: Connection, reader: ChangesetReader, keys: Set<st
 }
 
 /** The primary keys of all rows in changesets that `connection` has just committed. */
-export function* changedKeys(connection: Connection, changesets: readonly Uint8Array[]): Generator<ChangedRow> {
+export function* changedKeys(
+  connection: Connection,
+  changesets: readonly Uint8Array[],
+): Generator<ChangedRow> {
   for (const reader of changesets.map((changeset) => new ChangesetReader(changeset)))
     while (reader.next === tableMark) {
       const { table, isKey } = reader.header();

@@ -52,7 +52,13 @@ async function startSeaweed(folder: string, cleanUp: AsyncDisposableStack): Prom
   const ports = await freePorts(names.length);
   const flags = [
     ...["-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false"],
-    ...["-s3", "-s3.config=s3.json", "-s3.port.iceberg=0", "-master.volumeSizeLimitMB=256", "-volume.max=100"],
+    ...[
+      "-s3",
+      "-s3.config=s3.json",
+      "-s3.port.iceberg=0",
+      "-master.volumeSizeLimitMB=256",
+      "-volume.max=100",
+    ],
     ...names.map((name, index) => `-${name}=${ports[index]}`),
   ];
   const child = spawn("weed", ["server", ...flags], { cwd: data, stdio: "ignore" });

@@ -51,15 +51,26 @@ export async function startNode(cleanUp: AsyncDisposableStack, environment: Envi
 }
 
 /** Signs in, by default as the demo school's admin. The session works on every node. */
-export async function signIn(url: string, account: { email: string; password: string } = { email: people.rowan.email, password }) {
+export async function signIn(
+  url: string,
+  account: { email: string; password: string } = { email: people.rowan.email, password },
+) {
   let token = "";
   const send = (at: string, path: string, init: RequestInit & { headers?: Record<string, string> } = {}) =>
     fetch(new URL(path, `${at}/api/v1/`), {
       ...init,
-      headers: { ...(token && { authorization: `Bearer ${token}` }), accept: "application/json", ...init.headers },
+      headers: {
+        ...(token && { authorization: `Bearer ${token}` }),
+        accept: "application/json",
+        ...init.headers,
+      },
     });
   const post = (at: string, path: string, input: object) =>
-    send(at, path, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(input) });
+    send(at, path, {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body: JSON.stringify(input),
+    });
   async function json<T>(asked: Promise<Response>): Promise<T> {
     const response = await asked;
     assert.ok(response.ok, await response.clone().text());
@@ -69,7 +80,11 @@ export async function signIn(url: string, account: { email: string; password: st
 
   const tus = { "tus-resumable": "1.0.0" };
   async function beginUpload(at: string, bytes: Uint8Array): Promise<string> {
-    const headers = { ...tus, "upload-length": String(bytes.length), "upload-metadata": `filename ${btoa("talk.mp3")}` };
+    const headers = {
+      ...tus,
+      "upload-length": String(bytes.length),
+      "upload-metadata": `filename ${btoa("talk.mp3")}`,
+    };
     const response = await send(at, "uploads", { method: "POST", headers });
     assert.equal(response.status, 201, await response.text());
     return response.headers.get("location")?.split("/").at(-1) ?? "";
@@ -81,10 +96,16 @@ export async function signIn(url: string, account: { email: string; password: st
       body,
     });
   const attach = async (at: string, courseId: string, uploadId: string) =>
-    (await json<{ materialId: string }>(post(at, "materials/course-material-upload", { courseId, title: uploadId, uploadId })))
-      .materialId;
+    (
+      await json<{ materialId: string }>(
+        post(at, "materials/course-material-upload", { courseId, title: uploadId, uploadId }),
+      )
+    ).materialId;
   const fileUrl = async (at: string, materialId: string) =>
-    new URL((await json<{ url: string }>(send(at, `materials/get-course-material?materialId=${materialId}`))).url, at);
+    new URL(
+      (await json<{ url: string }>(send(at, `materials/get-course-material?materialId=${materialId}`))).url,
+      at,
+    );
   return {
     send,
     post,
@@ -94,7 +115,11 @@ export async function signIn(url: string, account: { email: string; password: st
     attach,
     fileUrl,
     createCourse: async (at: string, code: string) =>
-      (await json<{ courseId: string }>(post(at, "courses/create-course", { title: code, code, term: "Winter" }))).courseId,
+      (
+        await json<{ courseId: string }>(
+          post(at, "courses/create-course", { title: code, code, term: "Winter" }),
+        )
+      ).courseId,
     /** Returns the id of the new material. */
     async addFile(at: string, courseId: string, bytes: Uint8Array): Promise<string> {
       const id = await beginUpload(at, bytes);
