@@ -39,7 +39,9 @@ export async function move(from: Config, flags: Flags, say: (text: string) => vo
 
   const moved = await moveSchool(options).catch(async (error: unknown) => {
     await stayIfSafe(options);
-    throw error;
+    // Such as a missing permission.
+    const isFromPostgres = error instanceof Error && "severity" in error;
+    throw isFromPostgres ? new MoveRefused(`PostgreSQL refused: ${error.message}.`) : error;
   });
   // A new node on SQLite needs the lock of its folder.
   await targetCleanUp.disposeAsync();

@@ -89,13 +89,14 @@ export function openPostgresDeparture(url: string): Departure & AsyncDisposable 
 
   /** With half of the time to spare, so that no change can have slipped through. */
   async function extendRecording(client: pg.PoolClient, moveId: string, until: string): Promise<void> {
-    const { rowCount } = await client
-      .query(
-        `select setval('store_move_deadline', greatest(last_value, ${until})) from store_move_deadline, store_move_recording
-         where id = $1 and last_value > ${now} + ${idleSecondsMax / 2} for share of store_move_recording`,
-        [moveId],
-      )
+    await client
+      .query("lock table store_move_recording in share mode")
       .catch((error: unknown) => Promise.reject(hasCode(error, /^42P01$/) ? recordingLost() : error));
+    const { rowCount } = await client.query(
+      `select setval('store_move_deadline', greatest(last_value, ${until})) from store_move_deadline, store_move_recording
+       where id = $1 and last_value > ${now} + ${idleSecondsMax / 2}`,
+      [moveId],
+    );
     if (rowCount === 0) throw recordingLost();
   }
 
