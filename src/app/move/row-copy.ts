@@ -9,6 +9,7 @@ import { moveTable } from "#engines/store/move/move-table.ts";
 import {
   deleteRows,
   insertRows,
+  type KeyRange,
   type Row,
   rowsInRange,
   rowsWithKeys,
@@ -93,7 +94,7 @@ export class RowCopy {
     for (const [index, table] of this.#tables.entries()) {
       let after: Row | null = null;
       for await (const { rows, isLast } of this.#pagesOf(table)) {
-        const range = { after, upTo: isLast ? null : (rows.at(-1) ?? null) };
+        const range: KeyRange = { after, upTo: isLast ? null : (rows.at(-1) ?? null) };
         await this.#replace(table, rows, (database) => rowsInRange(database, table, range), false);
         after = range.upTo;
         onProgress(table.name, index / this.#tables.length);

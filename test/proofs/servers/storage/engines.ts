@@ -1,5 +1,5 @@
 /** PostgreSQL and SeaweedFS for one proof, and a proxy that makes SeaweedFS misbehave. */
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer, request } from "node:http";
@@ -7,6 +7,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import pg from "pg";
+import { findPrograms } from "#app/fleet/local/programs.ts";
 import { eventually } from "#app/testing/two-processes.ts";
 import { freePorts } from "#base/free-ports.ts";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
@@ -18,12 +19,11 @@ export type Engines = Awaited<ReturnType<typeof startEngines>>;
 
 /** Everything is stopped and deleted when `cleanUp` is disposed. */
 export async function startEngines(cleanUp: AsyncDisposableStack) {
-  if (spawnSync("weed", ["version"]).error !== undefined)
-    throw new Error("This needs SeaweedFS on the PATH: conda install -c conda-forge seaweedfs");
+  const { weed } = findPrograms(["weed"]);
   const folder = await mkdtemp(join(tmpdir(), "lyceum-storage-"));
   cleanUp.defer(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
   const postgres = cleanUp.adopt(await serverForTests(), (server) => server.stop());
-  const proxy = await openFaultyProxy(await startSeaweed(folder, cleanUp), cleanUp);
+  const proxy = await openFaultyProxy(await startSeaweed(weed, folder, cleanUp), cleanUp);
   return {
     folder,
     proxy,
@@ -39,7 +39,7 @@ export async function startEngines(cleanUp: AsyncDisposableStack) {
 }
 
 /** Returns the port of its S3 API. */
-async function startSeaweed(folder: string, cleanUp: AsyncDisposableStack): Promise<number> {
+async function startSeaweed(weed: string, folder: string, cleanUp: AsyncDisposableStack): Promise<number> {
   const data = join(folder, "seaweedfs");
   await mkdir(data);
   const identities = [credentials, renewedCredentials].map((each) => ({
@@ -61,7 +61,7 @@ async function startSeaweed(folder: string, cleanUp: AsyncDisposableStack): Prom
     ],
     ...names.map((name, index) => `-${name}=${ports[index]}`),
   ];
-  const child = spawn("weed", ["server", ...flags], { cwd: data, stdio: "ignore" });
+  const child = spawn(weed, ["server", ...flags], { cwd: data, stdio: "ignore" });
   const ended = once(child, "exit");
   cleanUp.defer(async () => void (child.kill("SIGKILL") && (await ended)));
   const [port = 0] = ports;

@@ -93,7 +93,7 @@ export async function signIn(
     send(at, `uploads/${id}`, {
       method: "PATCH",
       headers: { ...tus, "upload-offset": String(offset), "content-type": "application/offset+octet-stream" },
-      body,
+      body: Buffer.from(body),
     });
   const attach = async (at: string, courseId: string, uploadId: string) =>
     (

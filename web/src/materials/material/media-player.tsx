@@ -67,13 +67,13 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace
   const text = useText();
   const { materialId, revision, title, captions } = material;
   const [speed, setSpeed] = useState<Speed>("1");
-  // Links expire after an hour, so longer recordings need a new one while they play.
-  const [attempt, setAttempt] = useState(0);
+  // Links expire after minutes, so a long recording needs many. Only errors at the same place are a reason to give up.
+  const [{ attempt, failures }, setErrors] = useState({ attempt: 0, failures: 0, second: startAt });
   const position = useRef(startAt);
   const player = useRef<HTMLMediaElement>(null);
   const url = useQuery({
     queryKey: ["recording address", materialId, revision, attempt],
-    queryFn: ({ signal }) => anotherUrl(getUrl, attempt, signal),
+    queryFn: ({ signal }) => anotherUrl(getUrl, failures, signal),
     staleTime: Number.POSITIVE_INFINITY,
   });
   const captionsUrl = async (captionId: string) =>
@@ -97,6 +97,13 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace
     position.current = place.number;
     if (player.current) player.current.currentTime = place.number;
   }, [place]);
+  function onError() {
+    const second = position.current;
+    setErrors((before) => {
+      const inARow = Math.abs(second - before.second) > seekSeconds ? 0 : before.failures;
+      return inARow >= addressesMax ? before : { attempt: before.attempt + 1, failures: inARow + 1, second };
+    });
+  }
   function playFrom(second: number) {
     if (player.current === null) return;
     player.current.currentTime = second;
@@ -122,7 +129,7 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace
   }
   return (
     <section className="reader-body media-body" tabIndex={0} aria-label={title} onKeyDown={onKey}>
-      {attempt >= addressesMax && (
+      {failures >= addressesMax && (
         <Notice tone="danger" title={text("media.failed")}>
           <p>{text("media.failedHint")}</p>
         </Notice>
@@ -150,7 +157,7 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace
             }}
             onSeeking={({ currentTarget }) => onPlace(Math.floor(currentTarget.currentTime))}
             onEnded={onEnd}
-            onError={() => setAttempt((count) => Math.min(count + 1, addressesMax))}
+            onError={onError}
           >
             {captions.map(({ captionId, language, label }, index) => {
               const track = tracks[index]?.data;
