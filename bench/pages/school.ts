@@ -1,6 +1,7 @@
 /** The demo school of a checkout, started the way people start it. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { present } from "#base/assert.ts";
@@ -17,8 +18,10 @@ export interface RunningSchool {
 /** Creates the school in `data` if it isn't there yet. */
 export async function startSchool(checkout: string, data: string): Promise<RunningSchool> {
   const words = ["start", "--data", data, "--http-port", "0", "--grpc-port", "0"];
+  // An older checkout only has the small school, and would refuse the setting.
+  const size = existsSync(join(checkout, "src/app/demo/history")) ? { LYCEUM_DEMO_SIZE: "small" } : {};
   const child = spawn(process.execPath, [join(checkout, "bin", "lyceum.js"), ...words], {
-    env: { PATH: process.env.PATH, LYCEUM_DEMO_PASSWORD: password, NODE_COMPILE_CACHE: `${data}-compiled` },
+    env: { PATH: process.env.PATH, LYCEUM_DEMO_PASSWORD: password, ...size, NODE_COMPILE_CACHE: `${data}-compiled` },
   });
   let errors = "";
   child.stderr.on("data", (text) => {

@@ -43,8 +43,10 @@ export async function ensureDemo(kernel: Kernel, config: Config, say: (line: str
   say("Creating the demo school…");
   try {
     await seedDemoSchool(kernel, { password, now: Date.now(), progress: (line) => say(`  ${line}`) });
-    say(`  ${historyCourse.title}`);
-    await seedHistory(kernel, { password, now: Date.now() });
+    if (config.demoSize === "full") {
+      say(`  ${historyCourse.title}, with five weeks of history`);
+      await seedHistory(kernel, { password, now: Date.now() });
+    }
     await writeFile(demoPassword, `${password}\n`, { mode: 0o600 });
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;

@@ -409,6 +409,13 @@ export const settings = {
     parse: (text) => (text.length >= 8 ? text : null),
     secret: true,
   }),
+  demoSize: setting<"full" | "small">({
+    name: "demo-size",
+    summary: "A small demo school is created faster. It leaves out the class with five weeks of history.",
+    takes: "full or small",
+    fallback: "full",
+    parse: (text) => (text === "full" || text === "small" ? text : null),
+  }),
 } as const;
 
 export const roles = ["web", "live", "worker", "tutor"] as const;

@@ -31,6 +31,7 @@ export function SkillGraph<Skill extends GraphSkill>({ skills, studentId, childr
   const text = useText();
   const frame = useRef<HTMLDivElement>(null);
   const [lines, setLines] = useState<readonly Line[]>([]);
+  const [activeId, setActiveId] = useState<string | null>(null);
   useLayoutEffect(() => {
     const element = frame.current;
     if (element === null) return;
@@ -43,16 +44,18 @@ export function SkillGraph<Skill extends GraphSkill>({ skills, studentId, childr
   return (
     <div className="skill-graph" ref={frame}>
       <svg className="skill-lines" aria-hidden="true">
-        {lines.map(({ from, to, path }) => (
-          <path key={from + to} d={path} />
-        ))}
+        <path d={lines.map(({ path }) => path).join("")} />
+        <path
+          className="skill-lines-active"
+          d={lines.flatMap(({ from, to, path }) => (from === activeId || to === activeId ? path : [])).join("")}
+        />
       </svg>
       {[...Map.groupBy(skills, ({ moduleId }) => moduleId)].map(([moduleId, own]) => (
         <div key={moduleId} className="skill-module">
           <h3>{own[0]?.moduleTitle || text("skills.general")}</h3>
           <ul>
             {own.map((skill) => (
-              <li key={skill.skillId} className="skill-card" data-skill={skill.skillId}>
+              <li key={skill.skillId} className="skill-card" data-skill={skill.skillId} onPointerEnter={() => setActiveId(skill.skillId)} onPointerLeave={() => setActiveId(null)} onFocus={() => setActiveId(skill.skillId)} onBlur={() => setActiveId(null)}>
                 <SkillLink skill={skill} studentId={studentId} />
                 {skill.prerequisiteIds.length > 0 && (
                   <p className="faint">

@@ -34,6 +34,8 @@ export interface LocalClusterOptions {
   readonly count: number;
   readonly shared: SharedSettings;
   readonly demoPassword: string | null;
+  /** Default: small. */
+  readonly demoSize?: Config["demoSize"];
   readonly say: (line: string) => void;
   /** Cancels the start between two steps. The next run continues from there. */
   readonly signal: AbortSignal;
@@ -103,12 +105,12 @@ async function refuseRunning({ name, config }: NodeFolder): Promise<void> {
 
 /** Creates the cluster's first node, with the demo school. */
 async function makeFirst({ config, name }: NodeFolder, options: LocalClusterOptions): Promise<void> {
-  const { say, signal } = options;
+  const { say, signal, demoPassword, demoSize = "small" } = options;
   signal.throwIfAborted();
   if (existsSync(dataPathsOf(config).clusterNote)) return;
   await clearUnfinishedDemo(config);
   const node = await openNode({ config, log: createLog("warn"), webRoot: null });
-  await ensureDemo(node.kernel, { ...config, demoPassword: options.demoPassword }, say).finally(() =>
+  await ensureDemo(node.kernel, { ...config, demoPassword, demoSize }, say).finally(() =>
     node.close(),
   );
   signal.throwIfAborted();

@@ -28,7 +28,7 @@ const sharedKeys = [
   "logLevel",
   "webRoot",
 ] as const satisfies readonly SettingKey[];
-const ownKeys = ["data", "demoPassword"] as const satisfies readonly SettingKey[];
+const ownKeys = ["data", "demoPassword", "demoSize"] as const satisfies readonly SettingKey[];
 
 const say = (line: string) => void process.stderr.write(`${line}\n`);
 
@@ -59,6 +59,7 @@ async function run(words: readonly string[]): Promise<number> {
       count,
       shared: sharedSettings(config, provenance),
       demoPassword: config.demoPassword,
+      demoSize: config.demoSize,
       say,
       signal,
       onStarted: (child) => children.push(child),

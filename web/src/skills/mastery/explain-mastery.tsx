@@ -117,9 +117,11 @@ function SessionRow({
           <DateTime at={at} dateOnly />
         </p>
       </div>
-      {answers > 0 && <span>{text("skills.rightOf", { right, count: answers })}</span>}
-      {answers > 0 && chance !== null && (
-        <span className="soft number">{text("skills.after", { percent: Math.round(100 * chance) })}</span>
+      {answers > 0 && (
+        <div className="skill-result">
+          <p>{text("skills.rightOf", { right, count: answers })}</p>
+          {chance !== null && <p className="faint">{text("skills.after", { percent: Math.round(100 * chance) })}</p>}
+        </div>
       )}
     </li>
   );
