@@ -28,11 +28,15 @@ export async function bench({ sample, rounds, print }: BenchOptions): Promise<vo
   try {
     const caller = new DemoCaller(node.kernel, password);
     const school = { schoolName: "Bench", name: "Admin", email: admin, password };
-    await caller.call(null, "identity.setUpSchool", { ...school, setUpToken: await setUpToken(node.kernel.services.tokens, Date.now()) });
+    await caller.call(null, "identity.setUpSchool", {
+      ...school,
+      setUpToken: await setUpToken(node.kernel.services.tokens, Date.now()),
+    });
     await caller.signIn(admin);
     const { courseId, quizIds } = await buildLargeClass(caller, students);
-    await node.kernel.settle();
-    print(`${students} students, ${students * answersPerStudent} answers: ${await timeRecomputing(caller, courseId)}`);
+    print(
+      `${students} students, ${students * answersPerStudent} answers: ${await timeRecomputing(caller, courseId)}`,
+    );
     node.start();
     print(await timeAnswers(caller, { courseId, quizId: quizIds[0] ?? "", rounds }));
   } finally {
@@ -56,7 +60,9 @@ async function timeRecomputing({ kernel }: DemoCaller, courseId: string): Promis
   const [wallMs, cpu] = [performance.now() - start, process.cpuUsage(cpuBefore)];
   delays.disable();
   const { value } = await kernel.store.read((database) => classMastery(database, courseId));
-  const answers = [...value.students.values()].flatMap((skills) => [...skills.values()]).reduce((sum, skill) => sum + skill.answers, 0);
+  const answers = [...value.students.values()]
+    .flatMap((skills) => [...skills.values()])
+    .reduce((sum, skill) => sum + skill.answers, 0);
   const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
   return [
     `recomputed ${answers} in ${seconds(wallMs)} (${seconds((cpu.user + cpu.system) / 1_000)} CPU)`,
@@ -66,7 +72,11 @@ async function timeRecomputing({ kernel }: DemoCaller, courseId: string): Promis
 
 async function timeAnswers(
   caller: DemoCaller,
-  { courseId, quizId, rounds }: { readonly courseId: string; readonly quizId: string; readonly rounds: number },
+  {
+    courseId,
+    quizId,
+    rounds,
+  }: { readonly courseId: string; readonly quizId: string; readonly rounds: number },
 ): Promise<string> {
   const stored = async () => {
     const { value } = await caller.kernel.store.read((database) =>
@@ -93,6 +103,7 @@ async function timeAnswers(
     }
     ofClass.push(performance.now() - start);
   }
-  const figures = (times: number[]) => `${milliseconds(median(times))} (at most ${milliseconds(Math.max(...times))})`;
+  const figures = (times: number[]) =>
+    `${milliseconds(median(times))} (at most ${milliseconds(Math.max(...times))})`;
   return `from an answer to the student's map ${figures(own)}, to the class's stored mastery ${figures(ofClass)}`;
 }

@@ -17,7 +17,11 @@ export const answersPerStudent = quizCount * questionsPerQuiz * attemptsPerQuiz;
 export async function buildLargeClass(caller: DemoCaller, students: number) {
   const call = (operation: string, input: Parameters<DemoCaller["call"]>[2]) =>
     caller.call<Record<string, string>>(admin, operation, input);
-  const { courseId = "" } = await call("courses.createCourse", { code: "BIG-1", title: "Large", term: "Bench" });
+  const { courseId = "" } = await call("courses.createCourse", {
+    code: "BIG-1",
+    title: "Large",
+    term: "Bench",
+  });
   await caller.addStudent(admin, { name: "Student", email: student });
   await call("courses.enrolPerson", { courseId, email: student, role: "student" });
   const skillIds: string[] = [];
@@ -29,10 +33,20 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
     for (let number = quiz * questionsPerQuiz; slots.length < questionsPerQuiz; number++) {
       const content = { type: "short_text", text: `Question ${number}`, answers: [{ text: "yes" }] };
       const { itemId = "" } = await call("items.createItem", { courseId, content });
-      await call("skills.setTaskSkill", { courseId, taskId: itemId, skillId: skillIds[number % skillCount] ?? "" });
+      await call("skills.setTaskSkill", {
+        courseId,
+        taskId: itemId,
+        skillId: skillIds[number % skillCount] ?? "",
+      });
       slots.push({ itemId });
     }
-    const settings = { courseId, title: `Quiz ${quiz}`, published: true, attemptsMax: null, sections: [{ slots }] };
+    const settings = {
+      courseId,
+      title: `Quiz ${quiz}`,
+      published: true,
+      attemptsMax: null,
+      sections: [{ slots }],
+    };
     const { quizId = "" } = await call("quizzes.createQuiz", settings);
     await caller.call(student, "quizzes.submitAttempt", await answerQuiz(caller, quizId, questionsPerQuiz));
     quizIds.push(quizId);
@@ -48,6 +62,8 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
       return ids;
     }),
   );
+  // Before the answers exist, so that the daily check of the models is done and isn't measured.
+  await caller.kernel.settle();
   for (const studentId of studentIds.flat()) await copyAttempts(caller, studentId);
   return { courseId, quizIds };
 }
@@ -56,7 +72,12 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
 export async function answerQuiz(caller: DemoCaller, quizId: string, questions: number) {
   const { attemptId } = await caller.call<{ attemptId: string }>(student, "quizzes.startAttempt", { quizId });
   for (let position = 0; position < questions; position++)
-    await caller.call(student, "quizzes.saveAnswer", { attemptId, position, sequence: 1, response: { text: "yes" } });
+    await caller.call(student, "quizzes.saveAnswer", {
+      attemptId,
+      position,
+      sequence: 1,
+      response: { text: "yes" },
+    });
   return { attemptId };
 }
 
@@ -76,7 +97,9 @@ async function copyAttempts(caller: DemoCaller, studentId: string): Promise<void
     const db = tablesOf<Record<string, object>>(database);
     for (const [table, changed] of Object.entries(changes)) {
       const columns = Object.keys(await db.selectFrom(table).selectAll().limit(1).executeTakeFirstOrThrow());
-      const values = columns.map((name) => (name === "student_id" ? studentId : (changed[name] ?? sql.ref(`source.${name}`))));
+      const values = columns.map((name) =>
+        name === "student_id" ? studentId : (changed[name] ?? sql.ref(`source.${name}`)),
+      );
       await sql`insert into ${sql.table(table)} (${sql.join(columns.map((name) => sql.ref(name)))})
         select ${sql.join(values)} from ${sql.table(table)} as source, json_each(${copies}) as copies
         where source.student_id = ${caller.idOf(student)}`.execute(db);

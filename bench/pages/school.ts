@@ -21,7 +21,12 @@ export async function startSchool(checkout: string, data: string): Promise<Runni
   // An older checkout only has the small school, and would refuse the setting.
   const size = existsSync(join(checkout, "src/app/demo/history")) ? { LYCEUM_DEMO_SIZE: "small" } : {};
   const child = spawn(process.execPath, [join(checkout, "bin", "lyceum.js"), ...words], {
-    env: { PATH: process.env.PATH, LYCEUM_DEMO_PASSWORD: password, ...size, NODE_COMPILE_CACHE: `${data}-compiled` },
+    env: {
+      PATH: process.env.PATH,
+      LYCEUM_DEMO_PASSWORD: password,
+      ...size,
+      NODE_COMPILE_CACHE: `${data}-compiled`,
+    },
   });
   let errors = "";
   child.stderr.on("data", (text) => {

@@ -27,7 +27,11 @@ interface Line {
 }
 
 /** The lines are only decoration: each card also names its prerequisites, for screen readers and phones. */
-export function SkillGraph<Skill extends GraphSkill>({ skills, studentId, children }: SkillGraphProps<Skill>) {
+export function SkillGraph<Skill extends GraphSkill>({
+  skills,
+  studentId,
+  children,
+}: SkillGraphProps<Skill>) {
   const text = useText();
   const frame = useRef<HTMLDivElement>(null);
   const [lines, setLines] = useState<readonly Line[]>([]);
@@ -47,7 +51,9 @@ export function SkillGraph<Skill extends GraphSkill>({ skills, studentId, childr
         <path d={lines.map(({ path }) => path).join("")} />
         <path
           className="skill-lines-active"
-          d={lines.flatMap(({ from, to, path }) => (from === activeId || to === activeId ? path : [])).join("")}
+          d={lines
+            .flatMap(({ from, to, path }) => (from === activeId || to === activeId ? path : []))
+            .join("")}
         />
       </svg>
       {[...Map.groupBy(skills, ({ moduleId }) => moduleId)].map(([moduleId, own]) => (
@@ -55,7 +61,15 @@ export function SkillGraph<Skill extends GraphSkill>({ skills, studentId, childr
           <h3>{own[0]?.moduleTitle || text("skills.general")}</h3>
           <ul>
             {own.map((skill) => (
-              <li key={skill.skillId} className="skill-card" data-skill={skill.skillId} onPointerEnter={() => setActiveId(skill.skillId)} onPointerLeave={() => setActiveId(null)} onFocus={() => setActiveId(skill.skillId)} onBlur={() => setActiveId(null)}>
+              <li
+                key={skill.skillId}
+                className="skill-card"
+                data-skill={skill.skillId}
+                onPointerEnter={() => setActiveId(skill.skillId)}
+                onPointerLeave={() => setActiveId(null)}
+                onFocus={() => setActiveId(skill.skillId)}
+                onBlur={() => setActiveId(null)}
+              >
                 <SkillLink skill={skill} studentId={studentId} />
                 {skill.prerequisiteIds.length > 0 && (
                   <p className="faint">
@@ -100,7 +114,12 @@ export function BackToSkills({ studentId }: { readonly studentId?: string | unde
   const search = studentId === undefined ? {} : { student: studentId };
   return (
     <div>
-      <Link to="/courses/$courseId/skills" params={{ courseId }} search={search} activeOptions={{ exact: true }}>
+      <Link
+        to="/courses/$courseId/skills"
+        params={{ courseId }}
+        search={search}
+        activeOptions={{ exact: true }}
+      >
         {text("skills.back")}
       </Link>
     </div>

@@ -110,9 +110,7 @@ async function makeFirst({ config, name }: NodeFolder, options: LocalClusterOpti
   if (existsSync(dataPathsOf(config).clusterNote)) return;
   await clearUnfinishedDemo(config);
   const node = await openNode({ config, log: createLog("warn"), webRoot: null });
-  await ensureDemo(node.kernel, { ...config, demoPassword, demoSize }, say).finally(() =>
-    node.close(),
-  );
+  await ensureDemo(node.kernel, { ...config, demoPassword, demoSize }, say).finally(() => node.close());
   signal.throwIfAborted();
   say(`${name} is creating the cluster…`);
   await initCluster(config);

@@ -45,7 +45,11 @@ export function launch(cleanUp: AsyncDisposableStack, words: readonly string[], 
 /** Starts a node with the demo school, and waits until it answers. */
 export async function startNode(cleanUp: AsyncDisposableStack, environment: Environment, command = "start") {
   const flags = ["--http-port", "0", "--grpc-port", "0", "--web-root", import.meta.dirname];
-  const node = launch(cleanUp, [command, ...flags], { LYCEUM_DEMO_PASSWORD: password, LYCEUM_DEMO_SIZE: "small", ...environment });
+  const node = launch(cleanUp, [command, ...flags], {
+    LYCEUM_DEMO_PASSWORD: password,
+    LYCEUM_DEMO_SIZE: "small",
+    ...environment,
+  });
   const { url } = JSON.parse(await node.lineWith('"listening"')).http as { url: string };
   return { ...node, url };
 }

@@ -120,7 +120,9 @@ function SessionRow({
       {answers > 0 && (
         <div className="skill-result">
           <p>{text("skills.rightOf", { right, count: answers })}</p>
-          {chance !== null && <p className="faint">{text("skills.after", { percent: Math.round(100 * chance) })}</p>}
+          {chance !== null && (
+            <p className="faint">{text("skills.after", { percent: Math.round(100 * chance) })}</p>
+          )}
         </div>
       )}
     </li>
