@@ -1,8 +1,8 @@
 /** Finds free ports for processes that need a fixed port, also after a restart. */
 import net from "node:net";
 
-/** Each process starts its search at another port, so that two runs don't collide. */
-let next = 10_000 + ((process.pid * 37) % 20_000);
+/** Each process starts its search at another port, so that two runs don't collide. Browsers and `fetch` refuse 10080. */
+let next = 10_100 + ((process.pid * 37) % 20_000);
 
 /**
  * Finds `count` free ports on this machine, below those that the system assigns. Never returns one twice, so a stopped

@@ -127,10 +127,10 @@ test("a live node tells pages of changes on a web node, and has them repeat the 
       if (message.type === "changed" && message.id === id) return;
     }
   }
-  const watch = (id: string, read: string) =>
-    socket.send(JSON.stringify({ watch: [{ id, read, input: {}, digest: "old" }] }));
+  const watch = (id: string, read: string, input = {}) =>
+    socket.send(JSON.stringify({ watch: [{ id, read, input, digest: "old" }] }));
   await once(socket, "open");
-  watch("courses", "courses.listCourses");
+  watch("courses", "courses.listCourses", { view: "all" });
   await changeOf("courses");
   await call(web, "courses.createCourse", { code: "SKY-1", term: "Fall", title: "Quasars", summary: "" });
   await changeOf("courses");

@@ -41,10 +41,10 @@ export async function seedHistory(
   const students = [...knownStudents, ...newStudents];
   for (const { email } of students)
     await caller.call(instructor, "courses.enrolPerson", { courseId, email, role: "student" });
-  // Together, so that their commands share commits.
-  await Promise.all(
-    students.map((student, seed) => new SimulatedStudent(caller, student, seed + 1).study(weeks, now)),
-  );
+  const simulated = students.map((student, seed) => new SimulatedStudent(caller, student, seed + 1));
+  // On SQLite, commands that come together share commits. On PostgreSQL they would conflict, while its tables are tiny.
+  if (kernel.store.engine === "sqlite") await Promise.all(simulated.map((each) => each.study(weeks, now)));
+  else for (const each of simulated) await each.study(weeks, now);
   await kernel.settle();
   const history = { caller, courseId, weeks, now };
   await backdateCourse(history);
