@@ -34,7 +34,6 @@ import { openMembership } from "./cluster/membership.ts";
 import { handOver, logLeadership, openGroup } from "./cluster/open-group.ts";
 import { keepCertificateFresh } from "./cluster/renewal.ts";
 import { openControlSocket } from "./control-socket.ts";
-import { joinFleet } from "./fleet/join-fleet.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { jobFigures, type Load, loadOf } from "./load.ts";
 import { masterKeyAt, requireSchoolKey } from "./master-key.ts";
@@ -268,7 +267,11 @@ export async function openNode(parts: NodeParts): Promise<Node> {
       });
       if (control !== null) opened.push(() => control.close());
     }
-    const fleet = sharedBus && (await joinFleet({ config, kernel, bus: sharedBus, clock, log, diskSpace }));
+    const fleet =
+      sharedBus &&
+      (await (
+        await import("./fleet/join-fleet.ts")
+      ).joinFleet({ config, kernel, bus: sharedBus, clock, log, diskSpace }));
     let helpers: Helpers | null = null;
     let httpPort: number | null = null;
     const load = (): Load => loadOf(kernel, helpers);

@@ -11,7 +11,6 @@ import { diskFreeBytesMin } from "#slices/cluster/api.ts";
 import { clusterFindings } from "../cluster/folder-findings.ts";
 import { askRunningNode, isNodeRunning } from "../control-socket.ts";
 import type { Finding } from "../finding.ts";
-import { fleetFindings } from "../fleet/findings.ts";
 import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { unreadableFiles } from "../lifecycle/service-user.ts";
@@ -59,7 +58,7 @@ export async function examine(config: Config): Promise<Finding[]> {
               message: `There is no school in ${paths.data}. Choose its folder with --data, or create a new school there with lyceum serve.`,
             },
           ]
-      : await fleetFindings(config, () => readSchool(config))),
+      : await (await import("../fleet/findings.ts")).fleetFindings(config, () => readSchool(config))),
     ...(config.logArchive !== null && config.databaseUrl === null && existsSync(paths.store)
       ? [archiveFinding(paths.store, config.logArchive)]
       : []),

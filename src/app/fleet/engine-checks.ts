@@ -3,6 +3,9 @@ import type { Clock } from "#base/clock.ts";
 import { type BlobStore, StorageUnavailable } from "#engines/blobs/port.ts";
 import type { SharedBus } from "#engines/bus/port.ts";
 import type { ModelHost } from "#engines/chat/host.ts";
+import type { Store } from "#engines/store/port.ts";
+import { serverName } from "#engines/store/postgres/server.ts";
+import { clockWarnings } from "#engines/store/postgres/primary-watch.ts";
 import type { NodeReport } from "#slices/cluster/api.ts";
 import type { Config } from "../settings/config.ts";
 
@@ -41,6 +44,18 @@ export async function checkEngines({
     checks.push(timed(tutor, () => modelHost.files.machine(), clock));
   }
   return [busCheck(config, bus), ...(await Promise.all(checks))];
+}
+
+/** The store watches its replicas itself, and names them in its warnings. */
+export function checkReplicas({ databaseReplicaUrls }: Config, store: Pick<Store, "status">) {
+  const { warnings = [], figures } = store.status();
+  const replicas = databaseReplicaUrls.map(serverName).map((address): EngineCheck => {
+    const problem = warnings.find((warning) => warning.includes(` ${address} `)) ?? null;
+    return { kind: "replica", product: "PostgreSQL", address, latencyMs: null, problem };
+  });
+  // Clocks are compared across all nodes, which tells whose is wrong.
+  const shown = [...replicas.map(({ problem }) => problem), ...clockWarnings(figures.clock_ahead_ms ?? 0)];
+  return { replicas, otherWarnings: warnings.filter((warning) => !shown.includes(warning)) };
 }
 
 export function busCheck({ busUrl, databaseUrl }: Config, bus: SharedBus): EngineCheck {

@@ -4,7 +4,7 @@ import { present } from "#base/assert.ts";
 import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import type { Store } from "#engines/store/port.ts";
-import { type FleetState, fleetStateOf, knownNodes } from "#slices/cluster/api.ts";
+import { engineText, type FleetState, fleetStateOf, knownNodes } from "#slices/cluster/api.ts";
 import type { Finding } from "../finding.ts";
 import { openSharedBus } from "../open-bus.ts";
 import type { Config } from "../settings/config.ts";
@@ -44,7 +44,7 @@ async function reportedFindings(
     ),
     ...state.engines
       .filter(({ problem }) => problem === null)
-      .map(({ kind, product, address }) => ok(`The nodes can use their ${kind}: ${product} at ${address}.`)),
+      .map((engine) => ok(`The nodes can use their ${engine.kind}: ${engineText(engine)}.`)),
     ...state.problems.map((problem) => ({ level: problem.level, message: problemText(problem) })),
   ];
 }

@@ -16,7 +16,7 @@ import {
   trimHeartbeats,
 } from "#slices/cluster/api.ts";
 import { version } from "../version.ts";
-import { type CheckedEngines, checkEngines, hostOf } from "./engine-checks.ts";
+import { type CheckedEngines, checkEngines, checkReplicas, hostOf } from "./engine-checks.ts";
 
 const heartbeats = everyNode("heartbeats");
 const nodesMax = 1_000;
@@ -67,6 +67,7 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
     });
     const { latencyMs, aheadMs } = timing;
     const address = hostOf(config.databaseUrl ?? "");
+    const { replicas, otherWarnings } = checkReplicas(config, store);
     return {
       ...options.state(),
       roles: [...config.roles],
@@ -76,8 +77,8 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
       clock: { aheadMs, marginMs: latencyMs / 2 },
       hears: heardNodes(),
       diskFreeBytes: (await options.diskSpace()).freeBytes,
-      engines: [{ kind: "database", product: "PostgreSQL", address, latencyMs, problem: null }, ...others],
-      warnings: [...(store.status().warnings ?? [])],
+      engines: [{ kind: "database", product: "PostgreSQL", address, latencyMs, problem: null }, ...replicas, ...others],
+      warnings: otherWarnings,
     };
   }
 

@@ -6,7 +6,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import type { ClusterTables } from "./tables.ts";
 
 export { certificateMsMin, diskFreeBytesMin } from "./concerns.ts";
-export { fleetStateOf } from "./fleet/fleet-state.ts";
+export { engineText, fleetStateOf } from "./fleet/fleet-state.ts";
 export {
   heartbeatEveryMs,
   knownNodes,

@@ -12,7 +12,7 @@ const withoutEngine: Readonly<Record<Engine["kind"], string>> = {
   database: "Nothing can be changed.",
   replica: "The primary answers its reads.",
   storage: "Files can't be uploaded or downloaded. Everything else works.",
-  bus: "Pages update late, games can stall, and each node has its own rate limits. Nothing is lost.",
+  bus: "Pages update late, games can stall, and each node has its own rate limits.",
   tutor: "The tutor quotes the materials, but doesn't explain them.",
 };
 
@@ -63,13 +63,18 @@ function enginesOf(nodes: readonly KnownNode[]): Engine[] {
   return [...engines.values()];
 }
 
+/** An engine in a sentence. The address of the storage already says what it is. */
+export function engineText({ kind, product, address }: Pick<Engine, "kind" | "product" | "address">): string {
+  return kind === "storage" ? address : `${product} at ${address}`;
+}
+
 function engineProblems(engines: readonly Engine[]): Problem[] {
   return engines
     .filter(({ problem }) => problem !== null)
-    .map(({ kind, product, address, problem, failingNodes }) => ({
-      level: kind === "replica" ? "warn" : "error",
-      title: `${namesText(failingNodes)} can't use ${product} at ${address}`,
-      advice: `${withoutEngine[kind]} The nodes keep trying. Their last error: ${problem?.replace(/\.$/, "")}.`,
+    .map((engine) => ({
+      level: engine.kind === "replica" ? "warn" : "error",
+      title: `${namesText(engine.failingNodes)} can't use ${engineText(engine)}`,
+      advice: `${withoutEngine[engine.kind]} The nodes keep trying. Their last error: ${engine.problem?.replace(/\.$/, "")}.`,
     }));
 }
 
