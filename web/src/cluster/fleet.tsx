@@ -79,15 +79,8 @@ function Engines({ engines }: { readonly engines: readonly Engine[] }) {
         </Badge>
       ),
     },
-    {
-      title: text("fleet.runsOn"),
-      cell: ({ product, address }) => (
-        <div className="stack-tight">
-          <span>{product}</span>
-          <span className="faint mono">{address}</span>
-        </div>
-      ),
-    },
+    { title: text("fleet.runsOn"), cell: ({ product }) => product },
+    { title: text("fleet.address"), cell: ({ address }) => <span className="faint mono">{address}</span> },
     {
       title: text("fleet.latency"),
       align: "end",
