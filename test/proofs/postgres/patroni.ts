@@ -2,11 +2,11 @@
 import { execFileSync } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { answers, type ChildServer, isListening } from "#app/cluster/local/child-server.ts";
+import { answers, type ChildServer } from "#app/cluster/local/child-server.ts";
 import { findPrograms } from "#app/fleet/local/programs.ts";
 import { freePorts } from "#base/free-ports.ts";
 import { until } from "../quiz/school.ts";
-import { acceptsQueries, type Servers, urlOf } from "./servers.ts";
+import { acceptsQueries, rowsOf, type Servers, urlOf } from "./servers.ts";
 
 interface Member {
   readonly name: string;
@@ -76,7 +76,15 @@ export async function startPatroniCluster(servers: Servers): Promise<PatroniClus
       "-f",
       await fileWith("haproxy.cfg", haproxySettings(members, primaryPort, replicaPort)),
     ],
-    isReady: () => isListening(primaryPort),
+    // HAProxy takes turns among all members until it has checked them.
+    async isReady() {
+      const isPrimary = () =>
+        rowsOf(urlOf(primaryPort), "select where not pg_is_in_recovery()").then(
+          (rows) => rows.length > 0,
+          () => false,
+        );
+      return (await Promise.all(members.map(isPrimary))).every(Boolean);
+    },
   });
   await fileWith("users.txt", '"postgres" ""\n');
   await servers.start({

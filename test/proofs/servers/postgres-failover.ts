@@ -156,7 +156,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
   print(`${tally.reads} reads right after a command saw it, ${onReplicas} of them on a replica`);
 
   print(`HTTP statuses of the whole node: ${JSON.stringify(Object.fromEntries(statuses))}`);
-  assert.deepEqual([...statuses.keys()].sort(), [200, 503]);
+  assert.deepEqual(new Set(statuses.keys()), new Set([200, 503]));
   const bugs = school.log.filter(
     ({ message, err }) =>
       err instanceof Error && !(err instanceof Unavailable) && !/interrupted|reached/.test(message),
@@ -196,21 +196,17 @@ async function keepAsking(
   const { admin } = await buildSchool({ kernel, clock, tokens: kernel.services.tokens });
   const headers = { authorization: `Bearer ${admin.token}`, "content-type": "application/json" };
   const statuses = new Map<number, number>();
-  const repeat = async (path: string, body: object) => {
+  const repeat = async (path: string, request: RequestInit) => {
     while (isRunning()) {
-      const response = await fetch(`${url}/api/v1/cluster/${path}`, {
-        method: "POST",
-        headers,
-        body: JSON.stringify(body),
-      });
+      const response = await fetch(`${url}/api/v1/cluster/${path}`, { ...request, headers });
       await response.body?.cancel();
       statuses.set(response.status, (statuses.get(response.status) ?? 0) + 1);
       await sleep(200);
     }
   };
   await Promise.all([
-    repeat("write-probe", { key: "proof", value: "1" }),
-    repeat("read-probe", { key: "proof" }),
+    repeat("write-probe", { method: "POST", body: JSON.stringify({ key: "proof", value: "1" }) }),
+    repeat("read-probe?key=proof", {}),
   ]);
   return statuses;
 }
