@@ -4,8 +4,9 @@
  * PostgreSQL on PATH that has Citus, and a browser.
  */
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { seedDemoSchool } from "#app/demo/seed.ts";
 import { slices } from "#app/slices.ts";
 import { demoPassword as password } from "#app/testing/demo-school.ts";
@@ -27,20 +28,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const url = await startCitus(servers);
   const data = join(servers.folder, "node");
   await using school = await openSchoolNode({ data, "database-url": url }, await builtWeb(print));
-  const distribute = () =>
-    execFileSync(
-      process.execPath,
-      [launcher, "database", "distribute", "--data", data, "--database-url", url],
-      { encoding: "utf8" },
-    )
-      .trim()
-      .split("\n");
-  print(distribute().at(-1) ?? "");
-  assert.ok(
-    distribute()
-      .slice(0, -1)
-      .every((line) => line.endsWith("already distributed")),
-  );
+  const command = [launcher, "database", "distribute", "--data", data, "--database-url", url];
+  const distribute = async () => (await promisify(execFile)(process.execPath, command)).stderr;
+  print((await distribute()).trim().split("\n").at(-1) ?? "");
+  assert.equal((await distribute()).match(/already distributed/g)?.length, distributionOf(slices).size);
 
   await seedDemoSchool(school.node.kernel, { password, now: Date.now(), progress: () => {} });
   await school.node.kernel.settle();

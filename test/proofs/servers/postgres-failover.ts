@@ -1,6 +1,6 @@
 /**
  * Two kernels run 200 commands per `count` (100,000 in full) through PgBouncer and HAProxy, while Patroni's primary is
- * killed once per 100 of `count` (five times). Like clients, callers repeat an unavailable call with the same key. No
+ * killed once per 10 of `count`, at most five times. Like clients, callers repeat an unavailable call with the same key. No
  * acknowledged command may be lost or doubled, and a reader of the event log must get every event in its final order.
  * In the meantime, a whole node takes requests over HTTP, and must never answer 500.
  */
@@ -32,7 +32,7 @@ const callers = 32;
 const readEvery = 50;
 
 export async function prove({ count, print }: ProofOptions): Promise<void> {
-  const [total, kills] = [count * 200, Math.ceil(count / 100)];
+  const [total, kills] = [count * 200, Math.min(5, Math.ceil(count / 10))];
   await using servers = await openServers();
   const cluster = await startPatroniCluster(servers);
   const url = urlOf(cluster.poolerPort);

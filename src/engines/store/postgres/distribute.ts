@@ -27,9 +27,6 @@ export async function distributeTables({ url, distribution, onTable }: Distribut
     return await withClient(pool, async (client) => {
       const workers = await countWorkers(client);
       await requireTables(client, [...distribution.keys(), "store_event_log_end"]);
-      // Commands turn off sequential scans to avoid needless conflicts. The workers have to do the same.
-      await client.query(`do $$ begin
-        execute format('alter database %I set citus.propagate_set_commands = local', current_database()); end $$`);
       for (const [table, column] of distribution) {
         if (table === eventTable) await markEventLogAsSharded(client);
         onTable(table, await aloneWithSchema(client, () => distributeOne(client, table, column)));

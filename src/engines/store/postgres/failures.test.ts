@@ -125,7 +125,13 @@ describe("a database in trouble", { timeout: 60_000 }, () => {
   });
 
   test("a clock that differs from the database's gets a warning", async (t) => {
-    const { store } = await openOne(t, { clock: new ManualClock(Date.now() + 3_600_000) });
-    assert.match(store.status().warnings?.join() ?? "", /clock is ahead of the database's/);
+    const clock = new ManualClock(Date.now() + 3_600_000);
+    const warning = Promise.withResolvers<string>();
+    await openOne(t, {
+      clock,
+      log: { error: () => {}, warn: (_fields, message) => warning.resolve(message) },
+    });
+    clock.advance(pollMs);
+    assert.match(await warning.promise, /clock is ahead of the database's/);
   });
 });

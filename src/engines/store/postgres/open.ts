@@ -209,8 +209,11 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       outage =
         failure instanceof Unavailable ? failure.message : "The database can't be read. See Lyceum's log.";
     }
-    // The cluster page shows the state of the bus anyway.
-    const current = [...warnings(), ...announcements.warnings()];
+    const current = [
+      replicas.warnings(),
+      announcements.warnings(),
+      clockWarnings(primary?.clockAheadMs ?? 0),
+    ].flat();
     for (const warning of current) if (!loggedWarnings.includes(warning)) log.warn?.({}, warning);
     loggedWarnings = current;
     pollLater();
@@ -220,8 +223,6 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     cancelPoll();
     if (closing === null) cancelPoll = clock.after(pollMs, () => void tracked(poll()));
   }
-
-  const warnings = () => [...replicas.warnings(), ...clockWarnings(primary?.clockAheadMs ?? 0)];
 
   return {
     engine: "postgres",
@@ -267,7 +268,8 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       position,
       queued: writers.waitingCount,
       readOnlyBecause: outage ?? readOnlyBecause,
-      warnings: warnings(),
+      // The cluster page has its own checks of the bus and the clocks.
+      warnings: replicas.warnings(),
       figures: {
         writers_open: writers.totalCount,
         readers_open: readers.totalCount,
