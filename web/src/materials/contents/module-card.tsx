@@ -80,7 +80,7 @@ export function ModuleBody(props: ModuleBodyProps) {
             </button>
           </Heading>
           {module?.state === "draft" && <Badge tone="warm">{text("materials.draft")}</Badge>}
-          {isComplete && <span className="faint number">{summary}</span>}
+          {isComplete && items.length > 0 && <span className="faint number">{summary}</span>}
         </div>
         {tools}
       </div>
