@@ -61,7 +61,7 @@ export interface ReadDocument {
 export interface ReadOptions {
   /**
    * Each has its own queue and time limit. `text` is quick and skips scans. `scans` also reads those, by OCR.
-   * `attachment` does the same for a person who is waiting. `title` is like `text`, but gives up soon and only reads the
+   * `attachment` does the same for a person who is waiting. `title` is like `text`, but has a short time limit and only reads the
    * first pages of a PDF.
    */
   readonly purpose: "text" | "scans" | "attachment" | "title";

@@ -90,12 +90,7 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
               <div className="model-fields">{amountField("parallelCalls", 1)}</div>
               <p className="field-hint">{text("models.rules.queueHint")}</p>
               <div>
-                <Button
-                  type="submit"
-                  look="primary"
-                  isPending={isPending}
-                  isDisabled={Object.keys(changes).length === 0}
-                >
+                <Button type="submit" isPending={isPending} isDisabled={Object.keys(changes).length === 0}>
                   {text("save")}
                 </Button>
               </div>

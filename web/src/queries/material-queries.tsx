@@ -1,4 +1,4 @@
-/** The questions about one material, beside it in the reader. Students read the answers and ask without leaving the page. */
+/** The questions about one material, next to it in the reader. Students read the answers and ask without leaving the page. */
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { Course, Query } from "../contract.ts";

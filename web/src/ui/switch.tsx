@@ -1,4 +1,4 @@
-/** A switch that takes effect at once. It shows the new state while that is being saved. */
+/** A switch that takes effect immediately. It shows the new state while that is being saved. */
 import { useState } from "react";
 import { Switch as AriaSwitch } from "react-aria-components/Switch";
 

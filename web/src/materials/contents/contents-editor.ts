@@ -1,4 +1,4 @@
-/** What instructors can do with the items of a course, one at a time or several at once. */
+/** What instructors can do with the items of a course, one at a time or several together. */
 import { useEffect, useRef, useState } from "react";
 import type { Material } from "../../contract.ts";
 import { refresh } from "../../data.ts";

@@ -76,7 +76,7 @@ export function IndexingProblem({ problem }: { readonly problem: string }) {
   );
 }
 
-/** The size only matters for what people download or stream. Markdown is a page to those who read it. */
+/** The size only matters for what people download or stream. Markdown is a page to its readers. */
 function factsOf(material: Material) {
   const { url, pages, file } = material;
   const kind = kindOfMaterial(material);

@@ -1,4 +1,4 @@
-/** The outline beside the reader: the items of the module, with the headings of the open one below its title. */
+/** The outline next to the reader: the items of the module, with the headings of the open one below its title. */
 import type { RefObject } from "react";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Skeleton } from "../../ui/pieces.tsx";

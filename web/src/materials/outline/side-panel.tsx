@@ -1,4 +1,4 @@
-/** The panel beside the reader, for the outline or the questions. On a phone, it takes the place of the material. */
+/** The panel next to the reader, for the outline or the questions. On a phone, it takes the place of the material. */
 import { type ReactNode, useState } from "react";
 import { useRemembered } from "../../shared/remembered.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
