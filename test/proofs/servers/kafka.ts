@@ -62,7 +62,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await start();
   await school.deliveryWhen(({ waitingCount }) => waitingCount === 0);
 
-  const { value: logged } = await school.kernel.store.read((db) => readEvents(db, { after: 0, limit: 100_000 }));
+  const { value: logged } = await school.kernel.store.read((db) =>
+    readEvents(db, { after: 0, limit: 100_000 }),
+  );
   const received = await readTopic(kafka.plainPort);
   const firstCopies = [...new Map(received.map((message) => [message.id, message])).values()];
   assert.deepEqual(
@@ -73,26 +75,36 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   for (const [key, messages] of byKey) {
     const positions = messages.map(({ position }) => position);
     assert.equal(new Set(messages.map(({ partition }) => partition)).size, 1, `${key} is in one partition`);
-    assert.deepEqual(positions, positions.toSorted((a, b) => a - b), `${key} is in order`);
+    assert.deepEqual(
+      positions,
+      positions.toSorted((a, b) => a - b),
+      `${key} is in order`,
+    );
   }
   const partitions = new Set(received.map(({ partition }) => partition)).size;
   print(`all ${logged.length} events arrived, in order for ${byKey.size} keys in ${partitions} partitions`);
   print(`${received.length - firstCopies.length} arrived twice`);
   const types = new Set(received.map(({ type }) => type));
-  for (const type of ["attempt.submitted", "material.read", "mastery.updated"]) assert(types.has(`lyceum.${type}`), type);
+  for (const type of ["attempt.submitted", "material.read", "mastery.updated"])
+    assert(types.has(`lyceum.${type}`), type);
   print(`${types.size} types of events, learning events included`);
 }
 
 /** Formats a broker with three partitions per topic, a secure listener, and a plain one for reading. */
 async function installKafka(folder: string) {
   const home =
-    process.env.KAFKA_HOME ?? dirname(dirname(findPrograms(["kafka-server-start.sh"])["kafka-server-start.sh"]));
+    process.env.KAFKA_HOME ??
+    dirname(dirname(findPrograms(["kafka-server-start.sh"])["kafka-server-start.sh"]));
   const java = ["-Xmx400m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", join(home, "libs", "*")];
   const [securePort = 0, plainPort = 0, controllerPort = 0] = await freePorts(3);
-  const [certificate, key, keystore, properties] = ["cert.pem", "key.pem", "keystore.pem", "kafka.properties"].map(
-    (name) => join(folder, name),
-  ) as [string, string, string, string];
-  const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost";
+  const [certificate, key, keystore, properties] = [
+    "cert.pem",
+    "key.pem",
+    "keystore.pem",
+    "kafka.properties",
+  ].map((name) => join(folder, name)) as [string, string, string, string];
+  const request =
+    "req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost";
   execFileSync("openssl", [...request.split(" "), "-keyout", key, "-out", certificate], { stdio: "ignore" });
   await writeFile(keystore, [await readFile(key), await readFile(certificate)]);
   const modules = "org.apache.kafka.common.security";
@@ -143,7 +155,10 @@ async function readTopic(port: number) {
     const ends = (await consumer.listOffsets({ topics: [topic] })).get(topic) ?? [];
     const count = Number(ends.reduce((sum, end) => sum + end, 0n));
     const messages = [];
-    for await (const { key, partition, value } of await consumer.consume({ topics: [topic], mode: "earliest" })) {
+    for await (const { key, partition, value } of await consumer.consume({
+      topics: [topic],
+      mode: "earliest",
+    })) {
       const { id, type, sequence }: Record<"id" | "type" | "sequence", string> = JSON.parse(value);
       if (messages.push({ key, partition, id, type, position: Number(sequence) }) === count) break;
     }

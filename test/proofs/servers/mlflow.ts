@@ -46,10 +46,23 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const down = await school.deliveryWhen(({ problem }) => problem !== null);
   print(`MLflow is down: ${down.waitingCount} waiting, "${down.problem}"`);
 
-  const env = { ...process.env, MLFLOW_DISABLE_TELEMETRY: "true", MLFLOW_SERVER_ENABLE_JOB_EXECUTION: "false" };
+  const env = {
+    ...process.env,
+    MLFLOW_DISABLE_TELEMETRY: "true",
+    MLFLOW_SERVER_ENABLE_JOB_EXECUTION: "false",
+  };
   const server = startChildServer({
     name: "MLflow",
-    command: [mlflow, "server", "--port", `${port}`, "--workers", "1", "--backend-store-uri", "sqlite:///runs.db"],
+    command: [
+      mlflow,
+      "server",
+      "--port",
+      `${port}`,
+      "--workers",
+      "1",
+      "--backend-store-uri",
+      "sqlite:///runs.db",
+    ],
     logFile: join(folder, "mlflow.log"),
     spawnOptions: { cwd: folder, env },
     isReady: () => answers(`${url}/health`),
@@ -59,29 +72,54 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   await server.ready();
   await school.deliveryWhen(({ waitingCount }) => waitingCount === 0);
 
-  const { models } = await school.call<{ models: PredictionModel[] }>("rowan", "predictions.listPredictionModels", {});
-  const { model, versions } = present(models.find(({ comparison }) => comparison !== null), "a model in shadow");
+  const { models } = await school.call<{ models: PredictionModel[] }>(
+    "rowan",
+    "predictions.listPredictionModels",
+    {},
+  );
+  const { model, versions } = present(
+    models.find(({ comparison }) => comparison !== null),
+    "a model in shadow",
+  );
   const { versionId, auc, dataHash } = present(versions[0], "its version");
   await school.call("rowan", "predictions.approveVersion", { versionId });
   await school.deliveryWhen(({ waitingCount }) => waitingCount === 0);
 
   const request = { model, kind: "research", purpose: "A proof" };
-  const { exportId } = await school.call<{ exportId: string }>("rowan", "predictions.exportFeatures", request);
+  const { exportId } = await school.call<{ exportId: string }>(
+    "rowan",
+    "predictions.exportFeatures",
+    request,
+  );
   const made = await eventually(async () => {
     type Export = { exportId: string; state: string; rowCount: number; studentCount: number };
-    const { exports } = await school.call<{ exports: Export[] }>("rowan", "predictions.listFeatureExports", {});
+    const { exports } = await school.call<{ exports: Export[] }>(
+      "rowan",
+      "predictions.listFeatureExports",
+      {},
+    );
     return exports.find((each) => each.exportId === exportId && each.state !== "working");
   });
-  const { sha256 } = await school.call<{ sha256: string }>("rowan", "predictions.downloadFeatures", { exportId });
+  const { sha256 } = await school.call<{ sha256: string }>("rowan", "predictions.downloadFeatures", {
+    exportId,
+  });
   const file = await school.kernel.services.blobs.localPath(sha256);
 
   const python = join(dirname(mlflow), "python");
-  const { stdout } = await promisify(execFile)(python, ["-c", readBack, url, model, file], { cwd: folder, env });
+  const { stdout } = await promisify(execFile)(python, ["-c", readBack, url, model, file], {
+    cwd: folder,
+    env,
+  });
   const { runs, parameters, rows, students, columns } = JSON.parse(stdout);
   assert.equal(runs.length, versions.length, "sending a run again doesn't copy it");
   const [{ status, metrics, params, tags }] = runs;
-  assert.deepEqual([status, metrics.auc, params.data_hash, tags["lyceum.status"]], ["FINISHED", auc, dataHash, "active"]);
-  print(`MLflow has the run: ${JSON.stringify(metrics)}, and parameters.json with ${Object.keys(parameters)}`);
+  assert.deepEqual(
+    [status, metrics.auc, params.data_hash, tags["lyceum.status"]],
+    ["FINISHED", auc, dataHash, "active"],
+  );
+  print(
+    `MLflow has the run: ${JSON.stringify(metrics)}, and parameters.json with ${Object.keys(parameters)}`,
+  );
   assert.deepEqual([rows, students], [made.rowCount, made.studentCount]);
   print(`pyarrow reads ${rows} rows of ${students} students: ${columns.join(", ")}`);
 }

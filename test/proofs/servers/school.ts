@@ -39,13 +39,22 @@ export async function openSchoolWith(data: string, settings: Readonly<Record<str
 
   async function post<Output>(token: string | null, operation: string, input: JsonObject): Promise<Output> {
     const origin = { door: "internal", address: null, agent: "proof" } as const;
-    const request = { operation, input, token, origin, idempotencyKey: null, atLeast: null, requestId: "proof" };
+    const request = {
+      operation,
+      input,
+      token,
+      origin,
+      idempotencyKey: null,
+      atLeast: null,
+      requestId: "proof",
+    };
     return (await node.kernel.call(request)).output as Output;
   }
 
   async function call<Output>(who: PersonKey, operation: string, input: JsonObject): Promise<Output> {
     const credentials = { email: people[who].email, password: demoPassword };
-    const token = tokens.get(who) ?? (await post<{ token: string }>(null, "identity.signIn", credentials)).token;
+    const token =
+      tokens.get(who) ?? (await post<{ token: string }>(null, "identity.signIn", credentials)).token;
     tokens.set(who, token);
     return post(token, operation, input);
   }
@@ -56,7 +65,9 @@ export async function openSchoolWith(data: string, settings: Readonly<Record<str
     /** Waits until admins see a delivery in this state. */
     deliveryWhen: (isReached: (delivery: Delivery) => boolean) =>
       eventually(async () =>
-        (await call<{ deliveries: Delivery[] }>("rowan", "predictions.listDeliveries", {})).deliveries.find(isReached),
+        (await call<{ deliveries: Delivery[] }>("rowan", "predictions.listDeliveries", {})).deliveries.find(
+          isReached,
+        ),
       ),
     close: node.close,
     [Symbol.asyncDispose]: node.close,

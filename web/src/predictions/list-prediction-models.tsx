@@ -135,7 +135,10 @@ function DriftNotice({ drift }: Pick<Model, "drift">) {
     <Notice tone={drift.isMiscalibrated ? "warm" : "accent"} title={text("predictions.drift.title")}>
       <p>
         {drift.haveInputsShifted &&
-          text("predictions.drift.inputs", { feature: drift.feature.replaceAll("_", " "), psi: decimalText(drift.psi, 2) })}{" "}
+          text("predictions.drift.inputs", {
+            feature: drift.feature.replaceAll("_", " "),
+            psi: decimalText(drift.psi, 2),
+          })}{" "}
         {drift.isMiscalibrated &&
           text("predictions.drift.calibration", { points: pointsText(drift.calibrationError) })}{" "}
         {text("predictions.drift.next")}

@@ -52,7 +52,10 @@ test("an export for research can be downloaded until a student in it withdraws",
   await openSettled(page, "/predictions");
   const name = say("predictions.exports.new");
   await page.getByRole("button", { name }).click();
-  await page.getByRole("dialog").getByRole("button", { name: say("predictions.exports.model") }).click();
+  await page
+    .getByRole("dialog")
+    .getByRole("button", { name: say("predictions.exports.model") })
+    .click();
   await page.getByRole("option", { name: "Passing" }).click();
   await page.getByLabel(say("predictions.exports.purpose")).fill("A study of practice");
   await page.getByRole("dialog").getByRole("button", { name }).click();
