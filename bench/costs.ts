@@ -44,8 +44,8 @@ async function measure(options: { count: number; databaseUrl: string | null; pri
     print(databaseUrl === null ? "On SQLite, the node:" : "On PostgreSQL, the node and the database:");
     let mix = pids.map(() => 0);
     for (const action of actionNames) {
-      // The first round warms the code up.
-      await costOf(action);
+      // Until code has run about a thousand times, compiling it costs more than running it.
+      for (let round = 0; round < 2; round++) await costOf(action);
       const costs = await costOf(action);
       mix = mix.map((sum, at) => sum + ((costs[at] ?? 0) * actions[action].share) / 100);
       show(action, costs);

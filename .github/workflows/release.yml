@@ -1,4 +1,4 @@
-# A tag such as v0.3.0 publishes the package, the image and the chart. See "Make a release" in CONTRIBUTING.md.
+# A tag such as v0.3.0 publishes the package and the image. See "Make a release" in CONTRIBUTING.md.
 name: Release
 on:
   push:
@@ -28,7 +28,6 @@ jobs:
           node-version: 24
           package-manager-cache: false
       - uses: sigstore/cosign-installer@v4.0.0
-      - uses: azure/setup-helm@v4
       - uses: docker/setup-qemu-action@v3
       - uses: docker/setup-buildx-action@v3
       - uses: docker/login-action@v3
@@ -44,7 +43,6 @@ jobs:
           {
             echo "VERSION=$version"
             echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}"
-            echo "CHARTS=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
           } >> "$GITHUB_ENV"
 
       - run: npm ci && npm run release
@@ -83,13 +81,6 @@ jobs:
         run: |
           cosign sign --yes "$IMAGE@$DIGEST"
           docker buildx imagetools create --tag "$IMAGE:$VERSION" "$IMAGE@$DIGEST"
-
-      - name: Publish the chart
-        run: |
-          yq --inplace '.image.repository = strenv(IMAGE)' deploy/helm/lyceum/values.yaml
-          helm package deploy/helm/lyceum --version "$VERSION" --app-version "$VERSION" --destination dist/chart
-          helm push "dist/chart/lyceum-$VERSION.tgz" "oci://$CHARTS"
-          cosign sign --yes "$CHARTS/lyceum:$VERSION"
 
       - name: Publish the package
         env:

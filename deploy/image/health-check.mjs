@@ -11,11 +11,11 @@ function fail(reason) {
   process.exit(1);
 }
 
-// A tutoring server only speaks gRPC.
+// A tutoring server only speaks gRPC, and a worker never uses TLS.
 const attempt =
   LYCEUM_ROLES === "tutor"
     ? connect(Number(LYCEUM_GRPC_PORT), host, () => process.exit(0))
-    : (LYCEUM_TLS_CERT ? https : http).get(
+    : (LYCEUM_TLS_CERT && LYCEUM_ROLES !== "worker" ? https : http).get(
         // The certificate is for the school's name, and nothing secret is sent.
         { host, port: LYCEUM_HTTP_PORT, path: "/readyz", rejectUnauthorized: false },
         ({ statusCode }) => (statusCode === 200 ? process.exit(0) : fail(`/readyz answered ${statusCode}`)),

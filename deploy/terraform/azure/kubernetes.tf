@@ -34,7 +34,7 @@ resource "azurerm_kubernetes_cluster" "school" {
     authorized_ip_ranges = var.admin_networks
   }
 
-  # Without a policy engine, the chart's network policies would do nothing.
+  # Without a policy engine, network policies would do nothing.
   network_profile {
     network_plugin      = "azure"
     network_plugin_mode = "overlay"

@@ -65,13 +65,7 @@ output "files_volume" {
   })
 }
 
-output "helm_values" {
-  description = "Values for Lyceum's chart."
-  value = yamlencode({
-    size           = "fleet"
-    publicUrl      = "https://${var.domain}"
-    trustedProxies = [local.pod_network]
-    files          = { existingClaim = local.claim }
-    ingress        = { enabled = true, className = "webapprouting.kubernetes.azure.com" }
-  })
+output "trusted_proxies" {
+  description = "For LYCEUM_TRUSTED_PROXIES: the network of the ingress controller's pods."
+  value       = local.pod_network
 }
