@@ -204,20 +204,30 @@ export const CourseProgress = z
   })
   .meta({ id: "CourseProgress" });
 
-export const BehindReason = z
+export const reasonsMax = 3;
+
+export const HelpBand = z.enum(["high", "medium", "low", "unknown"]).meta({
+  id: "HelpBand",
+  description:
+    "How likely a student is to need help. `unknown` while nothing was due or graded. Only for people who teach the course.",
+});
+export type HelpBand = z.output<typeof HelpBand>;
+
+/** Its name in the API is older than the bands. */
+export const HelpReason = z
   .object({
-    kind: z.enum(["missing", "inactive", "reading", "late", "low_grade", "falling_grades"]),
+    kind: z.enum(["missing", "inactive", "reading", "late", "low_grade", "falling_grades", "below_class", "no_submissions", "submits_last"]),
     count: z.int().nullable().meta({
       description:
-        "For `missing` and `late`, the number of assignments. For `inactive`, the days since the last activity, or null for never. For `reading`, the number of materials read. For `low_grade`, the total, and for `falling_grades`, the mean of the last two grades, in percent.",
+        "For `missing` and `late`, the number of assignments. For `inactive`, the days since the last activity, or null for never. For `reading`, the number of materials read. For `low_grade`, the total, and for `falling_grades`, the mean of the last two grades, and for `below_class`, the mean of all grades, in percent. For `no_submissions`, the days since the last one.",
     }),
     of: z.int().nullable().meta({
       description:
-        "For `missing`, the number of assignments that were due. For `reading`, the number of materials that at least half the class has read. For `low_grade`, the percentage that is expected. For `falling_grades`, the mean of the earlier grades.",
+        "For `missing`, the number of assignments that were due. For `reading`, the number of materials that at least half the class has read. For `low_grade`, the percentage that is expected. For `falling_grades`, the mean of the earlier grades. For `below_class`, the class's mean in the same work.",
     }),
   })
   .meta({ id: "BehindReason" });
-export type BehindReason = z.output<typeof BehindReason>;
+export type HelpReason = z.output<typeof HelpReason>;
 
 export const StudentProgress = z
   .object({
@@ -229,14 +239,17 @@ export const StudentProgress = z
       .meta({ description: "The number of assignments that are past their due date and not submitted." }),
     lastActiveAt: instant("When they last opened, submitted or asked something").nullable(),
     totalPercent: z.number().nullable().meta({ description: "As in the gradebook. Null if nothing counts." }),
-    reasons: z.array(BehindReason).meta({ description: "Why they've fallen behind. Empty if they haven't." }),
+    reasons: z.array(HelpReason).meta({
+      description: `Why they may need help: up to ${reasonsMax} things that they can change, the most important first.`,
+    }),
+    band: HelpBand,
   })
   .meta({ id: "StudentProgress" });
 export type StudentProgress = z.output<typeof StudentProgress>;
 
 export const ProgressFilter = z
   .enum(["all", "behind", "missing", "inactive"])
-  .meta({ id: "ProgressFilter", description: "Which students to return." });
+  .meta({ id: "ProgressFilter", description: "Which students to return. `behind` means those who may need help." });
 export type ProgressFilter = z.output<typeof ProgressFilter>;
 
 export const ProgressSort = z

@@ -1,0 +1,137 @@
+/**
+ * Who may need help: a band, a place in the order, and up to three reasons that a student can change. The model finds
+ * most of them. A few fixed rules add what it can't see, such as a failing total or a student who opens nothing.
+ */
+import { mean, sum } from "simple-statistics";
+import { dayMs } from "#base/time-units.ts";
+import type { GradeStanding } from "#slices/courses/api.ts";
+import { type HelpBand, type HelpReason, reasonsMax, type StudentProgress } from "../schema.ts";
+import { byDate, type FeatureName, featureNames, type StudentFeatures } from "./features.ts";
+import type { HelpParameters } from "./model.ts";
+
+/**
+ * In log-odds above a student who is like the class in everything. Bands don't use probabilities, because those differ
+ * between schools.
+ */
+const scoreMin = { high: 1.4, medium: 0.6, reason: 0.3 };
+
+export const inactiveDays = 14;
+/** Reading is only compared once the median student has read this share of the materials. */
+const comparedShareMin = 0.2;
+/** In percent, for courses without letter grades. */
+export const usualPassMark = 50;
+/** Grades are falling if the latest ones are this many percentage points below the earlier ones. */
+const fallMin = 20;
+const latestGrades = 2;
+
+export interface Assessment {
+  readonly band: HelpBand;
+  /** Orders students within a band, the highest first. */
+  readonly score: number;
+  /** The most important first. */
+  readonly reasons: readonly HelpReason[];
+}
+
+/** What the model says. Without `known`, nothing was due or graded yet. */
+export function forecast({ weights }: HelpParameters, known: StudentFeatures | undefined): Assessment {
+  if (known === undefined) return { band: "unknown", score: 0, reasons: [] };
+  const added = (names: readonly FeatureName[]) =>
+    sum(names.map((name) => known.features[name] * (weights[featureNames.indexOf(name)] ?? 0)));
+  const score = added(featureNames);
+  const reasons = explanations(known)
+    .flatMap(({ reason, features }) => (reason === null ? [] : [{ reason, part: added(features) }]))
+    .filter(({ part }) => part >= scoreMin.reason)
+    .sort((one, other) => other.part - one.part)
+    .map(({ reason }) => reason)
+    .slice(0, reasonsMax);
+  // No one is listed without a reason that they can change.
+  if (score < scoreMin.medium || reasons.length === 0) return { band: "low", score, reasons: [] };
+  return { band: score >= scoreMin.high ? "high" : "medium", score, reasons };
+}
+
+/** Features that say the same thing share a reason. Earlier attempts are never one, because no one can change them. */
+function explanations({ due, missing, late, quietDays, grades }: StudentFeatures): {
+  readonly features: readonly FeatureName[];
+  readonly reason: HelpReason | null;
+}[] {
+  const [own, ofClass] = [Math.round(grades?.own ?? 0), Math.round(grades?.ofClass ?? 0)];
+  return [
+    {
+      features: ["missed", "missedUnlikeClass"],
+      reason: missing > 0 ? { kind: "missing", count: missing, of: due } : null,
+    },
+    {
+      features: ["belowClass", "latestBelowClass"],
+      reason: own < ofClass ? { kind: "below_class", count: own, of: ofClass } : null,
+    },
+    { features: ["quiet"], reason: { kind: "no_submissions", count: quietDays, of: null } },
+    {
+      features: ["submissionOrder", "daysLate"],
+      reason:
+        late > 0 ? { kind: "late", count: late, of: null } : { kind: "submits_last", count: null, of: null },
+    },
+  ];
+}
+
+/** Adds what the fixed rules found. A failing total is always urgent. */
+export function withWarnings(assessment: Assessment, warnings: readonly HelpReason[]): Assessment {
+  if (warnings.length === 0) return assessment;
+  const has = (kind: HelpReason["kind"]) => warnings.some((warning) => warning.kind === kind);
+  const [first, ...others] = assessment.reasons.filter(
+    ({ kind }) =>
+      !(kind === "below_class" && has("low_grade")) && !(kind === "no_submissions" && has("inactive")),
+  );
+  return {
+    band: assessment.band === "high" || has("low_grade") ? "high" : "medium",
+    score: assessment.score,
+    reasons: [...(first === undefined ? [] : [first]), ...warnings, ...others].slice(0, reasonsMax),
+  };
+}
+
+export interface ClassFacts {
+  readonly now: number;
+  /** Whether there was anything to do in the course. */
+  readonly hasContents: boolean;
+  /** What half of the class has read or exceeded, as a share of what counts for each student. */
+  readonly medianShare: number;
+}
+
+export interface StudentFacts extends Pick<StudentProgress, "count" | "lastActiveAt"> {
+  /** When they joined the course. */
+  readonly since: number;
+  /** Undefined without a gradebook. */
+  readonly standing?: GradeStanding | undefined;
+}
+
+export function medianShare(students: readonly Pick<StudentFacts, "count">[]): number {
+  const shares = students.map(readShare).sort((one, other) => one - other);
+  return shares.at(Math.floor((shares.length - 1) / 2)) ?? 0;
+}
+
+function readShare({ count: { read, materials } }: Pick<StudentFacts, "count">): number {
+  return materials === 0 ? 0 : read / materials;
+}
+
+/** What the fixed rules find, the most important first. */
+export function warningsOf(
+  student: StudentFacts,
+  { now, hasContents, medianShare: median }: ClassFacts,
+): HelpReason[] {
+  const { count, lastActiveAt, since, standing } = student;
+  const warnings: HelpReason[] = [];
+  const passMark = standing?.passMark ?? usualPassMark;
+  if (standing?.total != null && standing.total < passMark)
+    warnings.push({ kind: "low_grade", count: Math.floor(standing.total), of: Math.ceil(passMark) });
+  const idleDays = Math.floor((now - (lastActiveAt ?? since)) / dayMs);
+  if (hasContents && idleDays >= inactiveDays)
+    warnings.push({ kind: "inactive", count: lastActiveAt === null ? null : idleDays, of: null });
+  const grades = (standing?.work ?? []).toSorted(byDate).flatMap(({ percent }) => percent ?? []);
+  if (grades.length > latestGrades) {
+    const earlier = Math.round(mean(grades.slice(0, -latestGrades)));
+    const latest = Math.round(mean(grades.slice(-latestGrades)));
+    if (earlier - latest >= fallMin) warnings.push({ kind: "falling_grades", count: latest, of: earlier });
+  }
+  if (median >= comparedShareMin && count.materials > 0 && readShare(student) < median / 2)
+    warnings.push({ kind: "reading", count: count.read, of: Math.round(median * count.materials) });
+  return warnings;
+}
