@@ -60,7 +60,7 @@ export {
   gradableWork,
   type TaskAddress,
 } from "./contributions/gradable.ts";
-export { type GradeStanding, gradebookFacts, type TotalsQuestion } from "./contributions/gradebook.ts";
+export { type GradeStanding, gradebookFacts, type TotalsQuestion, type WorkRecord } from "./contributions/gradebook.ts";
 export {
   type GradedWork,
   type GraderQuestion,
@@ -104,6 +104,7 @@ export {
   type StartedReading,
   type StudentReading,
 } from "./contributions/reading.ts";
+export { type StudyItem, StudyMedium, studyItems } from "./contributions/study-items.ts";
 export {
   pathField,
   type SeenSubject,
@@ -154,6 +155,7 @@ export {
   audienceOfStaff,
   loadAccessByCourse,
 } from "./members/audiences.ts";
+export { courseOffering, coursesTakenBy, enrolledPeopleAfter, type StudentEnrolment, studentEnrolments } from "./members/history.ts";
 export {
   courseStaff,
   courseStudents,

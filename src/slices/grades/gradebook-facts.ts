@@ -1,8 +1,8 @@
 /** Who is excused, which columns are hidden, and totals, for progress reports. */
-import { uuidv7Time } from "#base/ids.ts";
+import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type GradeStanding, markKey, type TotalsQuestion } from "#slices/courses/api.ts";
-import { loadBook, loadLines } from "./gradebook.ts";
+import { type GradeStanding, markKey, type TotalsQuestion, unmarked, type WorkRecord } from "#slices/courses/api.ts";
+import { gradesIn, loadBook, loadLines } from "./gradebook.ts";
 import type { GradesTables } from "./tables.ts";
 
 /** Who is excused from which column of a course, by `markKey`. */
@@ -46,26 +46,47 @@ export async function totalsOfStudents(
   const totals = new Map<string, GradeStanding>();
   if (studentIds.length === 0) return totals;
   const book = await loadBook(db, courseId, slices);
-  const marks = book.scheme.letters.map(({ from }) => from).filter((from) => from > 0);
-  const passMark = marks.length === 0 ? null : Math.min(...marks);
-  const byDate = book.columns
-    .map((column, at) => ({
-      at,
-      pointsMax: column.pointsMax,
-      date: column.dueAt ?? uuidv7Time(column.columnId),
-    }))
-    .filter(({ pointsMax }) => pointsMax > 0)
-    .sort((one, other) => one.date - other.date);
+  const limits = book.scheme.letters.map(({ from }) => from).filter((from) => from > 0);
+  const passMark = limits.length === 0 ? null : Math.min(...limits);
   for (let start = 0; start < studentIds.length; start += linesAtOnce) {
     const some = studentIds.slice(start, start + linesAtOnce);
-    const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now });
+    const marks = await gradesIn(db, book, { studentIds: some, now });
+    const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now }, marks);
+    const enteredAt = await lastEntered(db, courseId, some);
     for (const [studentId, { total, cells }] of lines) {
-      const grades = byDate.flatMap(({ at, pointsMax }) => {
+      const work = book.columns.flatMap((column, at): WorkRecord[] => {
         const cell = cells[at];
-        return cell?.fate === "counted" && cell.points !== null ? (100 * cell.points) / pointsMax : [];
+        if (cell === undefined || cell.isExcused || column.hidesNames) return [];
+        const { columnId, pointsMax } = column;
+        const key = markKey(columnId, studentId);
+        const mark = marks.get(key) ?? unmarked;
+        const percent = cell.points === null || pointsMax === 0 ? null : (100 * cell.points) / pointsMax;
+        const gradedAt = cell.isOverride || column.work === null ? enteredAt.get(key) : mark.gradedAt;
+        return [
+          {
+            columnId,
+            pointsMax: column.counts ? pointsMax : 0,
+            dueAt: mark.isExpected ? (mark.ownMissingAfter ?? book.missingAfter.get(columnId) ?? null) : null,
+            submittedAt: mark.submittedAt,
+            gradedAt: percent === null ? null : (gradedAt ?? now),
+            percent,
+          },
+        ];
       });
-      totals.set(studentId, { total: total.percent, passMark, grades });
+      totals.set(studentId, { total: total.percent, passMark, work });
     }
   }
   return totals;
+}
+
+/** When each grade was last entered in the gradebook itself, by `markKey`. */
+async function lastEntered(db: Kysely<GradesTables>, courseId: string, studentIds: readonly string[]) {
+  const rows = await db
+    .selectFrom("grade_cell_changes")
+    .select(({ fn }) => ["column_id", "student_id", fn.max("changed_at").as("at")])
+    .where("course_id", "=", courseId)
+    .where("student_id", "in", studentIds)
+    .groupBy(["column_id", "student_id"])
+    .execute();
+  return new Map(rows.map((row) => [markKey(row.column_id, row.student_id), Number(row.at)]));
 }

@@ -128,6 +128,8 @@ export async function loadLines(
     reader,
     now,
   }: { readonly studentIds: readonly string[]; readonly reader: Reader; readonly now: number },
+  /** From `gradesIn`, if the caller needs them too. */
+  loadedMarks?: ReadonlyMap<string, StudentMark>,
 ): Promise<ReadonlyMap<string, Line>> {
   const { courseId } = book;
   const set =
@@ -139,7 +141,7 @@ export async function loadLines(
           .where("course_id", "=", courseId)
           .where("student_id", "in", studentIds)
           .execute();
-  const marks = await gradesIn(db, book, { studentIds, now });
+  const marks = loadedMarks ?? (await gradesIn(db, book, { studentIds, now }));
   const setOf = new Map(set.map((cell) => [markKey(cell.column_id, cell.student_id), cell]));
   return new Map(
     studentIds.map((studentId) => {

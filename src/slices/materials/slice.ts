@@ -54,6 +54,7 @@ import { markMaterialRead, recordReading } from "./reading/readings.ts";
 import { listMaterialRevisions } from "./revisions/list-material-revisions.ts";
 import { restoreMaterialRevision } from "./revisions/restore-material-revision.ts";
 import { withdrawMaterialRevision } from "./revisions/withdraw-material-revision.ts";
+import { materialsToStudy } from "./reading/study-items.ts";
 import { materialSubject } from "./subjects.ts";
 import { materialsTables } from "./tables.ts";
 import { materialsActs, materialsThings } from "./things.ts";
@@ -126,6 +127,7 @@ export const materialsSlice = {
       ofClass: readingOfCourse,
       started: startedReading,
     }),
+    materialsToStudy,
     activityPositions(positionsOfActivities),
     copyChoice({
       name: "materials",

@@ -1,6 +1,18 @@
 /** Everything that belongs to the progress slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
 import { actsOn } from "#kernel/declare/things.ts";
+import { trainableModel } from "#slices/predictions/api.ts";
+import { getDashboard } from "./dashboard/get-dashboard.ts";
+import { listDecisions } from "./dashboard/list-decisions.ts";
+import { listStudentMastery } from "./dashboard/list-student-mastery.ts";
+import { helpModel } from "./help/trainable.ts";
+import { messageNotification, messageThings, progressLife } from "./interventions/contributions.ts";
+import { getInterventionOutcome } from "./interventions/get-intervention-outcome.ts";
+import { getMessage } from "./interventions/get-message.ts";
+import { listInterventions } from "./interventions/list-interventions.ts";
+import { recordIntervention } from "./interventions/record-intervention.ts";
+import { removeIntervention } from "./interventions/remove-intervention.ts";
+import { interventions } from "./migrations/0002-interventions.ts";
 import { getCourseProgress } from "./get-course-progress.ts";
 import { getObservedStudent } from "./get-observed-student.ts";
 import { getToday } from "./get-today.ts";
@@ -14,7 +26,7 @@ import { progressTables } from "./tables.ts";
 export const progressSlice = {
   name: "progress",
   grpcService: "ProgressService",
-  summary: "What is due and new, and how students are doing.",
+  summary: "What is due and new, how students are doing, and who may need help.",
   operations: [
     getToday,
     recordVisit,
@@ -22,11 +34,23 @@ export const progressSlice = {
     listStudentProgress,
     listObservedStudents,
     getObservedStudent,
+    listDecisions,
+    getDashboard,
+    listStudentMastery,
+    recordIntervention,
+    listInterventions,
+    getInterventionOutcome,
+    removeIntervention,
+    getMessage,
   ],
-  migrations: [progress],
+  migrations: [progress, interventions],
+  things: [messageThings],
+  course: progressLife,
   tables: progressTables,
   person: progressPerson,
   contributes: [
+    trainableModel(helpModel),
+    messageNotification,
     actsOn({
       kind: "person",
       acts: [{ act: "observe", operation: getObservedStudent, input: ({ id }) => ({ studentId: id }) }],

@@ -17,6 +17,7 @@ import { itemsInQuizzes } from "./contributions/item-uses.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
 import { datedQuizzes, indexedQuizzes, quizzesInContents } from "./contributions/places.ts";
 import { quizActs, quizThing } from "./contributions/things.ts";
+import { quizzesToStudy } from "./contributions/study-items.ts";
 import { dueQuizzes, lastAttempts } from "./contributions/work.ts";
 import { quizzesLife } from "./course-life.ts";
 import { quizzes } from "./migrations/0001-quizzes.ts";
@@ -81,6 +82,7 @@ export const quizzesSlice = {
     indexedQuizzes,
     datedQuizzes,
     quizzesInContents,
+    quizzesToStudy,
     dueQuizzes,
     lastAttempts,
     attemptedQuizzes,

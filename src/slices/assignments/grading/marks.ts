@@ -68,8 +68,8 @@ export async function marksOfStudents(
     marks.set(key, { ...known, ...news });
   };
   const counted = await workThatCounts(db, { assignments: { courseId }, studentIds });
-  for (const { assignmentId, studentId, isWithdrawn } of counted.values())
-    if (!isWithdrawn) note(assignmentId, studentId, { isHandedIn: true });
+  for (const { assignmentId, studentId, isWithdrawn, receivedAt } of counted.values())
+    if (!isWithdrawn) note(assignmentId, studentId, { isHandedIn: true, submittedAt: receivedAt });
   const grades = await db
     .selectFrom("grades")
     .select([

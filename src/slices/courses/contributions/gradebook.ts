@@ -7,14 +7,27 @@ export interface TotalsQuestion extends Omit<ClassQuestion, "excused"> {
   readonly slices: Contributors;
 }
 
+/** One student in one column of the gradebook, with the times that say what was known when. In milliseconds UTC. */
+export interface WorkRecord {
+  readonly columnId: string;
+  /** 0 if it doesn't count toward the total. */
+  readonly pointsMax: number;
+  /** When it becomes missing for this student. Null if it never does. */
+  readonly dueAt: number | null;
+  readonly submittedAt: number | null;
+  /** Null, like `percent`, while there is no grade. */
+  readonly gradedAt: number | null;
+  readonly percent: number | null;
+}
+
 /** How a student is doing, as instructors see it in the gradebook. All figures are percentages. */
 export interface GradeStanding {
   /** Null while nothing counts. */
   readonly total: number | null;
   /** Where the lowest letter grade ends, or null if the course has no letters. */
   readonly passMark: number | null;
-  /** The grades that count, by their due dates. Columns without one count from when they were made. */
-  readonly grades: readonly number[];
+  /** Without what the student is excused from, and without anonymous work. */
+  readonly work: readonly WorkRecord[];
 }
 
 /** Without a gradebook, no one is excused, no column is hidden, and there are no totals. */

@@ -26,6 +26,8 @@ export interface StudentMark {
   readonly gradedAt: number | null;
   readonly isReleased: boolean;
   readonly isHandedIn: boolean;
+  /** When the work that counts came in. Null if it hasn't, or if that isn't known. */
+  readonly submittedAt: number | null;
   /** Whether the student could have submitted in time. Otherwise nothing is missing. */
   readonly isExpected: boolean;
   /** The student's or group's later due date, or null. */
@@ -41,6 +43,7 @@ export const unmarked: StudentMark = {
   gradedAt: null,
   isReleased: false,
   isHandedIn: false,
+  submittedAt: null,
   isExpected: true,
   ownDueAt: null,
   ownMissingAfter: null,

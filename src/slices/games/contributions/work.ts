@@ -82,6 +82,7 @@ export const gameColumns = gradeColumns({
           gradedAt: finishedAt,
           isReleased: isHandedIn,
           isHandedIn,
+          submittedAt: finishedAt,
           isExpected,
         };
         marks.set(markKey(game.id, studentId), mark);

@@ -61,6 +61,7 @@ export const quizColumns = gradeColumns({
           gradedAt: hundredths === null ? null : submittedAt,
           isReleased,
           isHandedIn: submittedAt !== null,
+          submittedAt,
           isExpected,
           ownDueAt,
           ownMissingAfter: ownDueAt,

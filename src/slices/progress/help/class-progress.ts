@@ -1,0 +1,112 @@
+/** All students of a course with what they have done, and who may need help. Every page for instructors starts here. */
+import { foldText } from "#base/folding.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { lastActive } from "#slices/courses/api.ts";
+import { namesOf } from "#slices/identity/api.ts";
+import { activeVersion } from "#slices/predictions/api.ts";
+import { withPercent } from "../counting.ts";
+import { HelpBand, type StudentProgress } from "../schema.ts";
+import { excusedIn, readingOfClass, type Sources, workOfClass } from "../sources.ts";
+import { forecast, medianShare, warningsOf, withWarnings } from "./assessment.ts";
+import { type GradedClass, loadClass } from "./class-record.ts";
+import { featuresAsOf } from "./features.ts";
+import { helpModel } from "./trainable.ts";
+
+export interface AssessedStudent {
+  readonly progress: StudentProgress;
+  readonly nameKey: string;
+  /** A whole number. The lowest needs help most. */
+  readonly urgencyKey: number;
+  readonly isInactive: boolean;
+}
+
+export interface ClassProgress {
+  readonly students: readonly AssessedStudent[];
+  readonly record: GradedClass;
+  /** Anonymous activities that are left out. */
+  readonly unnamed: number;
+}
+
+/** Takes about twenty queries, and a few more for the grades of each 200 students. */
+export async function loadClassProgress(
+  sources: Sources,
+  courseId: string,
+  now: number,
+): Promise<ClassProgress> {
+  const record = await loadClass(sources, courseId, now);
+  const { facts, unnamed } = await factsOfStudents(sources, courseId, record, now);
+  const nameOf = await namesOf(
+    sources.db,
+    facts.map(({ personId }) => personId),
+  );
+  const { parameters } = await activeVersion(sources.db, helpModel);
+  const features = featuresAsOf(record, now);
+  const ofClass = {
+    now,
+    hasContents: facts.some(({ count }) => count.materials + count.assignments > 0),
+    medianShare: medianShare(facts),
+  };
+  const students = facts.map((student): AssessedStudent => {
+    const { personId, count, late, missing, lastActiveAt, standing } = student;
+    const warnings = warningsOf(student, ofClass);
+    const { band, score, reasons } = withWarnings(forecast(parameters, features.get(personId)), warnings);
+    const name = nameOf(personId);
+    return {
+      progress: {
+        student: { personId, name },
+        count,
+        late,
+        missing,
+        lastActiveAt,
+        totalPercent: standing?.total ?? null,
+        reasons: [...reasons],
+        band,
+      },
+      nameKey: foldText(name),
+      urgencyKey: HelpBand.options.indexOf(band) * 1_000_000 - Math.round(score * 1_000),
+      isInactive: warnings.some(({ kind }) => kind === "inactive"),
+    };
+  });
+  return { students, record, unnamed };
+}
+
+async function factsOfStudents(sources: Sources, courseId: string, record: GradedClass, now: number) {
+  const { db, slices } = sources;
+  const students = record.students.filter(({ leftAt }) => leftAt === null);
+  const studentIds = students.map(({ personId }) => personId);
+  const reading = await readingOfClass(sources, { courseId, studentIds, now });
+  const excused = await excusedIn(sources, courseId);
+  const work = await workOfClass(sources, { courseId, studentIds, excused, now });
+  const active = await gather(await lastActive.ready(db, slices), async (read) => [await read(db, courseId)]);
+  const facts = students.map(({ personId, since }) => {
+    const read = reading.of(personId);
+    const done = work.of(personId);
+    const moments = [
+      ...read.map((each) => each.lastOpenedAt),
+      ...done.map((each) => each.lastHandedInAt),
+      ...active.map((each) => each.get(personId)),
+    ].filter((at) => at != null);
+    return {
+      personId,
+      since,
+      standing: record.standings.get(personId),
+      count: withPercent({
+        read: sum(read, "read"),
+        materials: sum(read, "expected"),
+        handedIn: sum(done, "handedIn"),
+        assignments: sum(done, "expected"),
+      }),
+      late: sum(done, "late"),
+      missing: sum(done, "missing"),
+      lastActiveAt: moments.length === 0 ? null : Math.max(...moments),
+    };
+  });
+  return { facts, unnamed: work.unnamed };
+}
+
+function sum<Figure extends string>(
+  kinds: readonly Record<NoInfer<Figure>, number>[],
+  figure: Figure,
+): number {
+  return kinds.reduce((total, each) => total + each[figure], 0);
+}

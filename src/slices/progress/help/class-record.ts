@@ -1,0 +1,44 @@
+/** Reads what the model knows about a class from the store. Live use and training both start here. */
+import { median } from "simple-statistics";
+import {
+  courseOffering,
+  type GradeStanding,
+  type StudentEnrolment,
+  studentEnrolments,
+} from "#slices/courses/api.ts";
+import { type Sources, totalsOf } from "../sources.ts";
+import type { ClassRecord } from "./features.ts";
+
+export interface GradedClass extends ClassRecord {
+  /** By student. Empty without a gradebook. */
+  readonly standings: ReadonlyMap<string, GradeStanding>;
+}
+
+/** Students who have left are included, because they belong to the class as it was earlier. */
+export async function loadClass(sources: Sources, courseId: string, now: number): Promise<GradedClass> {
+  const enrolments = await studentEnrolments(sources.db, courseId);
+  const studentIds = enrolments.map(({ personId }) => personId);
+  const standings = await totalsOf(sources, { courseId, studentIds, now });
+  const termStart = (await courseOffering(sources.db, courseId))?.term?.from;
+  return gradedClass(enrolments, standings, termStart);
+}
+
+/** A class starts with its term, or later, once half of its students have joined. */
+export function gradedClass(
+  enrolments: readonly StudentEnrolment[],
+  standings: ReadonlyMap<string, GradeStanding>,
+  termStart = 0,
+): GradedClass {
+  const joined = enrolments.length === 0 ? 0 : median(enrolments.map(({ since }) => since));
+  return {
+    startedAt: Math.max(termStart, joined),
+    students: enrolments.map((student) => ({
+      ...student,
+      // The gradebook only knows when current students joined.
+      work: (standings.get(student.personId)?.work ?? []).map((work) =>
+        student.leftAt !== null && (work.dueAt ?? Infinity) < student.since ? { ...work, dueAt: null } : work,
+      ),
+    })),
+    standings,
+  };
+}
