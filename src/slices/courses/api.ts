@@ -156,6 +156,7 @@ export {
   loadAccessByCourse,
 } from "./members/audiences.ts";
 export { courseOffering, coursesTakenBy, enrolledPeopleAfter, type StudentEnrolment, studentEnrolments } from "./members/history.ts";
+export { joinFromCatalog, type RunningCourse, runningCourses } from "./members/catalog.ts";
 export {
   courseStaff,
   courseStudents,

@@ -84,6 +84,11 @@ export async function findEnrolment(
   return row ?? null;
 }
 
+/** For people who try to come back to a course by themselves. */
+export function enrolmentEndedRefusal(): Refusal {
+  return new Refusal("enrolment_ended", "You've left this course. Ask an instructor to enroll you again.");
+}
+
 /** Refuses if the course would have no instructor left, because only admins could manage it then. */
 export async function requireOtherInstructor(db: Db, leaving: EnrolmentsTable): Promise<void> {
   const other = await db

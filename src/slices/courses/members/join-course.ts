@@ -5,7 +5,7 @@ import { courseArchived } from "../access/decide-in-course.ts";
 import { findCourse } from "../course/courses.ts";
 import { Course, joinAttemptsMax, joinAttemptsWindowMs } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { enrol, findEnrolment } from "./enrolments.ts";
+import { enrol, enrolmentEndedRefusal, findEnrolment } from "./enrolments.ts";
 import { readJoinCode } from "./join-code.ts";
 
 /** Enrolls you as a student with a join code. If you're already in the course, nothing changes. */
@@ -78,8 +78,7 @@ export const joinCourse = operation({
       );
     const known = await findEnrolment(tx, course.id, personId);
     // People who were removed from a course can't come back with the public code.
-    if (known !== null && known.ended_at !== null)
-      throw new Refusal("enrolment_ended", "You've left this course. Ask an instructor to enroll you again.");
+    if (known !== null && known.ended_at !== null) throw enrolmentEndedRefusal();
     if (known === null)
       await enrol(context, {
         courseId: course.id,

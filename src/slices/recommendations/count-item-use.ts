@@ -1,0 +1,77 @@
+/**
+ * Counts what students use together, once a day. If it were live, someone who watches their recommendations could
+ * tell when a classmate opens something (Calandrino and others, 2011).
+ */
+import { setImmediate } from "node:timers/promises";
+import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { type JobRun, lanes } from "#kernel/declare/job.ts";
+import {
+  coursesTakenBy,
+  enrolledPeopleAfter,
+  liveCourseIds,
+  studentIdsOf,
+  studyItems,
+} from "#slices/courses/api.ts";
+import { optedOutPeople } from "#slices/skills/api.ts";
+import { ofCatalog, storeItemUse } from "./item-use.ts";
+import { CoUseCounter, peopleMin } from "./ranking/co-use.ts";
+import { job, type RecommendationsTables } from "./tables.ts";
+
+type Run = JobRun<RecommendationsTables, unknown>;
+
+/** A student can have opened hundreds of materials, but takes few courses. */
+const peopleAtOnce = { inCourse: 50, inCatalog: 400 };
+
+export const countItemUse = job({
+  name: "recommendations.countItemUse",
+  title: "Update recommendations",
+  lane: lanes.bulk,
+  everyMs: dayMs,
+  inputSchema: z.object({}),
+  async run(run) {
+    const optedOut = await run.read(optedOutPeople);
+    const courseIds = await run.read(liveCourseIds);
+    for (const [done, courseId] of courseIds.entries()) {
+      run.signal.throwIfAborted();
+      run.progress(done / courseIds.length, "Counting what students use together");
+      await storeItemUse(run, courseId, await useInCourse(run, courseId, optedOut));
+      await setImmediate();
+    }
+    await storeItemUse(run, ofCatalog, await useOfCourses(run, optedOut));
+    return {};
+  },
+});
+
+async function useInCourse({ read, services }: Run, courseId: string, optedOut: ReadonlySet<string>) {
+  const counter = new CoUseCounter();
+  const students = [...(await read((db) => studentIdsOf(db, courseId))).difference(optedOut)].sort();
+  if (students.length < peopleMin) return counter.result();
+  for (let from = 0; from < students.length; from += peopleAtOnce.inCourse) {
+    const some = students.slice(from, from + peopleAtOnce.inCourse);
+    const uses = await read(async (db) =>
+      gather(await studyItems.ready(db, services.slices), (source) => source.uses(db, courseId, some)),
+    );
+    uses.sort((one, other) => one.at - other.at);
+    for (const own of Map.groupBy(uses, ({ studentId }) => studentId).values()) counter.add(own.map(({ id }) => id));
+    await setImmediate();
+  }
+  return counter.result();
+}
+
+/** By code, so that what students took in earlier terms speaks for this term's course. */
+async function useOfCourses({ read }: Run, optedOut: ReadonlySet<string>) {
+  const counter = new CoUseCounter();
+  for (let after: string | undefined = ""; after !== undefined; ) {
+    const from: string = after;
+    const people = await read((db) => enrolledPeopleAfter(db, from, peopleAtOnce.inCatalog));
+    const counted = people.filter((id) => !optedOut.has(id));
+    const taken = await read((db) => coursesTakenBy(db, counted));
+    for (const own of Map.groupBy(taken, ({ personId }) => personId).values())
+      counter.add(own.map(({ codeKey }) => codeKey));
+    after = people.at(-1);
+    await setImmediate();
+  }
+  return counter.result();
+}
