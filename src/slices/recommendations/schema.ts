@@ -5,7 +5,6 @@ import { CourseName, pathField, StudyMedium, subjectKindField } from "#slices/co
 export const recommendationsMax = 20;
 /** In a larger catalog, the newest courses count. */
 export const catalogCoursesMax = 3_000;
-export const summaryLengthMax = 280;
 
 export const limitField = (usual: number) =>
   z

@@ -1,7 +1,6 @@
 /** Decides which courses are in the catalog, and how each person can join them. */
 import type { Kysely } from "kysely";
 import { plainText } from "#base/plain-text.ts";
-import { shortText } from "#base/short-text.ts";
 import { enrolmentIn, membersOfCourse, type RunningCourse, runningCourses } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import {
@@ -9,7 +8,6 @@ import {
   type CatalogListing,
   type CatalogMode,
   catalogCoursesMax,
-  summaryLengthMax,
 } from "../schema.ts";
 import type { RecommendationsTables } from "../tables.ts";
 
@@ -63,7 +61,7 @@ export async function describeCourse(db: Db, listed: ListedCourse, personId: str
   const forKnown = enrolment?.isActive ? "member" : "ask";
   return {
     course: { courseId, code, term, title },
-    summary: shortText(plainText(summary), summaryLengthMax),
+    summary: plainText(summary),
     instructors: personIds.map(await namesOf(db, personIds)),
     joining: enrolment === null ? forNewcomers : forKnown,
   };
