@@ -15,6 +15,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   courses: ["tutor", "notices", "progress"],
   calendar: ["courses"],
   materials: ["courses", "queries", "tutor"],
+  recommendations: ["courses"],
   assignments: ["courses", "materials", "proposals", "tutor"],
   grades: ["courses", "progress"],
   observers: ["courses", "grades", "progress"],

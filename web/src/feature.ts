@@ -20,7 +20,7 @@ export interface CourseTab {
   /** Within its place. A place opens with its first tab. */
   readonly order: number;
   /** `participants` are students and staff, without observers. */
-  readonly shownTo: "everyone" | "participants" | "staff" | "managers";
+  readonly shownTo: "everyone" | "participants" | "students" | "staff" | "managers";
   /** Only staff see it until one of these parts has something in it (`courseParts` on the server). */
   readonly needs?: readonly string[];
 }

@@ -44,13 +44,13 @@ test("a student sees today what is due, new and begun, goes on reading, and find
   await page.getByText(say("progress.why.go_on")).waitFor();
 });
 
-test("those who teach see who has fallen behind, with the reasons, and open one student", async () => {
+test("those who teach see who may need help, with the reasons, and open one student", async () => {
   const page = await demo.openAs("ines", "/");
   await page
     .getByRole("region", { name: say("today.waiting") })
     .getByRole("link", { name: "Measure the Earth" })
     .waitFor();
-  await page.goto(`${at}/progress`);
+  await page.goto(`${at}/progress?view=students`);
   const rows = page.getByRole("row");
   await rows
     .nth(1)

@@ -153,6 +153,11 @@ function NoCourses() {
             {text("courses.join")}
           </Button>
         )}
+        {kind === "Student" && (
+          <Link to="/catalog" className="button" data-look="plain">
+            {text("page.catalog")}
+          </Link>
+        )}
         {kind === "Student" && <UsePairingCode />}
       </div>
       <CreateCourseDialog isOpen={dialog === "create"} onClose={() => setDialog(null)} term="" />

@@ -22,6 +22,7 @@ import { progressRoutes } from "../progress/routes.ts";
 import { proposalsRoutes } from "../proposals/routes.ts";
 import { queriesRoutes } from "../queries/routes.ts";
 import { quizzesRoutes } from "../quizzes/routes.ts";
+import { recommendationsRoutes } from "../recommendations/routes.ts";
 import { searchRoutes } from "../search/routes.ts";
 import { skillsRoutes } from "../skills/routes.ts";
 import { systemRoutes } from "../system/routes.ts";
@@ -59,6 +60,7 @@ const routes = [
   ...proposalsRoutes,
   ...queriesRoutes,
   ...quizzesRoutes,
+  ...recommendationsRoutes,
   ...searchRoutes,
   ...skillsRoutes,
   ...systemRoutes,

@@ -11,4 +11,7 @@ export const feature: Feature = {
       needs: ["materials", "assignments", "quizzes"],
     },
   },
+  coursePaths: { "/messages": "home" },
+  things: { message: { icon: "send" } },
+  notifications: { message_received: { icon: "send", role: "student" } },
 };

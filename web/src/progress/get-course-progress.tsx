@@ -10,10 +10,10 @@ import { dateTimeIn } from "../shared/dates/course-dates.ts";
 import { PlaceLink } from "../shared/links/place-link.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Notice } from "../ui/notice.tsx";
-import { Badge, EmptyState } from "../ui/pieces.tsx";
+import { Badge, EmptyState, Skeleton } from "../ui/pieces.tsx";
 import { ProgressBar } from "../ui/progress.tsx";
 import { useText } from "../ui/text.ts";
-import { StudentsProgress } from "./list-student-progress.tsx";
+import { lazyPart } from "../lazy-part.ts";
 import "./messages.ts";
 import "./progress.css";
 import { stateTones } from "../shared/state-tones.ts";
@@ -21,21 +21,29 @@ import { stateTones } from "../shared/state-tones.ts";
 type Progress = ReadOutput<"progress.getCourseProgress">;
 type Item = Progress["modules"][number]["items"][number];
 
+// Loaded separately, because students never see these.
+const ClassPage = lazyPart(async () => (await import("./dashboard/class-page.tsx")).ClassPage, <Skeleton />);
+const ReachOut = lazyPart(async () => (await import("./interventions/record-intervention.tsx")).ReachOut);
+
 /** Students see their own progress; instructors see everyone's. */
 export function ProgressPage() {
   const { courseId, mayTeach } = useCourse();
-  return mayTeach ? <StudentsProgress courseId={courseId} /> : <OneProgress courseId={courseId} />;
+  return mayTeach ? <ClassPage courseId={courseId} /> : <OneProgress courseId={courseId} />;
 }
 
 export function StudentProgressPage() {
   const text = useText();
-  const { courseId } = useCourse();
+  const { courseId, mayTeach, state } = useCourse();
   const { studentId = "" } = useParams({ strict: false });
+  const student = useRead("progress.getCourseProgress", { courseId, studentId }).data?.student;
   return (
     <div className="stack">
-      <Link to="/courses/$courseId/progress" params={{ courseId }}>
-        {text("progress.back")}
-      </Link>
+      <div className="row row-apart">
+        <Link to="/courses/$courseId/progress" params={{ courseId }} search={{ view: "students" }}>
+          {text("progress.back")}
+        </Link>
+        {mayTeach && state !== "archived" && student !== undefined && <ReachOut courseId={courseId} student={student} />}
+      </div>
       <OneProgress courseId={courseId} studentId={studentId} />
     </div>
   );

@@ -1,4 +1,4 @@
-/** Everyone's progress in a course. Students who have fallen behind come first. */
+/** Everyone's progress in a course. Students who may need help come first. */
 import { Link } from "@tanstack/react-router";
 import { useDeferredValue, useState } from "react";
 import type { ReadInput, ReadOutput } from "../contract.ts";
@@ -9,7 +9,7 @@ import { everyGroup, GroupFilter } from "../shared/course/group-filter.tsx";
 import { percentText } from "../shared/numbers.ts";
 import { Select } from "../ui/forms/choices.tsx";
 import { TextField } from "../ui/forms/fields.tsx";
-import { EmptyState, relativeText } from "../ui/pieces.tsx";
+import { Badge, EmptyState, relativeText } from "../ui/pieces.tsx";
 import { type Column, Table } from "../ui/table.tsx";
 import { useText } from "../ui/text.ts";
 import "./messages.ts";
@@ -37,7 +37,7 @@ export function StudentsProgress({ courseId }: { readonly courseId: string }) {
   return (
     <section className="stack">
       <div className="row row-apart">
-        <h2>{text("progress.title")}</h2>
+        <h2>{text("progress.students")}</h2>
         <RefreshButton of={rows} />
       </div>
       <div className="progress-filters">
@@ -81,6 +81,7 @@ function Summary({ listed: { behind, students, unnamed } }: { readonly listed: L
       <p>
         {behind === 0 ? text("progress.behindNone") : text("progress.behind", { count: behind, students })}
       </p>
+      <p className="faint">{text("progress.private")}</p>
       {unnamed > 0 && <p className="faint">{text("progress.unnamed", { count: unnamed })}</p>}
     </div>
   );
@@ -102,7 +103,7 @@ function Rows({ courseId, rows }: { readonly courseId: string; readonly rows: re
         </Link>
       ),
     },
-    { title: text("status"), cell: ({ reasons }) => <Reasons reasons={reasons} /> },
+    { title: text("status"), cell: (row) => <Status row={row} /> },
     {
       title: text("progress.readCount"),
       align: "end",
@@ -146,18 +147,21 @@ function Figure({ children }: { readonly children: string }) {
   return <span className="progress-figure number">{children}</span>;
 }
 
-function Reasons({ reasons }: { readonly reasons: Row["reasons"] }) {
+function Status({ row: { band, reasons } }: { readonly row: Row }) {
   const text = useText();
-  if (reasons.length === 0) return <span className="soft">{text("progress.onTrack")}</span>;
+  if (reasons.length === 0) return <span className="soft">{text(`progress.band.${band}`)}</span>;
   return (
-    <ul className="progress-reasons">
-      {reasons.map(({ kind, count, of }) => (
-        <li key={kind}>
-          {kind === "inactive" && count === null
-            ? text("progress.reason.never")
-            : text(`progress.reason.${kind}`, { count: count ?? 0, of: of ?? 0 })}
-        </li>
-      ))}
-    </ul>
+    <div>
+      <Badge tone={band === "high" ? "warm" : undefined}>{text(`progress.band.${band}`)}</Badge>
+      <ul className="progress-reasons">
+        {reasons.map(({ kind, count, of }) => (
+          <li key={kind}>
+            {kind === "inactive" && count === null
+              ? text("progress.reason.never")
+              : text(`progress.reason.${kind}`, { count: count ?? 0, of: of ?? 0 })}
+          </li>
+        ))}
+      </ul>
+    </div>
   );
 }

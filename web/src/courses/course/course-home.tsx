@@ -3,6 +3,7 @@ import { Link } from "@tanstack/react-router";
 import type { Course } from "../../contract.ts";
 import { usePages, useRead } from "../../data.ts";
 import { Loaded } from "../../frame/loaded.tsx";
+import { lazyPart } from "../../lazy-part.ts";
 import { News, ToDo } from "../../progress/get-today.tsx";
 import { ModuleProgress } from "../../progress/module-progress.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
@@ -12,6 +13,10 @@ import { useText } from "../../ui/text.ts";
 import { AnnouncementCard } from "../announcements/announcement-card.tsx";
 import { RoleBadge } from "../members/role-badge.tsx";
 import "../messages.ts";
+
+const TopDecisions = lazyPart(
+  async () => (await import("../../progress/dashboard/list-decisions.tsx")).TopDecisions,
+);
 
 export function CourseHomePage() {
   const text = useText();
@@ -26,6 +31,7 @@ export function CourseHomePage() {
             <NextStep courseId={courseId} />
             <ToDo today={data} isInCourse />
             <LatestAnnouncement course={course} />
+            {data.teaches && <TopDecisions courseId={courseId} />}
           </div>
           <div className="stack-wide">
             <section className="section" aria-labelledby="about">

@@ -4,7 +4,7 @@ import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { plainText } from "../../../../src/base/plain-text.ts";
 import type { Course, SchoolRole } from "../../contract.ts";
-import { usePages } from "../../data.ts";
+import { usePages, useRead } from "../../data.ts";
 import { Paged } from "../../frame/loaded.tsx";
 import { mayCreateCourses, useMe } from "../../frame/me.ts";
 import { Button } from "../../ui/button.tsx";
@@ -31,8 +31,14 @@ export function CoursesPage() {
   const mayCreate = mayCreateCourses(me);
   const isFiltered = filter !== noFilter;
   const isEmpty = list.data !== undefined && courses.length === 0 && !isFiltered;
+  const catalog = useRead("recommendations.getCatalogSettings", {}).data;
   const actions = (
     <>
+      {catalog?.mode !== "off" && (
+        <Link to="/catalog" className="button" data-look="plain">
+          {text("page.catalog")}
+        </Link>
+      )}
       {(!isAdmin || !isEmpty) && (
         <Button
           {...(isEmpty && !mayCreate ? { look: "primary" as const } : {})}

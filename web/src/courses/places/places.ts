@@ -17,6 +17,7 @@ export function visibleTabs(
   const isOneOf = {
     everyone: true,
     participants: mayTeach || myRole === "student",
+    students: myRole === "student",
     staff: mayTeach,
     managers: mayManage,
   };

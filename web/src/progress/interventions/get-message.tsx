@@ -26,7 +26,7 @@ export function MessagePage() {
           <p className="preserve">{body}</p>
           {!mayTeach && (
             <div>
-              <PlaceLink href={`${places.ask(courseId, {})}private=true`} look="primary" icon="send">
+              <PlaceLink href={places.ask(courseId, {})} look="primary" icon="send">
                 {text("message.reply")}
               </PlaceLink>
             </div>

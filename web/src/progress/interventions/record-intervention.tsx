@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { useCommand } from "../../data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
+import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Segments } from "../../ui/segments.tsx";
@@ -12,6 +13,21 @@ import "../dashboard/dashboard.css";
 import "../dashboard/messages.ts";
 
 const actions = ["message", "conversation"] as const;
+
+/** A button to contact one student. */
+export function ReachOut({ courseId, student }: { readonly courseId: string; readonly student: Decision["students"][number] }) {
+  const text = useText();
+  const [isOpen, setOpen] = useState(false);
+  const about = { topic: "needs_help" as const, subject: null, students: [student] };
+  return (
+    <>
+      <Button icon="send" onPress={() => setOpen(true)}>
+        {text("contact.open")}
+      </Button>
+      {isOpen && <ContactDialog courseId={courseId} about={about} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
 
 interface ContactDialogProps {
   readonly courseId: string;
