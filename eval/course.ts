@@ -7,7 +7,7 @@ import { placeAddress } from "#base/place-address.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
-import { embedNext, passagesInOrder, rankPassages } from "#slices/search/api.ts";
+import { embedNext, passagesInOrder, rankPassages, type SearchEngines } from "#slices/search/api.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import { intentClassifier } from "#slices/tutor/intents/intent.ts";
 import type { AnswerOptions, Tools } from "#slices/tutor/pipeline/tools.ts";
@@ -26,6 +26,7 @@ export interface Document {
 
 export interface Course extends AsyncDisposable {
   readonly documents: readonly Document[];
+  readonly engines: SearchEngines;
   tools(variant?: Variant): Tools;
   ask(question: string, variant?: Variant, options?: Partial<AnswerOptions>): Promise<WholeAnswer>;
 }
@@ -86,6 +87,7 @@ export async function openCourse(
   });
   return {
     documents,
+    engines,
     tools,
     ask: async (question, variant, options) =>
       wholeAnswer(await Array.fromAsync(answer(question, tools(variant), { courseTitle, ...options }))),

@@ -15,6 +15,7 @@ import {
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
+import { interventionInputs, recommendationInputs } from "./matrix-help.ts";
 import { deckInputs } from "./matrix-decks.ts";
 import { gameInputs } from "./matrix-games.ts";
 import { generationInputs } from "./matrix-generation.ts";
@@ -538,7 +539,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listStudentProgress: { courseId },
       listObservedStudents: {},
       getObservedStudent: { studentId: student.id },
+      ...(await interventionInputs(kernel, instructor.token, { courseId, studentId: student.id })),
     },
+    recommendations: recommendationInputs(courseId),
     models: {
       getSettings: {},
       findServers: {},

@@ -338,6 +338,13 @@ export async function makeMarkedCourse(
     deckId,
     slide: { title: "Tides", cover: {}, notes: mark("deck", "written", "notes", staff) },
   });
+  await must("teacher", "progress.recordIntervention", {
+    courseId,
+    action: "message",
+    studentIds: [school.people.student.id],
+    title: mark("message", "to the student", "title", ofStudent),
+    body: mark("message", "to the student", "body", ofStudent),
+  });
   await must("teacher", "tutor.createCourseAnswer", {
     courseId,
     question: mark("course answer", "published", "question", everyone),

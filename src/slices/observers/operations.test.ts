@@ -12,12 +12,13 @@ import { eachCourse } from "../courses/testing.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
+import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "../progress/slice.ts";
 import { queriesSlice } from "../queries/slice.ts";
 import type { ObserverLink, Observers } from "./schema.ts";
 import { observersSlice } from "./slice.ts";
 
-const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, progressSlice];
+const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, predictionsSlice, progressSlice];
 
 const must = <Output>(built: BuiltCourse, who: Persona, operation: string, input: object = {}) =>
   built.test.must<Output>(built.people[who].token, operation, JSON.parse(JSON.stringify(input)));

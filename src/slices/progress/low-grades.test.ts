@@ -6,9 +6,10 @@ import { eachCourse } from "../courses/testing.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import type { StudentProgress } from "./schema.ts";
+import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "./slice.ts";
 
-eachCourse("low grades", [observersSlice, gradesSlice, progressSlice], (built) => {
+eachCourse("low grades", [observersSlice, gradesSlice, predictionsSlice, progressSlice], (built) => {
   test("a student with 0% comes first, and then one whose grades are falling", async () => {
     const { test: kernel, people, course } = built();
     const must = <Output>(name: string, input: JsonObject) =>

@@ -16,6 +16,7 @@ import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { queriesSlice } from "../queries/slice.ts";
 import type { StudentProgress } from "./schema.ts";
+import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "./slice.ts";
 
 const hour = 3_600_000;
@@ -33,7 +34,7 @@ async function addAssignment({ test: kernel, people, course }: BuiltCourse, date
   });
 }
 
-const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, progressSlice];
+const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, predictionsSlice, progressSlice];
 
 eachCourse("dates of work", slices, (built) => {
   onSqlite().test("work is missing on the assignment's page when it is missing in the gradebook", async () => {

@@ -15,6 +15,7 @@ import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { queriesSlice } from "../queries/slice.ts";
 import type { CourseProgress, StudentProgress, Today } from "./schema.ts";
+import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "./slice.ts";
 
 type TodayOutput = z.output<typeof Today>;
@@ -27,7 +28,7 @@ interface ListOutput {
   readonly unnamed: number;
 }
 
-const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, progressSlice];
+const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, predictionsSlice, progressSlice];
 
 const must = <Output>(built: BuiltCourse, who: Persona, operation: string, input: object = {}) =>
   built.test.must<Output>(built.people[who].token, operation, JSON.parse(JSON.stringify(input)));
@@ -276,7 +277,7 @@ eachCourse("progress", slices, (built) => {
     assert((await lineOf(built(), "classmate")).missing > (await lineOf(built(), "student")).missing);
   });
 
-  test("who has fallen behind comes first, with the reasons; filters, search, groups and pages", async () => {
+  test("who may need help comes first, with the reasons; filters, search, groups and pages", async () => {
     const { test: kernel, people } = built();
     kernel.clock.advance(20 * dayMs);
     await must(built(), "student", "materials.recordReading", {

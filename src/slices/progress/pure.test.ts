@@ -1,9 +1,8 @@
-/** Calculations without a store: days in a time zone, visits, reasons and progress. */
+/** Calculations without a store: days in a time zone, visits and progress. */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs, hourMs } from "#base/time-units.ts";
-import { inactiveDays, medianShare, reasonsOf, type StudentFacts, weightOf } from "./behind.ts";
 import { countOf, nextStepOf } from "./counting.ts";
 import { bucketOf, daysBetween } from "./due.ts";
 import type { ProgressItem } from "./schema.ts";
@@ -72,76 +71,6 @@ test("what was new at the beginning of a visit stays new in it", () => {
   const second = { since_at: first, seen_at: nextDay };
   assert.equal(newsSince(second, nextDay + hourMs), first);
   assert.equal(newsSince(second, nextDay + 100 * dayMs), nextDay + 70 * dayMs, "a month of news is enough");
-});
-
-const counted = (read: number, materials: number, handedIn = 0, assignments = 0) => ({
-  ...{ read, materials, handedIn, assignments },
-  percent: null,
-});
-
-test("reasons say why somebody has fallen behind, and nothing where they have not", () => {
-  const now = at("2026-11-21T08:00:00Z");
-  const facts = (rest: Partial<StudentFacts>): StudentFacts => ({
-    ...{ count: counted(10, 10, 2, 4), late: 0, missing: 0, due: 2, lastActiveAt: now - dayMs },
-    since: now - 60 * dayMs,
-    ...rest,
-  });
-  const klass = { now, hasContents: true, medianShare: 0.8 };
-  assert.deepEqual(reasonsOf(facts({}), klass), []);
-  assert.deepEqual(reasonsOf(facts({ missing: 2, due: 4 }), klass), [{ kind: "missing", count: 2, of: 4 }]);
-  assert.deepEqual(reasonsOf(facts({ lastActiveAt: now - inactiveDays * dayMs }), klass), [
-    { kind: "inactive", count: 14, of: null },
-  ]);
-  assert.deepEqual(reasonsOf(facts({ lastActiveAt: null }), klass), [
-    { kind: "inactive", count: null, of: null },
-  ]);
-  assert.deepEqual(reasonsOf(facts({ lastActiveAt: null, since: now - dayMs }), klass), [], "just enrolled");
-  assert.deepEqual(reasonsOf(facts({ count: counted(3, 10, 2, 4) }), klass), [
-    { kind: "reading", count: 3, of: 8 },
-  ]);
-  assert.deepEqual(reasonsOf(facts({ count: counted(3, 10) }), { ...klass, medianShare: 0.1 }), []);
-  assert.deepEqual(reasonsOf(facts({ late: 2 }), klass), [{ kind: "late", count: 2, of: null }]);
-  assert.deepEqual(reasonsOf(facts({ lastActiveAt: null }), { ...klass, hasContents: false }), []);
-  assert(
-    weightOf({ missing: 1, reasons: [] }) >
-      weightOf({ missing: 0, reasons: reasonsOf(facts({ late: 2 }), klass) }),
-  );
-});
-
-test("a low total and falling grades are reasons, and 0% comes before one missing assignment", () => {
-  const now = at("2026-11-21T08:00:00Z");
-  const reasons = (total: number | null, grades: number[], passMark: number | null = null) =>
-    reasonsOf(
-      {
-        count: counted(0, 12, 2, 2),
-        late: 0,
-        missing: 0,
-        due: 2,
-        lastActiveAt: now,
-        since: now,
-        standing: { total, grades, passMark },
-      },
-      { now, hasContents: true, medianShare: 0 },
-    );
-  assert.deepEqual(reasons(0, [0, 0]), [{ kind: "low_grade", count: 0, of: 50 }]);
-  assert.deepEqual(reasons(55, [55], 60), [{ kind: "low_grade", count: 55, of: 60 }]);
-  assert.deepEqual(reasons(75, [90, 90, 70, 50]), [{ kind: "falling_grades", count: 60, of: 90 }]);
-  assert.deepEqual(
-    [reasons(null, []), reasons(50, [50]), reasons(75, [100, 50]), reasons(75, [50, 70, 90])].flat(),
-    [],
-  );
-  assert(
-    weightOf({ missing: 0, reasons: reasons(0, [0]) }) >
-      weightOf({ missing: 1, reasons: [{ kind: "missing", count: 1, of: 2 }] }),
-  );
-});
-
-test("the median is what half of the class has read at least", () => {
-  assert.equal(medianShare([]), 0);
-  const of = (read: number) => ({ count: counted(read, 10) });
-  assert.equal(medianShare([of(1), of(9), of(5)]), 0.5);
-  assert.equal(medianShare([of(2), of(4)]), 0.2);
-  assert.equal(medianShare([{ count: counted(0, 0) }]), 0);
 });
 
 const item = (id: string, rest: Partial<ProgressItem> = {}): ProgressItem => ({

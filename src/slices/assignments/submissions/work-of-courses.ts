@@ -89,7 +89,7 @@ export async function workOfCourse(
     unnamed: all.length - assignments.length,
     students: new Map(
       studentIds.map((studentId) => {
-        const work = { expected: 0, handedIn: 0, late: 0, missing: 0, due: 0, lastHandedInAt: 0 };
+        const work = { expected: 0, handedIn: 0, late: 0, missing: 0, lastHandedInAt: 0 };
         for (const row of assignments) {
           const owner =
             row.group_set_id === null ? studentId : groupOf.get(`${row.group_set_id} ${studentId}`);
@@ -106,7 +106,6 @@ export async function workOfCourse(
           };
           const isDue =
             isPast && (receivedAt !== undefined || isExpectedOf(membership, datesOf(row, extension)));
-          if (isDue) work.due++;
           if (receivedAt === undefined) {
             if (isDue) work.missing++;
             continue;

@@ -37,8 +37,6 @@ export interface StudentWork {
   readonly handedIn: number;
   readonly late: number;
   readonly missing: number;
-  /** How many are past the student's due date. */
-  readonly due: number;
   readonly lastHandedInAt: number | null;
 }
 

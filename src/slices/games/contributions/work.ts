@@ -121,7 +121,7 @@ export const dueHomework = dueWork({
     const students = studentIds.map((studentId) => {
       const expected = games
         .filter(({ id }) => !excused.has(markKey(id, studentId)))
-        .map((game) => ({ ...workOf(game, studentId), isDue: isOver(game, now) }))
+        .map((game) => workOf(game, studentId))
         .filter(({ state }) => state !== "closed");
       const finished = expected.flatMap(({ finishedAt }) => finishedAt ?? []);
       const work = {
@@ -129,7 +129,6 @@ export const dueHomework = dueWork({
         handedIn: finished.length,
         late: 0,
         missing: expected.filter(({ state }) => state === "missing").length,
-        due: expected.filter(({ isDue }) => isDue).length,
         lastHandedInAt: finished.length === 0 ? null : Math.max(...finished),
       };
       return [studentId, work] as const;

@@ -1,7 +1,6 @@
 /** Graded quizzes are due, and count as progress. Practice only counts as being active. */
 import { tablesOf } from "#engines/store/port.ts";
 import { dueWork, lastActive, markKey, type StudentWork } from "#slices/courses/api.ts";
-import { windowAt } from "../accommodations/rules.ts";
 import { loadStudentResults, type StudentResult } from "../results/student-results.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
@@ -35,11 +34,11 @@ export const dueQuizzes = dueWork({
       quizzes
         .filter(({ id }) => !excused.has(markKey(id, studentId)))
         .map((quiz) => resultOf(quiz, studentId));
-    return { students: new Map(studentIds.map((id) => [id, workOf(resultsOf(id), now)])), unnamed: 0 };
+    return { students: new Map(studentIds.map((id) => [id, workOf(resultsOf(id))])), unnamed: 0 };
   },
 });
 
-function workOf(results: readonly StudentResult[], now: number): StudentWork {
+function workOf(results: readonly StudentResult[]): StudentWork {
   const expected = results.filter(({ state }) => state !== "closed");
   const submitted = expected.flatMap(({ submittedAt }) => submittedAt ?? []);
   return {
@@ -47,7 +46,6 @@ function workOf(results: readonly StudentResult[], now: number): StudentWork {
     handedIn: submitted.length,
     late: 0,
     missing: expected.filter(({ state }) => state === "missing").length,
-    due: expected.filter(({ rules }) => windowAt(rules, now) === "closed").length,
     lastHandedInAt: submitted.length === 0 ? null : Math.max(...submitted),
   };
 }
