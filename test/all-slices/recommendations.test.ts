@@ -51,7 +51,7 @@ eachCourse("recommendations", others, (built) => {
     const random = seededRandom(5);
     await open(people.student.token, "Shadows");
     for (let count = 1; count <= peopleMin; count++) {
-      await countItemUseNow(kernel.kernel);
+      await countItemUseNow(kernel.kernel, kernel.clock.now());
       assert.equal((await recommended())[0], "Parallax: next");
       const email = `reader-${count}@lindenhof.example`;
       const reader = await buildPerson(kernel, { name: `Reader ${count}`, email, roles: ["student"] }, random);
@@ -59,14 +59,14 @@ eachCourse("recommendations", others, (built) => {
       await open(reader.token, "Shadows", "Comets");
       classmates.push(reader);
     }
-    await countItemUseNow(kernel.kernel);
+    await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Comets: used_together");
     const turn = (isOn: boolean) => kernel.must(classmates[0]?.token ?? "", "skills.setPersonalization", { isOn });
     await turn(false);
-    await countItemUseNow(kernel.kernel);
+    await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Parallax: next");
     await turn(true);
-    await countItemUseNow(kernel.kernel);
+    await countItemUseNow(kernel.kernel, kernel.clock.now());
   });
 
   test("with personalization off, nothing depends on what the student did", async () => {
@@ -101,7 +101,7 @@ eachCourse("recommendations", others, (built) => {
 
     kernel.clock.advance(dayMs);
     for (const { token } of classmates) await kernel.must(token, "recommendations.joinCatalogCourse", { courseId });
-    await countItemUseNow(kernel.kernel);
+    await countItemUseNow(kernel.kernel, kernel.clock.now());
     const { items } = await must<{ items: (CatalogCourse & { reason: RecommendationReason })[] }>(
       "student",
       "recommendations.listRecommendedCourses",

@@ -7,6 +7,8 @@ import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { type JobRun, lanes } from "#kernel/declare/job.ts";
+import { enqueueJob } from "#kernel/jobs/job-queue.ts";
+import type { Kernel } from "#kernel/kernel.ts";
 import {
   coursesTakenBy,
   enrolledPeopleAfter,
@@ -43,6 +45,14 @@ export const countItemUse = job({
     return {};
   },
 });
+
+/** For the demo school and tests, which can't wait a day. */
+export async function countItemUseNow(kernel: Pick<Kernel, "store" | "settle" | "newId">, now: number): Promise<void> {
+  await kernel.store.write(({ database }) =>
+    enqueueJob(database, { id: kernel.newId(now), type: countItemUse, input: {}, now }),
+  );
+  await kernel.settle();
+}
 
 async function useInCourse({ read, services }: Run, courseId: string, optedOut: ReadonlySet<string>) {
   const counter = new CoUseCounter();

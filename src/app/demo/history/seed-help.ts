@@ -64,7 +64,7 @@ async function seedIntervention({ caller, courseId, weeks: seeded }: DemoHistory
   });
 }
 
-async function seedCatalog({ caller, courseId: pythonId }: DemoHistory): Promise<void> {
+async function seedCatalog({ caller, courseId: pythonId, now }: DemoHistory): Promise<void> {
   const teacher = people.tomas.email;
   await caller.signIn(teacher);
   await caller.call(instructor, "recommendations.setCatalogListing", { courseId: pythonId, listing: "open" });
@@ -78,5 +78,5 @@ async function seedCatalog({ caller, courseId: pythonId }: DemoHistory): Promise
     await caller.call(teacher, "recommendations.setCatalogListing", { courseId, listing });
     for (const { email } of students) await caller.call(email, "recommendations.joinCatalogCourse", { courseId });
   }
-  await countItemUseNow(caller.kernel);
+  await countItemUseNow(caller.kernel, now);
 }
