@@ -22,6 +22,7 @@ import { progressSlice } from "#slices/progress/slice.ts";
 import { proposalsSlice } from "#slices/proposals/slice.ts";
 import { queriesSlice } from "#slices/queries/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
+import { recommendationsSlice } from "#slices/recommendations/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
 import { skillsSlice } from "#slices/skills/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
@@ -52,6 +53,7 @@ const owners = [
   predictionsSlice,
   skillsSlice,
   practiceSlice,
+  recommendationsSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

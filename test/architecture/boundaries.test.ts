@@ -36,7 +36,6 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   notices: ["identity", "courses"],
   search: ["courses"],
   proposals: ["identity", "courses", "materials", "assignments", "search", "models"],
-  progress: ["identity", "courses", "observers"],
   models: ["identity", "courses"],
   tutor: ["identity", "courses", "materials", "assignments", "grades", "search", "models"],
   items: ["identity", "courses", "materials", "assignments", "search", "models"],
@@ -46,6 +45,8 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   predictions: ["identity"],
   skills: ["identity", "courses", "materials", "search", "items", "predictions"],
   practice: ["courses", "materials", "search", "items", "skills"],
+  progress: ["identity", "courses", "observers", "predictions", "skills", "practice"],
+  recommendations: ["identity", "courses", "search", "skills", "practice"],
   access: ["identity", "courses"],
 };
 
