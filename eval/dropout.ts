@@ -21,7 +21,8 @@ export async function evaluateDropout(folder: string): Promise<Report> {
   const { earlier = [], last = [] } = Object.groupBy(classes, ({ term }) =>
     term === lastTerm ? "last" : "earlier",
   );
-  if (earlier.length === 0) throw new BadInput(`${folder} has only one term, so there is nothing to train on.`);
+  if (earlier.length === 0)
+    throw new BadInput(`${folder} has only one term, so there is nothing to train on.`);
   const parameters = await train(
     earlier.flatMap((each) => trainingDays.flatMap((day) => examplesOnDay(each, day))),
   );

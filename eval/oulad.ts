@@ -77,7 +77,9 @@ function workOf(assessment: Row, result: Row | undefined): WorkRecord {
 }
 
 function attributesOf(row: Row): Record<string, string> {
-  return Object.fromEntries(attributeNames.flatMap((name) => (isEmpty(row[name]) ? [] : [[name, row[name]]])));
+  return Object.fromEntries(
+    attributeNames.flatMap((name) => (isEmpty(row[name]) ? [] : [[name, row[name]]])),
+  );
 }
 
 const isEmpty = (cell: string | undefined) => cell === undefined || cell === "" || cell === "?";

@@ -4,7 +4,12 @@
  */
 import { CoUseCounter } from "#slices/recommendations/ranking/co-use.ts";
 import { recommend } from "#slices/recommendations/ranking/recommend.ts";
-import { behaviorSignals, nextSignal, popularSignal, type Signal } from "#slices/recommendations/ranking/signals.ts";
+import {
+  behaviorSignals,
+  nextSignal,
+  popularSignal,
+  type Signal,
+} from "#slices/recommendations/ranking/signals.ts";
 import { mean, type Report, table } from "./figures.ts";
 import { BadInput } from "./inputs.ts";
 
@@ -22,7 +27,11 @@ export interface Usage {
   readonly train: readonly Learner[];
   readonly test: readonly Learner[];
   /** For items with texts. They are in the order of an outline then. */
-  readonly byContent?: (question: { recent: string[]; interests: readonly string[]; candidates: string[] }) => Promise<Signal[]>;
+  readonly byContent?: (question: {
+    recent: string[];
+    interests: readonly string[];
+    candidates: string[];
+  }) => Promise<Signal[]>;
 }
 
 /** With the first `seenOf(length)` items of each history as what is known. */
@@ -57,7 +66,10 @@ async function measure({ items, train, test, byContent }: Usage, seenOf: (length
   }
   if (results.size === 0) throw new BadInput("No test student has used four or more items.");
   return Object.fromEntries(
-    [...results].map(([name, { recalls, shown }]) => [name, { recall10: mean(recalls), coverage: shown.size / items.length }]),
+    [...results].map(([name, { recalls, shown }]) => [
+      name,
+      { recall10: mean(recalls), coverage: shown.size / items.length },
+    ]),
   );
 }
 

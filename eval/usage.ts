@@ -63,7 +63,9 @@ function simulateReaders(documents: readonly Document[], count: number): Learner
   const pick = <Item>(items: readonly Item[]) => items[Math.floor(chance() * items.length)];
   const passedAround = Array.from({ length: 8 }, () => pick(documents));
   // Titles such as "Introduction" name no topic.
-  const named = documents.filter(({ title }) => documents.filter((each) => each.title === title).length === 1);
+  const named = documents.filter(
+    ({ title }) => documents.filter((each) => each.title === title).length === 1,
+  );
   return Array.from({ length: count }, () => {
     const favorites = [pick(named), pick(named)];
     const wanted = documents.filter(({ module }) => favorites.some((each) => each?.module === module));
@@ -75,6 +77,9 @@ function simulateReaders(documents: readonly Document[], count: number): Learner
       last = roll < 0.45 ? following : pick(roll < 0.75 ? wanted : roll < 0.9 ? passedAround : documents);
       if (last !== undefined) history.add(last);
     }
-    return { history: [...history].map(({ id }) => id), interests: favorites.flatMap((each) => each?.title ?? []) };
+    return {
+      history: [...history].map(({ id }) => id),
+      interests: favorites.flatMap((each) => each?.title ?? []),
+    };
   });
 }

@@ -23,7 +23,11 @@ eachCourse("interventions", others, (built) => {
   async function decisions() {
     const { courseId } = built().course;
     const { items } = await must<{ items: Decision[] }>("assistant", "progress.listDecisions", { courseId });
-    return items.map(({ topic, subject, students }) => [topic, subject?.title, ...students.map(({ name }) => name)]);
+    return items.map(({ topic, subject, students }) => [
+      topic,
+      subject?.title,
+      ...students.map(({ name }) => name),
+    ]);
   }
   let assignmentId = "";
   let interventionId = "";
@@ -32,10 +36,23 @@ eachCourse("interventions", others, (built) => {
     const { test: kernel, course, people } = built();
     const { courseId } = course;
     assert.deepEqual(await decisions(), []);
-    const work = { courseId, pointsMax: 10, published: true, acceptsText: true, dueAt: kernel.clock.now() + dayMs };
-    ({ assignmentId = "" } = await must("instructor", "assignments.createAssignment", { ...work, title: "Lab" }));
+    const work = {
+      courseId,
+      pointsMax: 10,
+      published: true,
+      acceptsText: true,
+      dueAt: kernel.clock.now() + dayMs,
+    };
+    ({ assignmentId = "" } = await must("instructor", "assignments.createAssignment", {
+      ...work,
+      title: "Lab",
+    }));
     await must("instructor", "assignments.createAssignment", { ...work, title: "Essay", anonymous: true });
-    const { moduleId = "" } = await must("instructor", "courses.createModule", { courseId, title: "Week 1", published: true });
+    const { moduleId = "" } = await must("instructor", "courses.createModule", {
+      courseId,
+      title: "Week 1",
+      published: true,
+    });
     const page = { courseId, moduleId, title: "Shadows", text: "They move.", published: true };
     const { materialId = "" } = await must("instructor", "materials.createPage", page);
     await must("student", "materials.recordReading", { materialId, finished: true });
@@ -59,8 +76,14 @@ eachCourse("interventions", others, (built) => {
       { action: "practice", topic: "weak_skill", subjectId: "unknown", studentIds: [] },
       { topic: "unopened_module", subjectId: assignmentId },
     ])
-      assert.equal(await refusal("instructor", "progress.recordIntervention", { ...talk, ...input }), "invalid_input");
-    assert.deepEqual((await must("instructor", "progress.listInterventions", { courseId: course.courseId })).items, []);
+      assert.equal(
+        await refusal("instructor", "progress.recordIntervention", { ...talk, ...input }),
+        "invalid_input",
+      );
+    assert.deepEqual(
+      (await must("instructor", "progress.listInterventions", { courseId: course.courseId })).items,
+      [],
+    );
   });
 
   test("only its recipient gets a message, without a label, and it settles its decision", async () => {
@@ -81,7 +104,10 @@ eachCourse("interventions", others, (built) => {
     const message = await must("classmate", "progress.getMessage", { interventionId });
     assert.deepEqual(Object.keys(message), ["title", "body", "from", "at"]);
     assert.equal(await refusal("student", "progress.getMessage", { interventionId }), "not_found");
-    assert.equal(await refusal("classmate", "progress.getInterventionOutcome", { interventionId }), "not_found");
+    assert.equal(
+      await refusal("classmate", "progress.getInterventionOutcome", { interventionId }),
+      "not_found",
+    );
     assert.deepEqual(await decisions(), [["unopened_module", "Week 1", people.classmate.name]]);
   });
 
@@ -93,7 +119,12 @@ eachCourse("interventions", others, (built) => {
         "progress.getInterventionOutcome",
         { interventionId },
       );
-      return [isFinal, ...measures.slice(0, 3).map(({ measure, students }) => `${measure} ${students.before} ${students.after}`)];
+      return [
+        isFinal,
+        ...measures
+          .slice(0, 3)
+          .map(({ measure, students }) => `${measure} ${students.before} ${students.after}`),
+      ];
     }
     clock.advance(dayMs);
     assert.deepEqual(await outcome(), [false, "submitted 0 0", "caught_up 0 0", "active 0 0"]);
@@ -112,7 +143,11 @@ eachCourse("interventions", others, (built) => {
     const examples = async (): Promise<Example[]> =>
       (await Array.fromAsync(helpModel.examples({ asOf: kernel.clock.now(), slices, read }))).flat();
     kernel.clock.advance(20 * dayMs);
-    const { columnId = "" } = await must("instructor", "grades.addGradeColumn", { courseId, title: "Exam", pointsMax: 100 });
+    const { columnId = "" } = await must("instructor", "grades.addGradeColumn", {
+      courseId,
+      title: "Exam",
+      pointsMax: 100,
+    });
     const cell = { columnId, excused: false, version: 1 };
     await must("instructor", "grades.setGradeCells", {
       courseId,
@@ -125,7 +160,12 @@ eachCourse("interventions", others, (built) => {
     await must("instructor", "courses.archiveCourse", { courseId });
     const belowClass = helpModel.featureNames.indexOf("belowClass");
     assert.deepEqual(
-      new Map((await examples()).map(({ personId, outcome, features }) => [personId, [outcome, features[belowClass]]])),
+      new Map(
+        (await examples()).map(({ personId, outcome, features }) => [
+          personId,
+          [outcome, features[belowClass]],
+        ]),
+      ),
       new Map([
         [people.student.id, [0, 0]],
         [people.classmate.id, [1, 0]],

@@ -6,8 +6,18 @@ export async function interventionInputs(
   token: string,
   { courseId, studentId }: { readonly courseId: string; readonly studentId: string },
 ) {
-  const message = { courseId, action: "message", studentIds: [studentId], title: "Hello", body: "How is it going?" };
-  const { interventionId } = await kernel.must<{ interventionId: string }>(token, "progress.recordIntervention", message);
+  const message = {
+    courseId,
+    action: "message",
+    studentIds: [studentId],
+    title: "Hello",
+    body: "How is it going?",
+  };
+  const { interventionId } = await kernel.must<{ interventionId: string }>(
+    token,
+    "progress.recordIntervention",
+    message,
+  );
   return {
     listDecisions: { courseId },
     getDashboard: { courseId },

@@ -15,10 +15,10 @@ import {
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
 import { bankInputs } from "./matrix-bank.ts";
-import { interventionInputs, recommendationInputs } from "./matrix-help.ts";
 import { deckInputs } from "./matrix-decks.ts";
 import { gameInputs } from "./matrix-games.ts";
 import { generationInputs } from "./matrix-generation.ts";
+import { interventionInputs, recommendationInputs } from "./matrix-help.ts";
 import { itemFileInputs } from "./matrix-item-files.ts";
 import { practiceInputs } from "./matrix-practice.ts";
 import { predictionInputs } from "./matrix-predictions.ts";

@@ -18,9 +18,13 @@ eachCourse("recommendations", others, (built) => {
   const must = <Output = Record<string, string>>(who: Persona, name: string, input: JsonObject) =>
     built().test.must<Output>(built().people[who].token, name, input);
   async function recommended() {
-    const { items } = await must<{ items: Recommendation[] }>("student", "recommendations.listRecommendations", {
-      courseId: built().course.courseId,
-    });
+    const { items } = await must<{ items: Recommendation[] }>(
+      "student",
+      "recommendations.listRecommendations",
+      {
+        courseId: built().course.courseId,
+      },
+    );
     return items.map(({ title, reason }) => `${title}: ${reason.kind}`);
   }
   const pages = new Map<string, string>();
@@ -43,7 +47,12 @@ eachCourse("recommendations", others, (built) => {
       version: 1,
       availableFrom: kernel.clock.now() + 9 * dayMs,
     });
-    assert.deepEqual(await recommended(), ["Shadows: next", "Parallax: next", "Spectra: next", "Comets: next"]);
+    assert.deepEqual(await recommended(), [
+      "Shadows: next",
+      "Parallax: next",
+      "Spectra: next",
+      "Comets: next",
+    ]);
   });
 
   test("what classmates opened counts once there are enough of them, and not if one opts out", async () => {
@@ -54,14 +63,19 @@ eachCourse("recommendations", others, (built) => {
       await countItemUseNow(kernel.kernel, kernel.clock.now());
       assert.equal((await recommended())[0], "Parallax: next");
       const email = `reader-${count}@lindenhof.example`;
-      const reader = await buildPerson(kernel, { name: `Reader ${count}`, email, roles: ["student"] }, random);
+      const reader = await buildPerson(
+        kernel,
+        { name: `Reader ${count}`, email, roles: ["student"] },
+        random,
+      );
       await must("instructor", "courses.enrolPerson", { courseId: course.courseId, email, role: "student" });
       await open(reader.token, "Shadows", "Comets");
       classmates.push(reader);
     }
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Comets: used_together");
-    const turn = (isOn: boolean) => kernel.must(classmates[0]?.token ?? "", "skills.setPersonalization", { isOn });
+    const turn = (isOn: boolean) =>
+      kernel.must(classmates[0]?.token ?? "", "skills.setPersonalization", { isOn });
     await turn(false);
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Parallax: next");
@@ -71,7 +85,12 @@ eachCourse("recommendations", others, (built) => {
 
   test("with personalization off, nothing depends on what the student did", async () => {
     await must("student", "skills.setPersonalization", { isOn: false });
-    assert.deepEqual(await recommended(), ["Shadows: next", "Parallax: next", "Comets: next", "Spectra: next"]);
+    assert.deepEqual(await recommended(), [
+      "Shadows: next",
+      "Parallax: next",
+      "Comets: next",
+      "Spectra: next",
+    ]);
     await must("student", "skills.setPersonalization", { isOn: true });
   });
 
@@ -80,8 +99,13 @@ eachCourse("recommendations", others, (built) => {
     const { courseId } = await buildBareCourse(kernel, people.instructor, { code: "ASTRO-201" });
     async function outcomes(who: Persona, id = courseId) {
       const { items } = await must<{ items: CatalogCourse[] }>(who, "recommendations.listCatalog", {});
-      const result = await kernel.call(people[who].token, "recommendations.joinCatalogCourse", { courseId: id });
-      return [items.find((each) => each.course.courseId === id)?.joining, "failure" in result ? result.failure.code : "done"];
+      const result = await kernel.call(people[who].token, "recommendations.joinCatalogCourse", {
+        courseId: id,
+      });
+      return [
+        items.find((each) => each.course.courseId === id)?.joining,
+        "failure" in result ? result.failure.code : "done",
+      ];
     }
     const list = (listing: string, id = courseId) =>
       must("instructor", "recommendations.setCatalogListing", { courseId: id, listing });
@@ -100,7 +124,8 @@ eachCourse("recommendations", others, (built) => {
     assert.deepEqual(await outcomes("former", course.courseId), ["ask", "enrolment_ended"]);
 
     kernel.clock.advance(dayMs);
-    for (const { token } of classmates) await kernel.must(token, "recommendations.joinCatalogCourse", { courseId });
+    for (const { token } of classmates)
+      await kernel.must(token, "recommendations.joinCatalogCourse", { courseId });
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     const { items } = await must<{ items: (CatalogCourse & { reason: RecommendationReason })[] }>(
       "student",

@@ -60,7 +60,12 @@ export {
   gradableWork,
   type TaskAddress,
 } from "./contributions/gradable.ts";
-export { type GradeStanding, gradebookFacts, type TotalsQuestion, type WorkRecord } from "./contributions/gradebook.ts";
+export {
+  type GradeStanding,
+  gradebookFacts,
+  type TotalsQuestion,
+  type WorkRecord,
+} from "./contributions/gradebook.ts";
 export {
   type GradedWork,
   type GraderQuestion,
@@ -155,8 +160,14 @@ export {
   audienceOfStaff,
   loadAccessByCourse,
 } from "./members/audiences.ts";
-export { courseOffering, coursesTakenBy, enrolledPeopleAfter, type StudentEnrolment, studentEnrolments } from "./members/history.ts";
 export { joinFromCatalog, type RunningCourse, runningCourses } from "./members/catalog.ts";
+export {
+  courseOffering,
+  coursesTakenBy,
+  enrolledPeopleAfter,
+  type StudentEnrolment,
+  studentEnrolments,
+} from "./members/history.ts";
 export {
   courseStaff,
   courseStudents,

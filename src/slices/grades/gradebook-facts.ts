@@ -1,7 +1,13 @@
 /** Who is excused, which columns are hidden, and totals, for progress reports. */
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type GradeStanding, markKey, type TotalsQuestion, unmarked, type WorkRecord } from "#slices/courses/api.ts";
+import {
+  type GradeStanding,
+  markKey,
+  type TotalsQuestion,
+  unmarked,
+  type WorkRecord,
+} from "#slices/courses/api.ts";
 import { gradesIn, loadBook, loadLines } from "./gradebook.ts";
 import type { GradesTables } from "./tables.ts";
 

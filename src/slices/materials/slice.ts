@@ -51,10 +51,10 @@ import {
   startedReading,
 } from "./reading/reading-of-courses.ts";
 import { markMaterialRead, recordReading } from "./reading/readings.ts";
+import { materialsToStudy } from "./reading/study-items.ts";
 import { listMaterialRevisions } from "./revisions/list-material-revisions.ts";
 import { restoreMaterialRevision } from "./revisions/restore-material-revision.ts";
 import { withdrawMaterialRevision } from "./revisions/withdraw-material-revision.ts";
-import { materialsToStudy } from "./reading/study-items.ts";
 import { materialSubject } from "./subjects.ts";
 import { materialsTables } from "./tables.ts";
 import { materialsActs, materialsThings } from "./things.ts";

@@ -18,7 +18,15 @@ import { queriesSlice } from "../queries/slice.ts";
 import type { ObserverLink, Observers } from "./schema.ts";
 import { observersSlice } from "./slice.ts";
 
-const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, predictionsSlice, progressSlice];
+const slices = [
+  observersSlice,
+  materialsSlice,
+  assignmentsSlice,
+  queriesSlice,
+  gradesSlice,
+  predictionsSlice,
+  progressSlice,
+];
 
 const must = <Output>(built: BuiltCourse, who: Persona, operation: string, input: object = {}) =>
   built.test.must<Output>(built.people[who].token, operation, JSON.parse(JSON.stringify(input)));

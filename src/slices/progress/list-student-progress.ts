@@ -60,7 +60,10 @@ export const listStudentProgress = operation({
   },
 });
 
-function fits({ progress: { reasons, missing }, isInactive }: AssessedStudent, filter: ProgressFilter): boolean {
+function fits(
+  { progress: { reasons, missing }, isInactive }: AssessedStudent,
+  filter: ProgressFilter,
+): boolean {
   switch (filter) {
     case "all":
       return true;

@@ -5,8 +5,8 @@ import type { JsonObject } from "#base/json.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
-import type { StudentProgress } from "./schema.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
+import type { StudentProgress } from "./schema.ts";
 import { progressSlice } from "./slice.ts";
 
 eachCourse("low grades", [observersSlice, gradesSlice, predictionsSlice, progressSlice], (built) => {

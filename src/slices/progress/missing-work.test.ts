@@ -14,9 +14,9 @@ import { gradesSlice } from "../grades/slice.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
+import { predictionsSlice } from "../predictions/slice.ts";
 import { queriesSlice } from "../queries/slice.ts";
 import type { StudentProgress } from "./schema.ts";
-import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "./slice.ts";
 
 const hour = 3_600_000;
@@ -34,7 +34,15 @@ async function addAssignment({ test: kernel, people, course }: BuiltCourse, date
   });
 }
 
-const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, predictionsSlice, progressSlice];
+const slices = [
+  observersSlice,
+  materialsSlice,
+  assignmentsSlice,
+  queriesSlice,
+  gradesSlice,
+  predictionsSlice,
+  progressSlice,
+];
 
 eachCourse("dates of work", slices, (built) => {
   onSqlite().test("work is missing on the assignment's page when it is missing in the gradebook", async () => {

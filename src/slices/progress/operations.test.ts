@@ -13,9 +13,9 @@ import { gradesSlice } from "../grades/slice.ts";
 import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
+import { predictionsSlice } from "../predictions/slice.ts";
 import { queriesSlice } from "../queries/slice.ts";
 import type { CourseProgress, StudentProgress, Today } from "./schema.ts";
-import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "./slice.ts";
 
 type TodayOutput = z.output<typeof Today>;
@@ -28,7 +28,15 @@ interface ListOutput {
   readonly unnamed: number;
 }
 
-const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, predictionsSlice, progressSlice];
+const slices = [
+  observersSlice,
+  materialsSlice,
+  assignmentsSlice,
+  queriesSlice,
+  gradesSlice,
+  predictionsSlice,
+  progressSlice,
+];
 
 const must = <Output>(built: BuiltCourse, who: Persona, operation: string, input: object = {}) =>
   built.test.must<Output>(built.people[who].token, operation, JSON.parse(JSON.stringify(input)));

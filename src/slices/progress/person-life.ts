@@ -23,16 +23,18 @@ const contacts = personSectionFor<ProgressTables>()({
 });
 
 /** A message to one student is about them, so it goes with its last recipient. */
-const eraseContact = rowErasureFor<ProgressTables>()(async ({ tx, count }, [interventionId = ""], personId) => {
-  const { numDeletedRows } = await tx
-    .deleteFrom("intervention_students")
-    .where("intervention_id", "=", interventionId)
-    .where("student_id", "=", personId)
-    .executeTakeFirstOrThrow();
-  count({ rows: Number(numDeletedRows) });
-  if ((await contactedIn(tx, interventionId)).length === 0) await deleteIntervention(tx, interventionId);
-  return false;
-});
+const eraseContact = rowErasureFor<ProgressTables>()(
+  async ({ tx, count }, [interventionId = ""], personId) => {
+    const { numDeletedRows } = await tx
+      .deleteFrom("intervention_students")
+      .where("intervention_id", "=", interventionId)
+      .where("student_id", "=", personId)
+      .executeTakeFirstOrThrow();
+    count({ rows: Number(numDeletedRows) });
+    if ((await contactedIn(tx, interventionId)).length === 0) await deleteIntervention(tx, interventionId);
+    return false;
+  },
+);
 
 export const progressPerson = personLifeFor<ProgressTables>()({
   tables: {

@@ -216,7 +216,17 @@ export type HelpBand = z.output<typeof HelpBand>;
 /** Its name in the API is older than the bands. */
 export const HelpReason = z
   .object({
-    kind: z.enum(["missing", "inactive", "reading", "late", "low_grade", "falling_grades", "below_class", "no_submissions", "submits_last"]),
+    kind: z.enum([
+      "missing",
+      "inactive",
+      "reading",
+      "late",
+      "low_grade",
+      "falling_grades",
+      "below_class",
+      "no_submissions",
+      "submits_last",
+    ]),
     count: z.int().nullable().meta({
       description:
         "For `missing` and `late`, the number of assignments. For `inactive`, the days since the last activity, or null for never. For `reading`, the number of materials read. For `low_grade`, the total, and for `falling_grades`, the mean of the last two grades, and for `below_class`, the mean of all grades, in percent. For `no_submissions`, the days since the last one.",
@@ -249,7 +259,10 @@ export type StudentProgress = z.output<typeof StudentProgress>;
 
 export const ProgressFilter = z
   .enum(["all", "behind", "missing", "inactive"])
-  .meta({ id: "ProgressFilter", description: "Which students to return. `behind` means those who may need help." });
+  .meta({
+    id: "ProgressFilter",
+    description: "Which students to return. `behind` means those who may need help.",
+  });
 export type ProgressFilter = z.output<typeof ProgressFilter>;
 
 export const ProgressSort = z

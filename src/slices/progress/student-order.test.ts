@@ -11,11 +11,19 @@ import { buildPerson } from "../identity/fixtures.ts";
 import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
-import { queriesSlice } from "../queries/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
+import { queriesSlice } from "../queries/slice.ts";
 import { progressSlice } from "./slice.ts";
 
-const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, predictionsSlice, progressSlice];
+const slices = [
+  observersSlice,
+  materialsSlice,
+  assignmentsSlice,
+  queriesSlice,
+  gradesSlice,
+  predictionsSlice,
+  progressSlice,
+];
 
 /** As they join. Two people have the same name. */
 const joining = ["Zoë Anders", "Adam Young", "Émile Roux", "Øystein Moe", "eva Lang", "Adam Young"];

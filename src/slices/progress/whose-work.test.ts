@@ -23,9 +23,9 @@ import { gradesSlice } from "../grades/slice.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
+import { predictionsSlice } from "../predictions/slice.ts";
 import { queriesSlice } from "../queries/slice.ts";
 import type { CourseProgress as CourseProgressSchema } from "./schema.ts";
-import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "./slice.ts";
 
 type CourseProgress = z.output<typeof CourseProgressSchema>;
@@ -35,7 +35,15 @@ type ObservedWork = z.output<typeof ObservedWorkSchema>;
 const cases = Number(process.env.PROPERTY_CASES ?? 60);
 const studentCount = cases < 1_000 ? 6 : 50;
 
-const slices = [observersSlice, materialsSlice, assignmentsSlice, queriesSlice, gradesSlice, predictionsSlice, progressSlice];
+const slices = [
+  observersSlice,
+  materialsSlice,
+  assignmentsSlice,
+  queriesSlice,
+  gradesSlice,
+  predictionsSlice,
+  progressSlice,
+];
 
 /** What all of them must say about a student's work for one assignment. */
 interface Truth {

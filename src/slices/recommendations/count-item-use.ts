@@ -38,23 +38,26 @@ export const countItemUse = job({
     for (const [done, courseId] of courseIds.entries()) {
       run.signal.throwIfAborted();
       run.progress(done / courseIds.length, "Counting what students use together");
-      await storeItemUse(run, courseId, await useInCourse(run, courseId, optedOut));
+      await storeItemUse(run, courseId, await countInCourse(run, courseId, optedOut));
       await setImmediate();
     }
-    await storeItemUse(run, ofCatalog, await useOfCourses(run, optedOut));
+    await storeItemUse(run, ofCatalog, await countInCatalog(run, optedOut));
     return {};
   },
 });
 
 /** For the demo school and tests, which can't wait a day. */
-export async function countItemUseNow(kernel: Pick<Kernel, "store" | "settle" | "newId">, now: number): Promise<void> {
+export async function countItemUseNow(
+  kernel: Pick<Kernel, "store" | "settle" | "newId">,
+  now: number,
+): Promise<void> {
   await kernel.store.write(({ database }) =>
     enqueueJob(database, { id: kernel.newId(now), type: countItemUse, input: {}, now }),
   );
   await kernel.settle();
 }
 
-async function useInCourse({ read, services }: Run, courseId: string, optedOut: ReadonlySet<string>) {
+async function countInCourse({ read, services }: Run, courseId: string, optedOut: ReadonlySet<string>) {
   const counter = new CoUseCounter();
   const students = [...(await read((db) => studentIdsOf(db, courseId))).difference(optedOut)].sort();
   if (students.length < peopleMin) return counter.result();
@@ -64,14 +67,15 @@ async function useInCourse({ read, services }: Run, courseId: string, optedOut: 
       gather(await studyItems.ready(db, services.slices), (source) => source.uses(db, courseId, some)),
     );
     uses.sort((one, other) => one.at - other.at);
-    for (const own of Map.groupBy(uses, ({ studentId }) => studentId).values()) counter.add(own.map(({ id }) => id));
+    for (const own of Map.groupBy(uses, ({ studentId }) => studentId).values())
+      counter.add(own.map(({ id }) => id));
     await setImmediate();
   }
   return counter.result();
 }
 
 /** By code, so that what students took in earlier terms speaks for this term's course. */
-async function useOfCourses({ read }: Run, optedOut: ReadonlySet<string>) {
+async function countInCatalog({ read }: Run, optedOut: ReadonlySet<string>) {
   const counter = new CoUseCounter();
   for (let after: string | undefined = ""; after !== undefined; ) {
     const from: string = after;

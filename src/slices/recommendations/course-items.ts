@@ -23,7 +23,11 @@ export async function itemsOfStudent(
   { actor, courseId, slices, now }: StudentInCourse,
 ): Promise<CourseItem[]> {
   const { modules, sections } = await outlineOf(database, courseId, { drafts: false });
-  const outline = [{ moduleId: "", title: "" }, ...modules, ...sections.flatMap((section) => section.modules)];
+  const outline = [
+    { moduleId: "", title: "" },
+    ...modules,
+    ...sections.flatMap((section) => section.modules),
+  ];
   const placed = new Map(
     await gather(await activityPositions.ready(database, slices), (read) => read(database, courseId)),
   );
@@ -50,13 +54,17 @@ export async function itemsOfStudent(
         usedAt: usedAt.get(id) ?? null,
       };
       // What has no place comes last.
-      return [{ item, moduleIndex: moduleIndex === -1 ? outline.length : moduleIndex, order: position?.order ?? 0 }];
+      return [
+        { item, moduleIndex: moduleIndex === -1 ? outline.length : moduleIndex, order: position?.order ?? 0 },
+      ];
     });
   });
   return items
     .sort(
       (one, other) =>
-        one.moduleIndex - other.moduleIndex || one.order - other.order || (one.item.id < other.item.id ? -1 : 1),
+        one.moduleIndex - other.moduleIndex ||
+        one.order - other.order ||
+        (one.item.id < other.item.id ? -1 : 1),
     )
     .map(({ item }) => item);
 }

@@ -16,7 +16,8 @@ export async function signalsOfOthers(db: Db, courseId: string, recent: readonly
   const inCourse = db.selectFrom("item_use").where("course_id", "=", courseId);
   const counts = await inCourse.select(["item_id", "people"]).execute();
   const seedIds = recent.slice(0, seedsMax.behavior).map(({ id }) => id);
-  const rows = seedIds.length === 0 ? [] : await inCourse.selectAll().where("item_id", "in", seedIds).execute();
+  const rows =
+    seedIds.length === 0 ? [] : await inCourse.selectAll().where("item_id", "in", seedIds).execute();
   const use = new Map(
     rows.map(({ item_id, people, neighbors }): [string, ItemUse] => [
       item_id,

@@ -28,7 +28,10 @@ export const listRecommendations = operation({
     const student = { actor: personOf(actor), courseId: input.courseId, slices, now };
     const { items, interests } = await read(async (db) =>
       (await usesPersonalData(db, student))
-        ? { items: await itemsOfStudent(db, student), interests: await interestsOf(db, student.actor.personId) }
+        ? {
+            items: await itemsOfStudent(db, student),
+            interests: await interestsOf(db, student.actor.personId),
+          }
         : { items: [], interests: [] },
     );
     const allowed = await allowedSources(
@@ -83,7 +86,9 @@ function without(signal: Signal, ids: ReadonlySet<string>): Signal {
 }
 
 function latestFirst(items: readonly CourseItem[]): CourseItem[] {
-  return items.filter(({ usedAt }) => usedAt !== null).sort((one, other) => (other.usedAt ?? 0) - (one.usedAt ?? 0));
+  return items
+    .filter(({ usedAt }) => usedAt !== null)
+    .sort((one, other) => (other.usedAt ?? 0) - (one.usedAt ?? 0));
 }
 
 /** The materials that teach pinned and weak skills. `excluded` also has those that only teach excluded skills. */

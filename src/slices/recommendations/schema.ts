@@ -51,7 +51,8 @@ export type CatalogMode = z.output<typeof CatalogMode>;
 
 export const CatalogListing = z.enum(["hidden", "listed", "open"]).meta({
   id: "CatalogListing",
-  description: "Students need the join code for a course that is `listed`. Anyone at the school can join an `open` one.",
+  description:
+    "Students need the join code for a course that is `listed`. Anyone at the school can join an `open` one.",
 });
 export type CatalogListing = z.output<typeof CatalogListing>;
 

@@ -17,7 +17,11 @@ import { type RecommendationsTables, recommendationsTables } from "./tables.ts";
 const course = courseLifeFor<RecommendationsTables>()({
   async purge({ tx }, courseId) {
     await tx.deleteFrom("catalog_listings").where("course_id", "=", courseId).execute();
-    const some = tx.selectFrom("item_use").select("item_id").where("course_id", "=", courseId).limit(rowsAtOnce);
+    const some = tx
+      .selectFrom("item_use")
+      .select("item_id")
+      .where("course_id", "=", courseId)
+      .limit(rowsAtOnce);
     const { numDeletedRows } = await tx
       .deleteFrom("item_use")
       .where("course_id", "=", courseId)

@@ -3,6 +3,7 @@ export { searchTerms, stopWords } from "#engines/text-index/ranking/terms.ts";
 export type { Search } from "./access.ts";
 export { closedAmong, closedBookRefusals, requireOpenBook } from "./closed-books.ts";
 export { embedNext } from "./embed-passages.ts";
+export type { SearchEngines } from "./rank.ts";
 export {
   neighborsOf,
   type Passage,
@@ -17,3 +18,4 @@ export { type IndexedPassage, passagesOfSources, StillReading } from "./source-p
 export { type IndexedPassage, passagesOfSources } from "./source-passages.ts";
 export type { SearchEngines } from "./rank.ts";
 export { allowedSources, similarSources } from "./similar-sources.ts";
+export { type IndexedPassage, passagesOfSources } from "./source-passages.ts";

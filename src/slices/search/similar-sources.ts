@@ -26,7 +26,8 @@ export async function similarSources(
   const similar = new Map<string, number>();
   for (const { sourceId, cosine, score, hasWords } of entries) {
     const byWords = hasWords ? wordsOnlyShare * Math.min(1, score) : 0;
-    const similarity = cosine === null || gate === null ? byWords : (cosine - gate.closest) / (1 - gate.closest);
+    const similarity =
+      cosine === null || gate === null ? byWords : (cosine - gate.closest) / (1 - gate.closest);
     if (similarity > (similar.get(sourceId) ?? 0)) similar.set(sourceId, similarity);
   }
   return similar;

@@ -4,6 +4,7 @@ import type { ReadOutput } from "../contract.ts";
 import { useRead } from "../data.ts";
 import { iconOf } from "../features.ts";
 import { Loaded } from "../frame/loaded.tsx";
+import { lazyPart } from "../lazy-part.ts";
 import { useCourse } from "../shared/course/course-context.ts";
 import { LockReasons } from "../shared/course/lock-reasons.tsx";
 import { dateTimeIn } from "../shared/dates/course-dates.ts";
@@ -13,7 +14,6 @@ import { Notice } from "../ui/notice.tsx";
 import { Badge, EmptyState, Skeleton } from "../ui/pieces.tsx";
 import { ProgressBar } from "../ui/progress.tsx";
 import { useText } from "../ui/text.ts";
-import { lazyPart } from "../lazy-part.ts";
 import "./messages.ts";
 import "./progress.css";
 import { stateTones } from "../shared/state-tones.ts";
@@ -42,7 +42,9 @@ export function StudentProgressPage() {
         <Link to="/courses/$courseId/progress" params={{ courseId }} search={{ view: "students" }}>
           {text("progress.back")}
         </Link>
-        {mayTeach && state !== "archived" && student !== undefined && <ReachOut courseId={courseId} student={student} />}
+        {mayTeach && state !== "archived" && student !== undefined && (
+          <ReachOut courseId={courseId} student={student} />
+        )}
       </div>
       <OneProgress courseId={courseId} studentId={studentId} />
     </div>

@@ -72,7 +72,11 @@ function Card({ entry, onJoin }: { readonly entry: CatalogCourse; readonly onJoi
         )}
         <div className="row">
           {joining === "member" && (
-            <Link to="/courses/$courseId/home" params={{ courseId: course.courseId }} aria-describedby={titleId}>
+            <Link
+              to="/courses/$courseId/home"
+              params={{ courseId: course.courseId }}
+              aria-describedby={titleId}
+            >
               {text("catalog.member")}
             </Link>
           )}

@@ -48,7 +48,12 @@ function ModeSelect({ mode }: { readonly mode: (typeof modes)[number] }) {
         options={modes.map((value) => ({ value, label: text(`catalog.mode.${value}`) }))}
         value={mode}
         // An error appears below.
-        onChange={(next) => void save.run({ mode: next }).then(() => toast(text("catalog.saved")), () => {})}
+        onChange={(next) =>
+          void save.run({ mode: next }).then(
+            () => toast(text("catalog.saved")),
+            () => {},
+          )
+        }
       />
       <ErrorNotice error={save.error} />
     </div>
@@ -61,12 +66,22 @@ function Catalog() {
   const search = useDeferredValue(typed);
   const list = usePages("recommendations.listCatalog", { search });
   const isStudent = useMe().roles.includes("student");
-  const recommended = useRead("recommendations.listRecommendedCourses", {}, { enabled: isStudent, live: false });
+  const recommended = useRead(
+    "recommendations.listRecommendedCourses",
+    {},
+    { enabled: isStudent, live: false },
+  );
   const chosen = search === "" ? (recommended.data?.items ?? []) : [];
   return (
     <>
       <div className="catalog-field">
-        <TextField label={text("catalog.search")} type="search" value={typed} onChange={setTyped} maxLength={100} />
+        <TextField
+          label={text("catalog.search")}
+          type="search"
+          value={typed}
+          onChange={setTyped}
+          maxLength={100}
+        />
       </div>
       {chosen.length > 0 && (
         <section className="stack" aria-labelledby="recommended">

@@ -17,7 +17,11 @@ export function RecommendationsPage() {
   const { courseId, myRole } = useCourse();
   const isStudent = myRole === "student";
   // Each answer asks the embedding model, and a list that reorders itself is hard to use.
-  const list = useRead("recommendations.listRecommendations", { courseId }, { enabled: isStudent, live: false });
+  const list = useRead(
+    "recommendations.listRecommendations",
+    { courseId },
+    { enabled: isStudent, live: false },
+  );
   if (!isStudent) return <Notice>{text("recommended.onlyStudents")}</Notice>;
   return (
     <section className="stack" aria-labelledby="recommended">

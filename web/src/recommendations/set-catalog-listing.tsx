@@ -33,7 +33,10 @@ export function CatalogListingPage() {
                 value={listing}
                 // An error appears below.
                 onChange={(next) =>
-                  void save.run({ courseId, listing: next }).then(() => toast(text("catalog.saved")), () => {})
+                  void save.run({ courseId, listing: next }).then(
+                    () => toast(text("catalog.saved")),
+                    () => {},
+                  )
                 }
               />
             </div>

@@ -28,7 +28,8 @@ const catalog = [
   {
     code: "MUS-120",
     title: "Why Music Sounds Right",
-    summary: "Rhythm, scales and chords, by ear and at the keyboard. There are twelve keyboards, so ask for a place.",
+    summary:
+      "Rhythm, scales and chords, by ear and at the keyboard. There are twelve keyboards, so ask for a place.",
     listing: "listed",
     students: [],
   },
@@ -76,7 +77,8 @@ async function seedCatalog({ caller, courseId: pythonId, now }: DemoHistory): Pr
     const text = `${course.summary}\n\nThe first session is next week. You don't need to prepare anything.`;
     await caller.call(teacher, "materials.createPage", { courseId, title: "Welcome", text, published: true });
     await caller.call(teacher, "recommendations.setCatalogListing", { courseId, listing });
-    for (const { email } of students) await caller.call(email, "recommendations.joinCatalogCourse", { courseId });
+    for (const { email } of students)
+      await caller.call(email, "recommendations.joinCatalogCourse", { courseId });
   }
   await countItemUseNow(caller.kernel, now);
 }

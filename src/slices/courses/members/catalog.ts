@@ -24,7 +24,14 @@ export async function runningCourses(
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("courses")
     .leftJoin("terms", "terms.name_key", "courses.term_key")
-    .select(["courses.id", "code", "code_key", "term", "title", sql<string>`substr(summary, 1, 600)`.as("summary")])
+    .select([
+      "courses.id",
+      "code",
+      "code_key",
+      "term",
+      "title",
+      sql<string>`substr(summary, 1, 600)`.as("summary"),
+    ])
     .$if(ids !== undefined, (select) => select.where("courses.id", "in", ids ?? []))
     .where("published", "=", 1)
     .where("staged", "=", 0)
@@ -45,5 +52,6 @@ export async function joinFromCatalog(
   const writing = { now: step.now, newId: step.newId, emit: step.emit, tx: tablesOf<CoursesTables>(step.tx) };
   const known = await findEnrolment(writing.tx, courseId, personId);
   if (known?.ended_at != null) throw enrolmentEndedRefusal();
-  if (known === null) await enrol(writing, { courseId, personId, role: "student", origin: "catalog", by: personId });
+  if (known === null)
+    await enrol(writing, { courseId, personId, role: "student", origin: "catalog", by: personId });
 }

@@ -53,7 +53,11 @@ export async function studentEnrolments(database: Database, courseId: string): P
     .where("code_key", "in", db.selectFrom("courses").select("code_key").where("id", "=", courseId))
     .where("course_id", "!=", courseId)
     .where("role", "=", "student")
-    .where("person_id", "in", db.selectFrom("enrolments").select("person_id").where("course_id", "=", courseId))
+    .where(
+      "person_id",
+      "in",
+      db.selectFrom("enrolments").select("person_id").where("course_id", "=", courseId),
+    )
     .execute();
   const byPerson = Map.groupBy(others, ({ person_id }) => person_id);
   return rows.map((row) => ({
@@ -91,7 +95,11 @@ export async function coursesTakenBy(
 }
 
 /** The next ids after `after` of people who are or were in any course, in order. */
-export async function enrolledPeopleAfter(database: Database, after: string, limit: number): Promise<string[]> {
+export async function enrolledPeopleAfter(
+  database: Database,
+  after: string,
+  limit: number,
+): Promise<string[]> {
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("enrolments")
     .select("person_id")

@@ -11,7 +11,8 @@ import { MasteryOfStudent, skillsShownMax } from "./schema.ts";
 /** Lists students with their level in each skill, for a heat map. */
 export const listStudentMastery = operation({
   name: "progress.listStudentMastery",
-  summary: "Lists the students of a course with their level in each skill, those who need most practice first.",
+  summary:
+    "Lists the students of a course with their level in each skill, those who need most practice first.",
   kind: "read",
   cost: "heavy",
   input: z.strictObject({

@@ -10,12 +10,10 @@ export const weeksMax = 12;
 /** Columns of the table of mastery. */
 export const skillsShownMax = 40;
 
-export const DecisionTopic = z
-  .enum(["needs_help", "missing_work", "unopened_module", "weak_skill"])
-  .meta({
-    id: "DecisionTopic",
-    description: "Its subject is a column of the gradebook, a module or a skill. `needs_help` has none.",
-  });
+export const DecisionTopic = z.enum(["needs_help", "missing_work", "unopened_module", "weak_skill"]).meta({
+  id: "DecisionTopic",
+  description: "Its subject is a column of the gradebook, a module or a skill. `needs_help` has none.",
+});
 export type DecisionTopic = z.output<typeof DecisionTopic>;
 
 export const DecisionSubject = z
@@ -28,7 +26,8 @@ export const Decision = z
     subject: DecisionSubject.nullable(),
     count: z.int().meta({ description: "The number of students that it's about." }),
     of: z.int().meta({
-      description: "The number of students in the course. For a skill, those who have answered enough to tell.",
+      description:
+        "The number of students in the course. For a skill, those who have answered enough to tell.",
     }),
     students: z.array(PersonName).meta({
       description: `Who to contact: up to ${contactedMax}, those who need help most first. Empty for a skill.`,

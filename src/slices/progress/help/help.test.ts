@@ -3,12 +3,23 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs } from "#base/time-units.ts";
 import type { WorkRecord } from "#slices/courses/api.ts";
-import { forecast, inactiveDays, medianShare, type StudentFacts, warningsOf, withWarnings } from "./assessment.ts";
+import {
+  forecast,
+  inactiveDays,
+  medianShare,
+  type StudentFacts,
+  warningsOf,
+  withWarnings,
+} from "./assessment.ts";
 import { featuresAsOf, type StudentRecord } from "./features.ts";
 import { examplesOnDay, predict, shippedParameters, train } from "./model.ts";
 
 /** Three assignments are due on days 10, 20 and 30. Each result is the day of submission and the grade. */
-function student(personId: string, results: readonly (readonly [number, number] | null)[], rest = {}): StudentRecord {
+function student(
+  personId: string,
+  results: readonly (readonly [number, number] | null)[],
+  rest = {},
+): StudentRecord {
   const work = results.map(
     (result, at): WorkRecord => ({
       columnId: `work-${at}`,
@@ -22,7 +33,11 @@ function student(personId: string, results: readonly (readonly [number, number] 
   return { personId, since: 0, leftAt: null, earlierAttempts: 0, work, ...rest };
 }
 
-const usual = [[9, 80], [19, 80], [29, 80]] as const;
+const usual = [
+  [9, 80],
+  [19, 80],
+  [29, 80],
+] as const;
 const classWith = (...students: StudentRecord[]) => ({
   startedAt: 0,
   students: [...["a", "b", "c", "d", "e"].map((id) => student(id, usual)), ...students],
@@ -35,7 +50,15 @@ test("features don't change with what happens later", () => {
   const known = asOf(student("x", [[9, 50], [20, 90], null]));
   assert.deepEqual(
     asOf(
-      student("x", [[9, 50], [20, 10], [25, 0]], { leftAt: 40 * dayMs }),
+      student(
+        "x",
+        [
+          [9, 50],
+          [20, 10],
+          [25, 0],
+        ],
+        { leftAt: 40 * dayMs },
+      ),
       student("joins later", usual, { since: 21 * dayMs }),
     ),
     known,
@@ -66,17 +89,26 @@ test("earlier attempts alone never put a student on the list", () => {
 });
 
 test("training follows the school's own outcomes, but a missing submission never counts for a student", async () => {
-  const students = Array.from({ length: 200 }, (_, at) => student(`s${at}`, at < 50 ? [[9, 80], null, null] : usual));
+  const students = Array.from({ length: 200 }, (_, at) =>
+    student(`s${at}`, at < 50 ? [[9, 80], null, null] : usual),
+  );
   const finished = (code: string, failing: readonly StudentRecord[]) => {
     const unsuccessful = new Set(failing.map(({ personId }) => personId));
-    return examplesOnDay({ courseId: code, code, startedAt: 0, endedAt: 99 * dayMs, students, unsuccessful }, 35);
+    return examplesOnDay(
+      { courseId: code, code, startedAt: 0, endedAt: 99 * dayMs, students, unsuccessful },
+      35,
+    );
   };
   const [easy, hard] = [finished("easy", students.slice(0, 40)), finished("hard", students.slice(0, 140))];
   const parameters = await train([...easy, ...hard]);
   const features = easy.at(-1)?.features ?? [];
-  assert(predict(parameters, { features, key: "hard" }) > predict(parameters, { features, key: "easy" }) + 0.3);
+  assert(
+    predict(parameters, { features, key: "hard" }) > predict(parameters, { features, key: "easy" }) + 0.3,
+  );
   assert(Number.isFinite(predict(parameters, { features, key: "constructor" })));
-  const upsideDown = await train(Array.from({ length: 20 }, () => finished("odd", students.slice(50))).flat());
+  const upsideDown = await train(
+    Array.from({ length: 20 }, () => finished("odd", students.slice(50))).flat(),
+  );
   assert(upsideDown.weights.every((weight) => weight >= 0));
 });
 
@@ -90,7 +122,9 @@ const warnings = (facts: Partial<StudentFacts>, ofClass = {}) =>
 
 test("fixed rules notice students who are inactive or read little", () => {
   assert.deepEqual(warnings({}), []);
-  assert.deepEqual(warnings({ lastActiveAt: now - inactiveDays * dayMs }), [{ kind: "inactive", count: 14, of: null }]);
+  assert.deepEqual(warnings({ lastActiveAt: now - inactiveDays * dayMs }), [
+    { kind: "inactive", count: 14, of: null },
+  ]);
   assert.deepEqual(warnings({ lastActiveAt: null }), [{ kind: "inactive", count: null, of: null }]);
   assert.deepEqual(warnings({ lastActiveAt: null, since: now - dayMs }), [], "just enrolled");
   assert.deepEqual(warnings({ lastActiveAt: null }, { hasContents: false }), []);
@@ -101,7 +135,10 @@ test("fixed rules notice students who are inactive or read little", () => {
 
 test("a failing total is urgent even if the whole class has one, and falling grades are a reason", () => {
   const graded = (total: number, grades: readonly number[], passMark: number | null = null) => {
-    const { work } = student("x", grades.map((grade) => [1, grade] as const));
+    const { work } = student(
+      "x",
+      grades.map((grade) => [1, grade] as const),
+    );
     return warnings({ standing: { total, passMark, work } });
   };
   assert.deepEqual(graded(55, [55], 60), [{ kind: "low_grade", count: 55, of: 60 }]);

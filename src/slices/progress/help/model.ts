@@ -89,7 +89,11 @@ export async function train(examples: readonly Example[]): Promise<HelpParameter
     parameters = { weights, intercept, courseOffsets: {} };
     for (const [code, own] of byCourse) {
       const [offset = 0] = await fitLogisticRegression(
-        own.map((each) => ({ features: [1], outcome: each.outcome, offset: scoreInSchool(parameters, each) })),
+        own.map((each) => ({
+          features: [1],
+          outcome: each.outcome,
+          offset: scoreInSchool(parameters, each),
+        })),
         { prior: [0], penalty: penalty.courseOffset },
       );
       offsets.set(code, offset);

@@ -1,10 +1,5 @@
 /** Lets the school train the model on its own past courses. */
-import {
-  courseOffering,
-  type GradeStanding,
-  liveCourseIds,
-  studentEnrolments,
-} from "#slices/courses/api.ts";
+import { courseOffering, type GradeStanding, liveCourseIds, studentEnrolments } from "#slices/courses/api.ts";
 import type { ExampleSource, TrainableModel } from "#slices/predictions/api.ts";
 import { totalsOf } from "../sources.ts";
 import { usualPassMark } from "./assessment.ts";

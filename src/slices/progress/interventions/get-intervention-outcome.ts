@@ -110,7 +110,10 @@ async function topicMeasures(
       return {};
     case "missing_work": {
       const workOf = new Map(
-        record.students.map(({ personId, work }) => [personId, work.filter((each) => each.columnId === subjectId)]),
+        record.students.map(({ personId, work }) => [
+          personId,
+          work.filter((each) => each.columnId === subjectId),
+        ]),
       );
       return {
         submitted: (id, when) => (workOf.get(id) ?? []).some((work) => isDone(knownAt(work, period[when]))),

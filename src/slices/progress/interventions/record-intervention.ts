@@ -23,7 +23,13 @@ const Input = z.strictObject({
     .default([])
     .meta({ description: "Who it's for. Leave it empty for `practice`." }),
   title: lineField(titleLengthMax, "The subject line of a message.").optional(),
-  body: z.string().trim().min(1).max(bodyLengthMax).optional().meta({ description: "A message's plain text." }),
+  body: z
+    .string()
+    .trim()
+    .min(1)
+    .max(bodyLengthMax)
+    .optional()
+    .meta({ description: "A message's plain text." }),
 });
 
 /** Takes an action and records it. Students only learn what was written to them, never why or who else got it. */
@@ -45,7 +51,10 @@ export const recordIntervention = operation({
     const studentIds = [...new Set(input.studentIds)];
     const roles = await rolesIn(tx, courseId, studentIds);
     if (studentIds.some((id) => roles.get(id) !== "student"))
-      throw invalidField("studentIds", "One of these people isn't a student of the course. Refresh the page.");
+      throw invalidField(
+        "studentIds",
+        "One of these people isn't a student of the course. Refresh the page.",
+      );
     const interventionId = newId();
     await tx
       .insertInto("interventions")

@@ -46,10 +46,12 @@ export type Change = z.output<typeof Change>;
 
 export const OutcomeMeasure = z
   .object({
-    measure: z.enum(["submitted", "opened", "mastered", "needs_practice", "caught_up", "active", "needs_help"]).meta({
-      description:
-        "Who has `submitted` the work, `opened` the module, `mastered` or `needs_practice` in the skill, has `caught_up` on all that was due at the time, was `active` in the 14 days before, or `needs_help` by the forecast.",
-    }),
+    measure: z
+      .enum(["submitted", "opened", "mastered", "needs_practice", "caught_up", "active", "needs_help"])
+      .meta({
+        description:
+          "Who has `submitted` the work, `opened` the module, `mastered` or `needs_practice` in the skill, has `caught_up` on all that was due at the time, was `active` in the 14 days before, or `needs_help` by the forecast.",
+      }),
     students: Change,
     others: Change.nullable().meta({
       description: "Students who also seemed to need help, but weren't contacted. Null if there were none.",

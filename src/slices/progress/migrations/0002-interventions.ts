@@ -21,6 +21,9 @@ export const interventions: Migration = {
       .addColumn("intervention_id", "text", (column) => column.notNull())
       .addColumn("student_id", "text", (column) => column.notNull())
       .addPrimaryKeyConstraint("intervention_students_pk", ["intervention_id", "student_id"]),
-    schema.createIndex("intervention_students_by_student").on("intervention_students").columns(["student_id"]),
+    schema
+      .createIndex("intervention_students_by_student")
+      .on("intervention_students")
+      .columns(["student_id"]),
   ],
 };

@@ -9,7 +9,9 @@ export const quizzesToStudy = studyItems({
   about: quizSubject,
   inCourse: async (database, courseId, now) =>
     (await quizzesIn(database, [courseId]))
-      .filter((quiz) => quiz.graded === 0 && (quiz.opens_at ?? 0) <= now && now < (quiz.closes_at ?? Infinity))
+      .filter(
+        (quiz) => quiz.graded === 0 && (quiz.opens_at ?? 0) <= now && now < (quiz.closes_at ?? Infinity),
+      )
       .map(({ id }) => ({ id, medium: "questions", position: null })),
   async uses(database, courseId, studentIds) {
     const rows = await tablesOf<QuizzesTables>(database)

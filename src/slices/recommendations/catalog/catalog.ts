@@ -3,12 +3,7 @@ import type { Kysely } from "kysely";
 import { plainText } from "#base/plain-text.ts";
 import { enrolmentIn, membersOfCourse, type RunningCourse, runningCourses } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
-import {
-  type CatalogCourse,
-  type CatalogListing,
-  type CatalogMode,
-  catalogCoursesMax,
-} from "../schema.ts";
+import { type CatalogCourse, type CatalogListing, type CatalogMode, catalogCoursesMax } from "../schema.ts";
 import type { RecommendationsTables } from "../tables.ts";
 
 type Db = Kysely<RecommendationsTables>;

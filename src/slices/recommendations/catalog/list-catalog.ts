@@ -12,7 +12,11 @@ export const listCatalog = operation({
   summary: "Lists the courses in the school's catalog, and how you can join each.",
   kind: "read",
   input: z.strictObject({
-    search: z.string().max(100).default("").meta({ description: "Words in the code, term, title or description." }),
+    search: z
+      .string()
+      .max(100)
+      .default("")
+      .meta({ description: "Words in the code, term, title or description." }),
     ...pageFields,
   }),
   output: pageOf(CatalogCourse),

@@ -51,7 +51,8 @@ export const listRecommendedCourses = operation({
     for (const { id, reason } of recommend([...byId.keys()], signals, limit + spare)) {
       const course = byId.get(id);
       if (items.size === limit) break;
-      if (course === undefined || items.has(course.codeKey) || (await enrolmentIn(db, id, personId))) continue;
+      if (course === undefined || items.has(course.codeKey) || (await enrolmentIn(db, id, personId)))
+        continue;
       items.set(course.codeKey, { ...(await describeCourse(db, course, personId)), reason });
     }
     return { items: [...items.values()], isPersonalized: isPersonal };
@@ -62,7 +63,11 @@ async function situationOf(db: Kysely<RecommendationsTables>, personId: string, 
   const isPersonal = await isPersonalized(db, personId);
   const taken = await coursesTakenBy(db, [personId]);
   const takenCodes = new Set(taken.map(({ codeKey }) => codeKey));
-  const seeds = taken.map((course) => ({ id: course.codeKey, title: course.title, source: sourceOf(course) }));
+  const seeds = taken.map((course) => ({
+    id: course.codeKey,
+    title: course.title,
+    source: sourceOf(course),
+  }));
   return {
     isPersonal,
     candidates: (await listedCourses(db, now)).filter(({ codeKey }) => !takenCodes.has(codeKey)),

@@ -11,7 +11,8 @@ const CourseListing = z
     listing: CatalogListing,
     mode: CatalogMode,
     isShown: z.boolean().meta({
-      description: "Whether it's in the catalog now. Drafts, archived courses and those of past terms never are.",
+      description:
+        "Whether it's in the catalog now. Drafts, archived courses and those of past terms never are.",
     }),
   })
   .meta({ id: "CourseListing" });
@@ -28,7 +29,8 @@ export const getCatalogListing = operation({
 
 export const setCatalogListing = operation({
   name: "recommendations.setCatalogListing",
-  summary: "Lists a course in the catalog, opens it to everyone at the school, or hides it. No one is removed.",
+  summary:
+    "Lists a course in the catalog, opens it to everyone at the school, or hides it. No one is removed.",
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, listing: CatalogListing }),
   output: CourseListing,

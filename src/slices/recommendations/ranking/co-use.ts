@@ -21,7 +21,10 @@ export interface ItemUse {
 
 /** Takes histories one at a time, so that a job doesn't have to hold them all. */
 export class CoUseCounter {
-  readonly #items = new Map<string, { people: number; near: Map<string, { people: number; weight: number }> }>();
+  readonly #items = new Map<
+    string,
+    { people: number; near: Map<string, { people: number; weight: number }> }
+  >();
 
   /** One person's items, oldest first. Repeats are ignored. */
   add(history: readonly string[]): void {

@@ -11,7 +11,11 @@ export interface Ranked {
 }
 
 /** The best of `candidates` first. Their order decides between equals. Those that nothing speaks for are left out. */
-export function recommend(candidates: readonly string[], signals: readonly Signal[], limit: number): Ranked[] {
+export function recommend(
+  candidates: readonly string[],
+  signals: readonly Signal[],
+  limit: number,
+): Ranked[] {
   const current = signals.map((signal) => ({ ...signal }));
   const rest = new Set(candidates.filter((id) => signals.some(({ scores }) => scores.has(id))));
   const ranked: Ranked[] = [];

@@ -52,7 +52,11 @@ export function popularSignal(use: ReadonlyMap<string, Pick<ItemUse, "people">>)
 }
 
 /** What follows the latest item in the outline, then what was skipped. It's all there is on the first day. */
-export function nextSignal(outline: readonly string[], latestId: string | undefined, used: ReadonlySet<string>): Signal {
+export function nextSignal(
+  outline: readonly string[],
+  latestId: string | undefined,
+  used: ReadonlySet<string>,
+): Signal {
   const from = outline.indexOf(latestId ?? "") + 1;
   const rest = [...outline.slice(from), ...outline.slice(0, from)].filter((id) => !used.has(id));
   return {

@@ -18,14 +18,22 @@ function dayText({ firstDay }: Week): string {
   return new Date(firstDay).toLocaleDateString(locale, { day: "numeric", month: "short", timeZone: "UTC" });
 }
 
-export function ActivityChart({ weeks, students }: { readonly weeks: readonly Week[]; readonly students: number }) {
+export function ActivityChart({
+  weeks,
+  students,
+}: {
+  readonly weeks: readonly Week[];
+  readonly students: number;
+}) {
   const text = useText();
   const last = weeks.at(-1);
   return (
     <section className="card stack" aria-labelledby="activity">
       <div>
         <h2 id="activity">{text("activity.title")}</h2>
-        <p className="faint">{text(last === undefined ? "activity.none" : "activity.hint", { count: students })}</p>
+        <p className="faint">
+          {text(last === undefined ? "activity.none" : "activity.hint", { count: students })}
+        </p>
       </div>
       {last !== undefined && (
         <>

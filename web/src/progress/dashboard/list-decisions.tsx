@@ -77,7 +77,11 @@ export function DecisionList({ courseId, decisions, isMain = false }: DecisionLi
                   {topic === "needs_help" && (
                     <>
                       {" · "}
-                      <Link to="/courses/$courseId/progress" params={{ courseId }} search={{ view: "students" }}>
+                      <Link
+                        to="/courses/$courseId/progress"
+                        params={{ courseId }}
+                        search={{ view: "students" }}
+                      >
                         {text("decisions.why")}
                       </Link>
                     </>

@@ -26,7 +26,10 @@ export function StudentMastery({ courseId }: { readonly courseId: string }) {
   const rows = usePages("progress.listStudentMastery", { courseId, search, ...ofModule });
   const allSkills = useRead("progress.getDashboard", { courseId }).data?.skills ?? [];
   const modules = new Map(
-    allSkills.map(({ moduleId, moduleTitle }) => [moduleId || general, moduleTitle || text("progress.general")]),
+    allSkills.map(({ moduleId, moduleTitle }) => [
+      moduleId || general,
+      moduleTitle || text("progress.general"),
+    ]),
   );
   const skills = rows.data?.pages[0]?.skills ?? [];
   return (
@@ -50,7 +53,9 @@ export function StudentMastery({ courseId }: { readonly courseId: string }) {
       <Paged of={rows}>
         {(items: readonly Listed["items"][number][]) => {
           if (skills.length === 0)
-            return <EmptyState icon="book" title={text("classSkills.none")} hint={text("classSkills.noneHint")} />;
+            return (
+              <EmptyState icon="book" title={text("classSkills.none")} hint={text("classSkills.noneHint")} />
+            );
           if (items.length === 0) return <EmptyState icon="people" title={text("progress.noneFound")} />;
           return <HeatMap courseId={courseId} skills={skills} rows={items} />;
         }}

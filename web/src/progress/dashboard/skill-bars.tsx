@@ -63,7 +63,7 @@ function Bar({ skill, students }: { readonly skill: Skill; readonly students: nu
       {levels
         .filter((level) => counts[level] > 0)
         .map((level) => (
-          <span key={level} data-level={level} style={{ flexGrow: counts[level] }}>
+          <span key={level} className="skill-bar-part" data-level={level} style={{ flexGrow: counts[level] }}>
             {counts[level] >= students / 10 && counts[level]}
           </span>
         ))}

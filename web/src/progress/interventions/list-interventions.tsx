@@ -27,7 +27,12 @@ export function Interventions({ courseId }: { readonly courseId: string }) {
           return (
             <ul className="list interventions">
               {items.map((each) => (
-                <Entry key={each.interventionId} courseId={courseId} intervention={each} startsOpen={each === latestFinal} />
+                <Entry
+                  key={each.interventionId}
+                  courseId={courseId}
+                  intervention={each}
+                  startsOpen={each === latestFinal}
+                />
               ))}
             </ul>
           );
@@ -50,7 +55,10 @@ function Entry({ courseId, intervention, startsOpen }: EntryProps) {
   const [isRemoving, setRemoving] = useState(false);
   const { interventionId, action, subject, title, students, count, by, at, outcomeAt } = intervention;
   const isFinal = outcomeAt <= Date.now();
-  const heading = text(`interventions.${action}`, { names: namesText(students, count), title: subject?.title ?? "" });
+  const heading = text(`interventions.${action}`, {
+    names: namesText(students, count),
+    title: subject?.title ?? "",
+  });
   const facts = [
     action !== "practice" && subject?.title,
     by.name,
@@ -107,7 +115,13 @@ function Entry({ courseId, intervention, startsOpen }: EntryProps) {
   );
 }
 
-function Outcome({ intervention: { interventionId, action }, heading }: { readonly intervention: Intervention; readonly heading: string }) {
+function Outcome({
+  intervention: { interventionId, action },
+  heading,
+}: {
+  readonly intervention: Intervention;
+  readonly heading: string;
+}) {
   const text = useText();
   const outcome = useRead("progress.getInterventionOutcome", { interventionId });
   return (
@@ -115,7 +129,11 @@ function Outcome({ intervention: { interventionId, action }, heading }: { readon
       {({ isFinal, measures }) => {
         const hasOthers = measures.some(({ others }) => others !== null);
         const columns: Column<Measure>[] = [
-          { title: text("outcome.students"), isLead: true, cell: ({ measure }) => text(`outcome.measure.${measure}`) },
+          {
+            title: text("outcome.students"),
+            isLead: true,
+            cell: ({ measure }) => text(`outcome.measure.${measure}`),
+          },
           {
             title: text("outcome.before"),
             align: "end",
@@ -124,7 +142,9 @@ function Outcome({ intervention: { interventionId, action }, heading }: { readon
           {
             title: text(isFinal ? "outcome.after" : "outcome.soFar"),
             align: "end",
-            cell: ({ students }) => <strong>{text("progress.ofAll", { done: students.after, all: students.of })}</strong>,
+            cell: ({ students }) => (
+              <strong>{text("progress.ofAll", { done: students.after, all: students.of })}</strong>
+            ),
           },
         ];
         if (hasOthers)
@@ -142,7 +162,13 @@ function Outcome({ intervention: { interventionId, action }, heading }: { readon
               keyOf={({ measure }) => measure}
             />
             <p className="faint">
-              {text(action === "practice" ? "outcome.caveatClass" : hasOthers ? "outcome.caveatOthers" : "outcome.caveat")}
+              {text(
+                action === "practice"
+                  ? "outcome.caveatClass"
+                  : hasOthers
+                    ? "outcome.caveatOthers"
+                    : "outcome.caveat",
+              )}
             </p>
           </div>
         );

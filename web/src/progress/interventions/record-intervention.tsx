@@ -15,7 +15,13 @@ import "../dashboard/messages.ts";
 const actions = ["message", "conversation"] as const;
 
 /** A button to contact one student. */
-export function ReachOut({ courseId, student }: { readonly courseId: string; readonly student: Decision["students"][number] }) {
+export function ReachOut({
+  courseId,
+  student,
+}: {
+  readonly courseId: string;
+  readonly student: Decision["students"][number];
+}) {
   const text = useText();
   const [isOpen, setOpen] = useState(false);
   const about = { topic: "needs_help" as const, subject: null, students: [student] };
@@ -35,7 +41,11 @@ interface ContactDialogProps {
   readonly onClose: () => void;
 }
 
-export function ContactDialog({ courseId, about: { topic, subject, students }, onClose }: ContactDialogProps) {
+export function ContactDialog({
+  courseId,
+  about: { topic, subject, students },
+  onClose,
+}: ContactDialogProps) {
   const text = useText();
   const { run } = useCommand("progress.recordIntervention");
   const [action, setAction] = useState<(typeof actions)[number]>("message");
@@ -69,18 +79,20 @@ export function ContactDialog({ courseId, about: { topic, subject, students }, o
         />
       </div>
       {students.length > 1 && (
-        <div className="contact-students" role="group" aria-label={text("contact.students")}>
+        <fieldset className="contact-students" aria-label={text("contact.students")}>
           {students.map(({ personId, name }) => (
             <Checkbox
               key={personId}
               name={`student-${personId}`}
               isSelected={!leftOut.includes(personId)}
-              onChange={(isIn) => setLeftOut((ids) => (isIn ? ids.filter((id) => id !== personId) : [...ids, personId]))}
+              onChange={(isIn) =>
+                setLeftOut((ids) => (isIn ? ids.filter((id) => id !== personId) : [...ids, personId]))
+              }
             >
               {name}
             </Checkbox>
           ))}
-        </div>
+        </fieldset>
       )}
       {action === "message" ? (
         <>
