@@ -47,7 +47,7 @@ eachCourse("interventions", others, (built) => {
       ...work,
       title: "Lab",
     }));
-    await must("instructor", "assignments.createAssignment", { ...work, title: "Essay", anonymous: true });
+    await must("instructor", "assignments.createAssignment", { ...work, title: "Essay", isAnonymous: true });
     const { moduleId = "" } = await must("instructor", "courses.createModule", {
       courseId,
       title: "Week 1",

@@ -257,12 +257,10 @@ export const StudentProgress = z
   .meta({ id: "StudentProgress" });
 export type StudentProgress = z.output<typeof StudentProgress>;
 
-export const ProgressFilter = z
-  .enum(["all", "behind", "missing", "inactive"])
-  .meta({
-    id: "ProgressFilter",
-    description: "Which students to return. `behind` means those who may need help.",
-  });
+export const ProgressFilter = z.enum(["all", "behind", "missing", "inactive"]).meta({
+  id: "ProgressFilter",
+  description: "Which students to return. `behind` means those who may need help.",
+});
 export type ProgressFilter = z.output<typeof ProgressFilter>;
 
 export const ProgressSort = z

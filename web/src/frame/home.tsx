@@ -155,7 +155,7 @@ function NoCourses() {
         )}
         {kind === "Student" && (
           <Link to="/catalog" className="button" data-look="plain">
-            {text("page.catalog")}
+            {text("courseCatalog")}
           </Link>
         )}
         {kind === "Student" && <UsePairingCode />}

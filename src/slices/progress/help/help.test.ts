@@ -77,8 +77,8 @@ test("reasons are facts that a student can change, at most three", () => {
   const { band, reasons } = assessed(student("x", [[14, 30], null, null]));
   assert.equal(band, "high");
   assert.deepEqual(reasons, [
-    { kind: "missing", count: 2, of: 3 },
     { kind: "below_class", count: 30, of: 72 },
+    { kind: "missing", count: 2, of: 3 },
     { kind: "late", count: 1, of: null },
   ]);
 });

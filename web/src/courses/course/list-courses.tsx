@@ -36,7 +36,7 @@ export function CoursesPage() {
     <>
       {catalog?.mode !== "off" && (
         <Link to="/catalog" className="button" data-look="plain">
-          {text("page.catalog")}
+          {text("courseCatalog")}
         </Link>
       )}
       {(!isAdmin || !isEmpty) && (

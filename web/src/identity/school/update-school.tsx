@@ -28,7 +28,7 @@ const machinery = [
   { to: "/models", title: "school.models", hint: "school.modelsHint" },
   { to: "/predictions", title: "school.predictions", hint: "school.predictionsHint" },
   { to: "/tutor-rules", title: "school.tutor", hint: "school.tutorHint" },
-  { to: "/catalog", title: "page.catalog", hint: "school.catalogHint" },
+  { to: "/catalog", title: "courseCatalog", hint: "school.catalogHint" },
   { to: "/terms", title: "terms.title", hint: "storage.termsHint" },
   { to: "/storage", title: "storage.title", hint: "storage.linkHint" },
   { to: "/cluster", title: "school.cluster", hint: "school.clusterHint" },
