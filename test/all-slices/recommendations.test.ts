@@ -5,9 +5,10 @@ import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
+import { personToken } from "#kernel/testing.ts";
 import { buildBareCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
-import { type BuiltPerson, buildPerson } from "#slices/identity/fixtures.ts";
+import { buildPerson } from "#slices/identity/fixtures.ts";
 import { countItemUseNow } from "#slices/recommendations/api.ts";
 import { peopleMin } from "#slices/recommendations/ranking/co-use.ts";
 import type { CatalogCourse, Recommendation, RecommendationReason } from "#slices/recommendations/schema.ts";
@@ -28,7 +29,7 @@ eachCourse("recommendations", others, (built) => {
     return items.map(({ title, reason }) => `${title}: ${reason.kind}`);
   }
   const pages = new Map<string, string>();
-  const classmates: BuiltPerson[] = [];
+  const classmates: string[] = [];
   async function open(token: string, ...titles: string[]) {
     for (const title of titles) {
       built().test.clock.advance(1_000);
@@ -69,13 +70,14 @@ eachCourse("recommendations", others, (built) => {
         random,
       );
       await must("instructor", "courses.enrolPerson", { courseId: course.courseId, email, role: "student" });
-      await open(reader.token, "Shadows", "Comets");
-      classmates.push(reader);
+      const token = personToken(reader.id, "student");
+      await open(token, "Shadows", "Comets");
+      classmates.push(token);
     }
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Comets: used_together");
     const turn = (isOn: boolean) =>
-      kernel.must(classmates[0]?.token ?? "", "skills.setPersonalization", { isOn });
+      kernel.must(classmates[0] ?? "", "skills.setPersonalization", { isOn });
     await turn(false);
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Parallax: next");
@@ -124,7 +126,7 @@ eachCourse("recommendations", others, (built) => {
     assert.deepEqual(await outcomes("former", course.courseId), ["ask", "enrolment_ended"]);
 
     kernel.clock.advance(dayMs);
-    for (const { token } of classmates)
+    for (const token of classmates)
       await kernel.must(token, "recommendations.joinCatalogCourse", { courseId });
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     const { items } = await must<{ items: (CatalogCourse & { reason: RecommendationReason })[] }>(
