@@ -49,7 +49,7 @@ export async function evaluateDropout(folder: string): Promise<Report> {
           "of those unsuccessful": bands.medium.unsuccessful,
         })),
       ),
-      "Recall by group: of those who later failed or left, the share in the high or medium band",
+      "Recall by group: of students who later failed or left, the share in the high or medium band",
       table(
         groups.map(({ attribute, value }) => ({
           group: `${attribute}: ${value}`,

@@ -4,6 +4,8 @@ import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
+import { buildSubmission } from "#slices/assignments/fixtures.ts";
+import type { Assignment } from "#slices/assignments/schema.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import type { Example } from "#slices/predictions/api.ts";
@@ -29,7 +31,7 @@ eachCourse("interventions", others, (built) => {
       ...students.map(({ name }) => name),
     ]);
   }
-  let assignmentId = "";
+  let lab: Assignment;
   let interventionId = "";
 
   test("decisions name who lacks work and who hasn't opened a module, but not anonymous work", async () => {
@@ -40,13 +42,12 @@ eachCourse("interventions", others, (built) => {
       courseId,
       pointsMax: 10,
       published: true,
-      acceptsText: true,
       dueAt: kernel.clock.now() + dayMs,
     };
-    ({ assignmentId = "" } = await must("instructor", "assignments.createAssignment", {
+    lab = await must<Assignment>("instructor", "assignments.createAssignment", {
       ...work,
       title: "Lab",
-    }));
+    });
     await must("instructor", "assignments.createAssignment", { ...work, title: "Essay", isAnonymous: true });
     const { moduleId = "" } = await must("instructor", "courses.createModule", {
       courseId,
@@ -56,7 +57,7 @@ eachCourse("interventions", others, (built) => {
     const page = { courseId, moduleId, title: "Shadows", text: "They move.", published: true };
     const { materialId = "" } = await must("instructor", "materials.createPage", page);
     await must("student", "materials.recordReading", { materialId, finished: true });
-    await must("student", "assignments.submitAssignment", { assignmentId, text: "Done" });
+    await buildSubmission(built(), lab, { as: "student" });
     kernel.clock.advance(2 * dayMs);
     const { name } = people.classmate;
     assert.deepEqual(await decisions(), [
@@ -74,7 +75,7 @@ eachCourse("interventions", others, (built) => {
       { studentIds: [people.former.id] },
       { action: "message", title: "Hello" },
       { action: "practice", topic: "weak_skill", subjectId: "unknown", studentIds: [] },
-      { topic: "unopened_module", subjectId: assignmentId },
+      { topic: "unopened_module", subjectId: lab.assignmentId },
     ])
       assert.equal(
         await refusal("instructor", "progress.recordIntervention", { ...talk, ...input }),
@@ -92,7 +93,7 @@ eachCourse("interventions", others, (built) => {
       courseId: course.courseId,
       action: "message",
       topic: "missing_work",
-      subjectId: assignmentId,
+      subjectId: lab.assignmentId,
       studentIds: [people.classmate.id, people.classmate.id],
       title: "About the lab",
       body: "Can I help?",
@@ -128,7 +129,7 @@ eachCourse("interventions", others, (built) => {
     }
     clock.advance(dayMs);
     assert.deepEqual(await outcome(), [false, "submitted 0 0", "caught_up 0 0", "active 0 0"]);
-    await must("classmate", "assignments.submitAssignment", { assignmentId, text: "Sorry" });
+    await buildSubmission(built(), lab, { as: "classmate" });
     clock.advance(20 * dayMs);
     assert.deepEqual(await outcome(), [true, "submitted 0 1", "caught_up 0 1", "active 0 1"]);
     await must("instructor", "progress.removeIntervention", { interventionId });

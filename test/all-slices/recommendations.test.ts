@@ -76,8 +76,7 @@ eachCourse("recommendations", others, (built) => {
     }
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Comets: used_together");
-    const turn = (isOn: boolean) =>
-      kernel.must(classmates[0] ?? "", "skills.setPersonalization", { isOn });
+    const turn = (isOn: boolean) => kernel.must(classmates[0] ?? "", "skills.setPersonalization", { isOn });
     await turn(false);
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Parallax: next");

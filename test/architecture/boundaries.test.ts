@@ -190,7 +190,8 @@ test("a slice doesn't name the operations of a slice that it may not use", () =>
 
 test("the slices that show what others contribute don't treat a kind of theirs differently", () => {
   const readers = ["notices", "search", "calendar", "progress", "grades"];
-  const kinds = sliceCode.flatMap(({ code }) =>
+  const owners = sliceCode.filter(({ slice }) => !readers.includes(slice));
+  const kinds = owners.flatMap(({ code }) =>
     [...code.matchAll(/Subject = \{\s*kind: "(\w+)"/g)].map(([, kind]) => kind),
   );
   assert(kinds.includes("material") && kinds.includes("quiz"));

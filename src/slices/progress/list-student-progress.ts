@@ -8,13 +8,13 @@ import { ProgressFilter, ProgressSort, StudentProgress } from "./schema.ts";
 import { operation } from "./tables.ts";
 
 /**
- * Lists students with what they have read and submitted, those who need help most first. That is calculated for the
+ * Lists students with what they have read and submitted, students who need help most first. That is calculated for the
  * whole course, so that each order and filter is right on every page.
  */
 export const listStudentProgress = operation({
   name: "progress.listStudentProgress",
   summary:
-    "Lists the students of a course and what they've read and submitted, those who may need help first.",
+    "Lists the students of a course and what they've read and submitted, students who may need help first.",
   kind: "read",
   cost: "heavy",
   input: z.strictObject({

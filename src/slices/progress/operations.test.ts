@@ -166,7 +166,7 @@ eachCourse("progress", slices, (built) => {
     assert.deepEqual((await todayOf(built(), "student")).reading, []);
   });
 
-  test("Today of those who teach: what waits, the longest first; mixed roles see both", async () => {
+  test("Today of students who teach: what waits, the longest first; mixed roles see both", async () => {
     const { test: kernel } = built();
     const { courseId } = built().course;
     const old = await buildAssignment(built(), { title: "Waits longest" });
@@ -210,7 +210,7 @@ eachCourse("progress", slices, (built) => {
     assert.equal((await todayOf(built(), "assistant")).studies, false, "an archived course asks for nothing");
   });
 
-  test("a student's progress and the list of those who teach say the same", async () => {
+  test("a student's progress and the list of students who teach say the same", async () => {
     const { test: kernel, people } = built();
     const { courseId } = built().course;
     const { materialId } = await buildMaterial(built(), { published: true, title: "Counts" });
@@ -266,7 +266,7 @@ eachCourse("progress", slices, (built) => {
     for (const who of ["student", "classmate"] as const) {
       const own = await progressOf(built(), who);
       const line = await lineOf(built(), who);
-      assert.deepEqual(line.count, own.count, `${who} and those who teach see one figure`);
+      assert.deepEqual(line.count, own.count, `${who} and students who teach see one figure`);
       assert.deepEqual((await progressOf(built(), "instructor", people[who].id)).count, own.count);
     }
     const mine = await progressOf(built(), "student");

@@ -259,7 +259,7 @@ export type StudentProgress = z.output<typeof StudentProgress>;
 
 export const ProgressFilter = z.enum(["all", "behind", "missing", "inactive"]).meta({
   id: "ProgressFilter",
-  description: "Which students to return. `behind` means those who may need help.",
+  description: "Which students to return. `behind` means students who may need help.",
 });
 export type ProgressFilter = z.output<typeof ProgressFilter>;
 

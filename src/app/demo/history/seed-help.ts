@@ -40,7 +40,7 @@ export async function seedHelp(history: DemoHistory): Promise<void> {
   await seedCatalog(history);
 }
 
-/** The instructor wrote to those who were late with the second assignment, the morning after it was due. */
+/** The instructor wrote to students who were late with the second assignment, the morning after it was due. */
 async function seedIntervention({ caller, courseId, weeks: seeded }: DemoHistory): Promise<void> {
   const { assignmentId, dueAt } = present(seeded[1], "the course has a second week");
   const { interventionId } = await caller.call<{ interventionId: string }>(

@@ -8,13 +8,13 @@ import { contactedMax, type Decision, type DecisionTopic, decisionsMax } from ".
 
 /** Older missing work is only a reason why someone may need help. */
 const recentlyDueMs = 21 * dayMs;
-/** A class is weak in a skill if this share of those who have tried it, and at least this many, need more practice. */
+/** A class is weak in a skill if this share of students who have tried it, and at least this many, need more practice. */
 const weak = { shareMin: 0.4, studentsMin: 3 };
 const perTopicMax = 3;
 
 export interface ClassSituation {
   readonly now: number;
-  /** The current students, those who need help most first. */
+  /** The current students, students who need help most first. */
   readonly students: readonly (Pick<StudentRecord, "work"> & { student: PersonName; band: HelpBand })[];
   /** By id, in the course's order. */
   readonly workTitles: ReadonlyMap<string, string>;
@@ -56,7 +56,7 @@ function missingWork(situation: ClassSituation): Decision[] {
   });
 }
 
-/** Only the latest module that half of the class has reached. Those who lack earlier ones mostly lack this one too. */
+/** Only the latest module that half of the class has reached. Students who lack earlier ones mostly lack this one too. */
 function unopenedModules(situation: ClassSituation): Decision[] {
   const { students, moduleTitles, openings } = situation;
   const reached = [...moduleTitles].findLast(([id]) => (openings.get(id)?.size ?? 0) * 2 >= students.length);

@@ -12,7 +12,7 @@ import { MasteryOfStudent, skillsShownMax } from "./schema.ts";
 export const listStudentMastery = operation({
   name: "progress.listStudentMastery",
   summary:
-    "Lists the students of a course with their level in each skill, those who need most practice first.",
+    "Lists the students of a course with their level in each skill, students who need most practice first.",
   kind: "read",
   cost: "heavy",
   input: z.strictObject({

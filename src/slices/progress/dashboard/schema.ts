@@ -27,10 +27,10 @@ export const Decision = z
     count: z.int().meta({ description: "The number of students that it's about." }),
     of: z.int().meta({
       description:
-        "The number of students in the course. For a skill, those who have answered enough to tell.",
+        "The number of students in the course. For a skill, students who have answered enough to tell.",
     }),
     students: z.array(PersonName).meta({
-      description: `Who to contact: up to ${contactedMax}, those who need help most first. Empty for a skill.`,
+      description: `Who to contact: up to ${contactedMax}, students who need help most first. Empty for a skill.`,
     }),
   })
   .meta({ id: "InstructorDecision" });

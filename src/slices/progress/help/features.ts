@@ -63,7 +63,7 @@ const weightMin = 0.1;
 /** Early in a course, a few quiet days would otherwise count as much as weeks do later. */
 const daysSinceStartMin = 30;
 
-/** By student. Leaves out those who weren't enrolled at `at`, and those for whom nothing was due or graded yet. */
+/** By student. Leaves out students who weren't enrolled at `at`, and those for whom nothing was due or graded yet. */
 export function featuresAsOf(record: ClassRecord, at: number): Map<string, StudentFeatures> {
   const students = record.students
     .filter((student) => isEnrolledAt(student, at))

@@ -66,7 +66,7 @@ test("features don't change with what happens later", () => {
   assert.deepEqual(known.get("x")?.grades, { own: 50, ofClass: 75 });
 });
 
-test("there is no forecast before anything is due or graded, and none for those who have left", () => {
+test("there is no forecast before anything is due or graded, and none for students who have left", () => {
   assert.equal(assessed(student("x", [null, null, null]), 5).band, "unknown");
   assert.equal(assessed(student("x", usual, { leftAt: 30 * dayMs })).band, "unknown");
   assert.equal(featuresAsOf({ startedAt: 0, students: [] }, dayMs).size, 0);

@@ -14,7 +14,7 @@ export const getCatalogSettings = operation({
   input: z.strictObject({}),
   output: CatalogSettings,
   policy: signedIn,
-  underView: "open",
+  underView: "narrowed",
   handle: async ({ db }) => ({ mode: await catalogMode(db) }),
 });
 
