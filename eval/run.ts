@@ -17,6 +17,8 @@ import { evaluateItems } from "./items.ts";
 import { evaluatePath } from "./path.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
+import { evaluateDropout } from "./dropout.ts";
+import { evaluateUsage } from "./usage.ts";
 import { evaluateTracing } from "./tracing.ts";
 import { asShipped, variants } from "./variants.ts";
 
@@ -38,6 +40,8 @@ const options = new Command("npm run eval --")
   .option("--distress <file>", "JSON lines with text and label (distress or harmless)", path)
   .option("--tracing <dir>", "knowledge tracing, on a folder with train.csv and test.csv", path)
   .option("--path", "simulate a class on the personal path, and in the order of the outline")
+  .option("--dropout <dir>", "who needs help, on a folder with the tables of OULAD", path)
+  .option("--recommendations <dir>", "a folder as for --tracing, or with the files of a course", path)
   .option("--embedding-url <url>", "use this OpenAI-compatible embedding server (key: EMBEDDING_KEY)")
   .option("--embedding-model <name>", "the model on that server, or the path of a GGUF file")
   .option("--json", "print one JSON object instead of tables")
@@ -61,6 +65,8 @@ const options = new Command("npm run eval --")
     ChatOptions &
       EmbeddingOptions & {
         tracing?: string;
+        dropout?: string;
+        recommendations?: string;
         distress?: string;
         path?: true;
         collection?: string;
@@ -82,8 +88,8 @@ const options = new Command("npm run eval --")
 const embedder = embedderToMeasure(options, path);
 const rows = options.json || options.show ? [asShipped] : variants;
 try {
-  // Knowledge tracing needs no embedding model.
-  if (options.tracing === undefined) await requireWorking(embedder);
+  // Forecasts need no embedding model.
+  if ((options.tracing ?? options.dropout) === undefined) await requireWorking(embedder);
   const json = {};
   for await (const report of reports()) {
     Object.assign(json, report.json);
@@ -113,8 +119,10 @@ async function* reports(): AsyncGenerator<Report> {
   if (distress) yield evaluateDistress(distress, embedder, options.show === true);
   if (options.tracing) yield evaluateTracing(options.tracing);
   if (options.path) yield evaluatePath();
-  if (options.path || options.tracing || collection || course || squad || grading || items || distress)
-    return;
+  if (options.dropout) yield evaluateDropout(options.dropout);
+  if (options.recommendations) yield evaluateUsage(options.recommendations, embedder);
+  if (options.tracing || options.path || options.dropout || options.recommendations) return;
+  if (collection || course || squad || grading || items || distress) return;
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 

@@ -105,7 +105,7 @@ function mergeRepeats(student: Student, repeats: ReadonlySet<string>): Student {
   return merged;
 }
 
-async function readStudents(file: string): Promise<Student[]> {
+export async function readStudents(file: string): Promise<Student[]> {
   const lines = (await readText(file)).trim().split(/\r\n|\r|\n/);
   const cellsOf = (at: number) =>
     (lines[at] ?? "")

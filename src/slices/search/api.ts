@@ -15,7 +15,4 @@ export {
   stillReadable,
 } from "./retrieve.ts";
 export { type IndexedPassage, passagesOfSources, StillReading } from "./source-passages.ts";
-export { type IndexedPassage, passagesOfSources } from "./source-passages.ts";
-export type { SearchEngines } from "./rank.ts";
 export { allowedSources, similarSources } from "./similar-sources.ts";
-export { type IndexedPassage, passagesOfSources } from "./source-passages.ts";

@@ -15,6 +15,7 @@ import { DemoCaller } from "./demo-caller.ts";
 import { instructor, type SeededWeek, seedWeeks } from "./seed-course.ts";
 import { seedPractice } from "./seed-practice.ts";
 import { seedPredictions } from "./seed-predictions.ts";
+import { seedHelp } from "./seed-help.ts";
 import { SimulatedStudent } from "./seed-student.ts";
 
 export interface DemoHistory {
@@ -51,6 +52,7 @@ export async function seedHistory(
   await updateSkillsNow(kernel, courseId);
   await seedPractice(history);
   await seedPredictions(history);
+  await seedHelp(history);
   return history;
 }
 
