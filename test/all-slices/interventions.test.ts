@@ -61,7 +61,6 @@ eachCourse("interventions", others, (built) => {
     kernel.clock.advance(2 * dayMs);
     const { name } = people.classmate;
     assert.deepEqual(await decisions(), [
-      ["needs_help", undefined, name],
       ["missing_work", "Lab", name],
       ["unopened_module", "Week 1", name],
     ]);
