@@ -9,6 +9,7 @@ import { evaluateCollection } from "./collection.ts";
 import { evaluateConversations } from "./conversations.ts";
 import type { Document } from "./course.ts";
 import { evaluateDistress } from "./distress.ts";
+import { evaluateDropout } from "./dropout.ts";
 import { type EmbeddingOptions, embedderToMeasure, requireWorking } from "./embedder.ts";
 import type { Report } from "./figures.ts";
 import { evaluateGrading } from "./grading.ts";
@@ -17,9 +18,8 @@ import { evaluateItems } from "./items.ts";
 import { evaluatePath } from "./path.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
 import { evaluateSquad } from "./squad.ts";
-import { evaluateDropout } from "./dropout.ts";
-import { evaluateUsage } from "./usage.ts";
 import { evaluateTracing } from "./tracing.ts";
+import { evaluateUsage } from "./usage.ts";
 import { asShipped, variants } from "./variants.ts";
 
 const root = resolve(import.meta.dirname, "..");

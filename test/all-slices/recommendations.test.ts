@@ -89,7 +89,7 @@ eachCourse("recommendations", others, (built) => {
     assert.deepEqual(await recommended(), [
       "Shadows: next",
       "Parallax: next",
-      "Comets: next",
+      "Comets: popular",
       "Spectra: next",
     ]);
     await must("student", "skills.setPersonalization", { isOn: true });

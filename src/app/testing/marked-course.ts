@@ -355,7 +355,11 @@ export async function makeMarkedCourse(
   for (const assignmentId of [hiddenAssignmentId, hiddenQuizId])
     await must("teacher", "materials.placeAssignment", { courseId, assignmentId, moduleId: draftModuleId });
   const addSkill = (state: string, readers: readonly Role[], where: JsonObject = {}) =>
-    must("teacher", "skills.createSkill", { courseId, title: mark("skill", state, "title", readers), ...where });
+    must("teacher", "skills.createSkill", {
+      courseId,
+      title: mark("skill", state, "title", readers),
+      ...where,
+    });
   await addSkill("open", learners);
   await addSkill("in a draft module", staff, { moduleId: draftModuleId });
   await addSkill("of a hidden page", staff, { materialIds: [inDraftModule] });

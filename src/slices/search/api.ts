@@ -14,5 +14,5 @@ export {
   retrieve,
   stillReadable,
 } from "./retrieve.ts";
-export { type IndexedPassage, passagesOfSources, StillReading } from "./source-passages.ts";
 export { allowedSources, similarSources } from "./similar-sources.ts";
+export { type IndexedPassage, passagesOfSources, StillReading } from "./source-passages.ts";

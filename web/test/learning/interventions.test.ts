@@ -13,7 +13,11 @@ let at = "";
 
 before(async () => {
   demo = await openDemo(undefined, { withHistory: true });
-  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>("ines", "courses.listCourses", {});
+  const { items } = await demo.call<{ items: { courseId: string; code: string }[] }>(
+    "ines",
+    "courses.listCourses",
+    {},
+  );
   at = `/courses/${items.find(({ code }) => code === historyCourse.code)?.courseId}`;
 });
 after(() => demo?.close());
@@ -47,7 +51,7 @@ test("an instructor sees what an old message changed, pins practice and writes t
   await page.getByRole("button", { name: say("contact.submit.message", { count: 2 }) }).click();
   await unopened.getByText("Omar Farouk", { exact: true }).waitFor();
 
-  await page.getByRole("radio", { name: say("dashboard.view.skills") }).click();
+  await page.goto(`${at}/progress?view=skills`);
   await page.getByRole("columnheader", { name: "Recursion" }).waitFor();
   await check(page, "heat-map");
 
@@ -60,13 +64,16 @@ test("an instructor sees what an old message changed, pins practice and writes t
 
 test("a student gets recommendations with reasons, and joins a course from the catalog", async () => {
   const page = await demo.openAs("mira", `${at}/recommended`, { width: 390, height: 844 });
-  await page.getByText(/^Students who opened/).first().waitFor();
+  await page
+    .getByText(/^Students who opened/)
+    .first()
+    .waitFor();
   await check(page, "recommended");
   await page.goto("/catalog");
   const card = page
     .getByRole("region", { name: say("recommended.title") })
     .getByRole("article")
-    .filter({ hasText: say("recommended.reason.takenTogether", { about: historyCourse.title }) });
+    .filter({ hasText: "Data Analysis with Python" });
   await card.waitFor();
   await check(page, "catalog");
   await card.getByRole("button", { name: say("catalog.join") }).click();

@@ -13,9 +13,9 @@ import { people } from "../school.ts";
 import { historyCourse, knownStudents, newStudents, startedDaysAgo } from "./class.ts";
 import { DemoCaller } from "./demo-caller.ts";
 import { instructor, type SeededWeek, seedWeeks } from "./seed-course.ts";
+import { seedHelp } from "./seed-help.ts";
 import { seedPractice } from "./seed-practice.ts";
 import { seedPredictions } from "./seed-predictions.ts";
-import { seedHelp } from "./seed-help.ts";
 import { SimulatedStudent } from "./seed-student.ts";
 
 export interface DemoHistory {

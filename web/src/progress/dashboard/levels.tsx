@@ -1,11 +1,13 @@
 /** The levels of mastery in charts. Each has a sign as well as a color. */
+import type { ReactNode } from "react";
+import { Icon } from "../../ui/icon.tsx";
 import { useText } from "../../ui/text.ts";
 
 export const levels = ["mastered", "learning", "needs_practice", "not_started"] as const;
 type Level = (typeof levels)[number];
 
-const signs: Readonly<Record<Level, string>> = {
-  mastered: "✓",
+const signs: Readonly<Record<Level, ReactNode>> = {
+  mastered: <Icon name="check" />,
   learning: "•",
   needs_practice: "!",
   not_started: "",

@@ -53,7 +53,7 @@ function Entry({ courseId, intervention, startsOpen }: EntryProps) {
   const remove = useCommand("progress.removeIntervention");
   const [isOpen, setOpen] = useState(startsOpen);
   const [isRemoving, setRemoving] = useState(false);
-  const { interventionId, action, subject, title, students, count, by, at, outcomeAt } = intervention;
+  const { interventionId, action, subject, students, count, by, at, outcomeAt } = intervention;
   const isFinal = outcomeAt <= Date.now();
   const heading = text(`interventions.${action}`, {
     names: namesText(students, count),
@@ -90,7 +90,7 @@ function Entry({ courseId, intervention, startsOpen }: EntryProps) {
             <p>
               {action === "message" && (
                 <PlaceLink href={`/courses/${courseId}/messages/${interventionId}`}>
-                  {text("interventions.read", { title })}
+                  {text("interventions.read")}
                 </PlaceLink>
               )}
             </p>
