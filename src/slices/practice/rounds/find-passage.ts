@@ -57,7 +57,8 @@ async function search(engines: Search, courseId: string, variant: Variant): Prom
     kinds: [materialSubject.kind],
     limit: passagesMax,
   });
-  const terms = termsOf(question);
+  // Unrelated examples often have the same small numbers.
+  const terms = new Set([...termsOf(question)].filter((term) => !/^\d{1,2}$/.test(term)));
   const [best] = (await stillReadable(engines, found.passages))
     .flatMap((passage) =>
       statementsOf(passage).map(({ quote }) => ({
