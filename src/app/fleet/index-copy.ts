@@ -97,7 +97,7 @@ interface Snapshot {
   cancelTimer: () => void;
 }
 
-/** Sends this node's index to those who ask. Returns a function that stops this. */
+/** Sends this node's index to new nodes. Returns a function that stops this. */
 export function serveIndexCopies({ folder, bus, clock }: IndexCopyOptions): () => Promise<void> {
   const self = sourceAddress(bus.node);
   const snapshots = new Map<string, Snapshot>();

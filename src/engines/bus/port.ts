@@ -38,7 +38,7 @@ export class BusCredentialsRefused extends Error {
   override readonly name = "BusCredentialsRefused";
 }
 
-/** Stands for a node's name in the address of a broadcast. */
+/** Takes the place of a node's name in the address of a broadcast. */
 export const allNodes = "*";
 
 /** The address of a broadcast. It reaches its listeners on every node, those of the sender's own node too. */
