@@ -60,7 +60,7 @@ export async function openBucket(address: StorageAddress, log: Log): Promise<Buc
 
 /**
  * Refuses to start with the wrong bucket, or without the right one. If the storage is only down, or a folder isn't
- * mounted yet, the node starts: everything but files works, and it recovers by itself.
+ * mounted yet, the node starts: everything but files works, and it recovers automatically.
  */
 export async function requireSchoolFiles(
   blobs: OpenedBlobs,

@@ -46,7 +46,7 @@ export async function move(from: Config, flags: Flags, say: (text: string) => vo
   // A new node on SQLite needs the lock of its folder.
   await targetCleanUp.disposeAsync();
   const pause = moved === null ? "" : ` The last changes took ${(moved.pauseMs / 1_000).toFixed(1)} s.`;
-  report.done(`The school is now in ${placeOf(to)}.${pause} The old nodes stop by themselves.`);
+  report.done(`The school is now in ${placeOf(to)}.${pause} The old nodes stop automatically.`);
   report.done(`Start it now, with the same master key and these settings:\n\n${settingsOf(to).join("\n")}\n`);
   return moved === null ? exits.ok : await compareAgain(moved, report);
 }

@@ -2,7 +2,7 @@
  * Moves a school while people use it:
  *
  * 1. The old database starts to record which rows change.
- * 2. All files and rows are copied, then those that have changed meanwhile, until few are left.
+ * 2. All files and rows are copied, then those that have changed since then, until few are left.
  * 3. The old database closes for changes, and the rest is copied.
  * 4. The new database opens. Never before the old one is closed, so at no time do both accept changes.
  */

@@ -174,7 +174,7 @@ export class RowCopy {
     areHashed: boolean,
   ): Promise<void> {
     const byText = (some: readonly Row[]) => new Map(some.map((row) => [encode(row, table.columns), row]));
-    const only = (one: Map<string, Row>, other: Map<string, Row>) =>
+    const without = (one: Map<string, Row>, other: Map<string, Row>) =>
       [...one].flatMap(([text, row]) => (other.has(text) ? [] : [row]));
     const wanted = byText(rows);
     let before = new Map<string, Row>();
@@ -183,9 +183,9 @@ export class RowCopy {
       await this.#target.write(async ({ database }) => {
         if (batch.isFirst) {
           before = byText(await select(database));
-          await deleteRows(database, table, only(before, wanted));
+          await deleteRows(database, table, without(before, wanted));
         }
-        const missing = before.size === 0 ? batch.rows : only(byText(batch.rows), before);
+        const missing = before.size === 0 ? batch.rows : without(byText(batch.rows), before);
         await insertRows(database, table, missing);
         isChanged ||= missing.length > 0 || before.size !== wanted.size;
       });
@@ -196,7 +196,7 @@ export class RowCopy {
       : before;
     if (areHashed) this.hash.add(table, before.keys(), -1);
     this.hash.add(table, after.keys());
-    for (const row of [...only(wanted, after), ...only(after, wanted)]) this.#markStale(table, row);
+    for (const row of [...without(wanted, after), ...without(after, wanted)]) this.#markStale(table, row);
   }
 
   #markStale(table: Table, row: Row): void {

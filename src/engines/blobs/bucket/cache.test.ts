@@ -11,7 +11,7 @@ test("the cache loads a file once, and drops the least recently used ones that n
   const cache = await openFileCache({ parent: temporaryFolder(t), bytesMax: 20_000, clock });
   let loads = 0;
   const fetch = (name: string) =>
-    cache.fetch(name, async () => {
+    cache.load(name, async () => {
       loads++;
       return Readable.from([Buffer.alloc(10_000)]);
     });

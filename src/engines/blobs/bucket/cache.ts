@@ -29,8 +29,8 @@ export interface FileCache {
   readonly folder: string;
   /** The copy, or null. Counts as a use. */
   find(sha256: Sha256): CachedFile | null;
-  /** The copy. If there is none, `load` is called once, however many callers wait for it. */
-  fetch(sha256: Sha256, load: () => Promise<AsyncIterable<Uint8Array>>): Promise<CachedFile>;
+  /** The copy. If there is none, `open` is called once, however many callers wait for it. */
+  load(sha256: Sha256, open: () => Promise<AsyncIterable<Uint8Array>>): Promise<CachedFile>;
   /** Lends a path for a temporary file, which is deleted afterwards unless `keep` got it. */
   withScratch<T>(use: (path: string) => Promise<T>): Promise<T>;
   /** Moves a temporary file into the cache. */
@@ -39,7 +39,7 @@ export interface FileCache {
   close(): Promise<void>;
 }
 
-/** Each process has its own folder in `parent`, because a command may run beside a node. */
+/** Each process has its own folder in `parent`, because a command may run next to a node. */
 export async function openFileCache(options: {
   readonly parent: string;
   readonly bytesMax: number;
@@ -120,11 +120,11 @@ export async function openFileCache(options: {
     keep,
     drop,
     withScratch,
-    async fetch(sha256, load) {
+    async load(sha256, open) {
       const known = find(sha256) ?? loading.get(sha256);
       if (known !== undefined) return known;
       const download = withScratch(async (path) => {
-        await pipeline(await load(), createWriteStream(path));
+        await pipeline(await open(), createWriteStream(path));
         return keep({ sha256, bytes: (await stat(path)).size }, path);
       }).finally(() => loading.delete(sha256));
       loading.set(sha256, download);

@@ -65,7 +65,7 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
     problem = latest;
   }
 
-  /** Repeats a request for a few seconds. While the storage is known to be down, callers hear it at once. */
+  /** Repeats a request for a few seconds. While the storage is known to be down, callers hear it immediately. */
   async function send<T>(request: () => Promise<T>): Promise<T> {
     const startedAt = performance.now();
     const delaysMs = problem === null ? [...retryDelaysMs] : [0];

@@ -32,7 +32,7 @@ export interface Departure {
   reopen(moveId: string | null): Promise<void>;
 }
 
-/** A recording ends by itself if no one takes its changes for this long, because the move was interrupted. */
+/** A recording ends if no one takes its changes for this long, because the move was interrupted. */
 export const recordingIdleMsMax = 10 * 60_000;
 
 /** The move can't start or go on. The message says what to do. */

@@ -21,7 +21,7 @@ const now = "extract(epoch from clock_timestamp())::bigint";
 const idleSecondsMax = recordingIdleMsMax / 1_000;
 /** The end of the year 9999. A closed database never stops recording, or it would accept changes again. */
 const never = 253_402_300_799;
-/** Commands queue up behind a statement that waits for a lock, so it gives up soon and tries again. */
+/** Commands queue up behind a statement that waits for a lock, so it stops soon and tries again. */
 const lockMsMax = 1_000;
 const lockAttemptsMax = 30;
 

@@ -16,7 +16,7 @@ import type { SharedDatabase, SharedRows } from "./tables.ts";
 
 /** Downloads of larger files skip the cache, so that no one waits for a whole video to see its first second. */
 const cachedBytesMax = 16 * 1024 ** 2;
-/** A deletion that began this long ago is over, also if its node died. Requests give up much sooner. */
+/** A deletion that began this long ago is over, also if its node died. Requests time out much sooner. */
 export const deletionMsMax = 15 * 60_000;
 
 export interface SharedParts {
@@ -51,7 +51,7 @@ export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedP
     );
   }
 
-  const cached = (sha256: string) => cache.fetch(sha256, () => download(sha256));
+  const cached = (sha256: string) => cache.load(sha256, () => download(sha256));
 
   return {
     shared: { location: bucket.location, linkOrigin: bucket.linkOrigin },

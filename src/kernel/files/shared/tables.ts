@@ -31,7 +31,7 @@ export interface SharedTables extends BlobTables {
   blob_storage: { only_row: number; school_id: string; location: string };
   uploads: UploadsTable;
   upload_chunks: UploadChunksTable;
-  /** Blobs that a node is deleting. No upload may store them meanwhile, or it would be deleted too. */
+  /** Blobs that a node is deleting. No upload may store them now, or it would be deleted too. */
   blob_deletions: { sha256: string; started_at: number };
 }
 

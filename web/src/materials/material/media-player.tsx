@@ -67,7 +67,7 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace
   const text = useText();
   const { materialId, revision, title, captions } = material;
   const [speed, setSpeed] = useState<Speed>("1");
-  // Links expire after minutes, so a long recording needs many. Only errors at the same place are a reason to give up.
+  // Links expire after minutes, so a long recording needs many. Only errors at the same place end the attempts.
   const [{ attempt, failures }, setErrors] = useState({ attempt: 0, failures: 0, second: startAt });
   const position = useRef(startAt);
   const player = useRef<HTMLMediaElement>(null);
