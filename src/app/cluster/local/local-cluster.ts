@@ -9,7 +9,7 @@ import { openNode } from "../../compose.ts";
 import { clearUnfinishedDemo, ensureDemo } from "../../demo/first-start.ts";
 import { people } from "../../demo/school.ts";
 import { createLog } from "../../log.ts";
-import { ConfigError } from "../../settings/config.ts";
+import { type Config, ConfigError } from "../../settings/config.ts";
 import { dataPathsOf } from "../../settings/data-paths.ts";
 import { initCluster } from "../init.ts";
 import { joinCluster } from "../join.ts";
