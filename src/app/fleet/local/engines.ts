@@ -68,6 +68,8 @@ export async function startSeaweed(program: string, { folder, ports, secret }: L
     command: [program, "server", ...flags],
     logFile: `${cwd}.log`,
     spawnOptions: { cwd },
+    // After SIGTERM, its parts keep waiting for each other. What it has confirmed survives this.
+    stopSignal: "SIGKILL",
     isReady: () => isListening(ports.seaweed[0] ?? 0),
   });
 }
