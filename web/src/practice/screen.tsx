@@ -114,7 +114,7 @@ export function Problem({ error, onRetry }: { readonly error: unknown; readonly 
   return <ErrorNotice error={error} onRetry={onRetry} />;
 }
 
-/** What a screen shows until its data is there. */
+/** What a screen shows while its data loads. */
 export function Waiting({ error, onRetry }: Parameters<typeof Problem>[0]) {
   return (
     <div className="practice-column practice-body">

@@ -63,7 +63,7 @@ export interface DemoStudent {
 
 const newcomer = (name: string, email: string) => ({ name, email: `${email}@lindenfeld.example` });
 
-/** Those who are in the school already. Mira has the fifth week ahead of her. */
+/** Students who are in the school already. Mira has the fifth week ahead of her. */
 export const knownStudents: readonly DemoStudent[] = [
   { ...people.mira, ability: 1.3, activeWeeks: 4 },
   { ...people.jonas, ability: 0.7, activeWeeks: 5, late: [2] },

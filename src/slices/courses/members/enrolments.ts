@@ -84,7 +84,7 @@ export async function findEnrolment(
   return row ?? null;
 }
 
-/** For people who try to come back to a course by themselves. */
+/** For people who try to come back to a course on their own. */
 export function enrolmentEndedRefusal(): Refusal {
   return new Refusal("enrolment_ended", "You've left this course. Ask an instructor to enroll you again.");
 }

@@ -1,4 +1,4 @@
-/** Answers in games count toward skills: those of homework at once, and those of a live game when it's over. */
+/** Answers in games count toward skills: those of homework immediately, and those of a live game when it's over. */
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { type Evidence, learningEvidence } from "#slices/courses/api.ts";

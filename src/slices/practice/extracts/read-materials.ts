@@ -46,7 +46,7 @@ export const readMaterials = job({
       const words = passages.reduce((sum, { text }) => sum + text.split(/\s+/).length, 0);
       const key = { course_id: courseId, material_id: materialId };
       await write(async ({ tx }) => {
-        // The material can have changed meanwhile, or have been deleted with its course.
+        // The material can have changed since then, or have been deleted with its course.
         const current = (await listMaterialOutline(tx, courseId)).find(
           (each) => each.materialId === materialId,
         );

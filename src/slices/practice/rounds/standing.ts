@@ -1,4 +1,4 @@
-/** Where a student stands in each skill, as a fold over their answers. */
+/** How far a student is with each skill, as a fold over their answers. */
 import { dayMs } from "#base/time-units.ts";
 import type { SkillMastery } from "#slices/skills/api.ts";
 

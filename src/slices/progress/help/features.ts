@@ -27,7 +27,7 @@ export interface ClassRecord {
 export const featureNames = [
   /** The share of the weight due so far that wasn't submitted. */
   "missed",
-  /** Grows with each piece of work that the student lacks, and more if most of the class has it. */
+  /** Grows with each submission that the student lacks, and more if most of the class has it. */
   "missedUnlikeClass",
   /** Standard deviations below the class, weighted. Close to 0 while there are few grades. */
   "belowClass",

@@ -47,7 +47,7 @@ export const sourcesOf = (row: Pick<SkillsTable, "sources">) => JSON.parse(row.s
 export const prerequisitesOf = (row: Pick<SkillsTable, "prerequisites">) =>
   JSON.parse(row.prerequisites) as string[];
 
-/** False during an upgrade, until the tables exist. Older slices call this one's API, and must keep working. */
+/** False during an upgrade, until the tables exist. Older slices call this API, and must keep working. */
 export const hasSkillTables = (database: Database): Promise<boolean> =>
   hasMigration(database, migration.name);
 

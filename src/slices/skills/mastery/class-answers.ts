@@ -14,7 +14,7 @@ const countedStudentsMin = 5;
 
 type SkillAnswer = SkillEvidence & { readonly credit: number };
 
-/** Yields each student's answers, oldest first. Those who have turned personalization off are left out. */
+/** Yields each student's answers, oldest first. Students who have turned personalization off are left out. */
 export async function* classAnswers(
   { read, slices, asOf }: ExampleSource,
   courseId: string,

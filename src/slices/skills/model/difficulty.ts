@@ -13,7 +13,7 @@ export interface AnswerCounts {
 /** The log-odds of a right answer in a skill: for a student's first answer, or for any. */
 export type Difficulties = (skillId: string, isFirst: boolean) => number;
 
-/** The share of right answers in the data of the shipped weights. It stands in for a class without answers. */
+/** The share of right answers in the data of the shipped weights. It's used for a class without answers. */
 const usualRate = 0.7;
 /** A skill's own rate counts as much as the class's after this many answers. */
 const priorAnswers = 10;

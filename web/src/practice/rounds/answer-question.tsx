@@ -45,7 +45,7 @@ export function AnswerQuestion(props: AnswerProps) {
   const refreshing = useRef<Promise<void> | null>(null);
   const result = answered ?? question.result;
 
-  /** Not `useCommand`: the feedback shows at once, while the rest of the round loads. */
+  /** Not `useCommand`: the feedback shows immediately, while the rest of the round loads. */
   async function send(given: ItemResponse | null) {
     if (isSending) return;
     onAnswer();

@@ -24,7 +24,7 @@ const kinds = {
   materials: "material",
 } as const satisfies Record<string, CommandInput<"practice.setRule">["kind"]>;
 type List = keyof typeof kinds;
-/** As many as the server takes at once. */
+/** As many as the server takes in one call. */
 const subjectsMax = 100;
 
 export function PracticeSetupPage() {
