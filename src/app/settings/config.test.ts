@@ -105,7 +105,12 @@ test("all faults are reported at once", () => {
 
 test("secrets are neither printed nor repeated in errors", () => {
   const url = "postgres://user:hunter22@db/school";
-  const { config, provenance } = readConfig({ ...nothing, environment: { LYCEUM_DATABASE_URL: url } });
+  const environment = {
+    LYCEUM_DATABASE_URL: url,
+    LYCEUM_DATABASE_REPLICA_URLS: url,
+    LYCEUM_BUS_URL: "nats://hunter22@bus",
+  };
+  const { config, provenance } = readConfig({ ...nothing, environment });
   assert.doesNotMatch(describeConfig(config, provenance), /hunter22/);
   assert.match(describeConfig(config, provenance), /database-url +\(hidden\) +environment/);
   assert.throws(

@@ -118,6 +118,7 @@ export const settings = {
     fallback: null,
     parse: (text) =>
       /^(nats|tls|rediss?|postgres(ql)?):\/\/./.test(text) && URL.canParse(text) ? text : null,
+    secret: true,
   }),
   databaseReplicaUrls: setting<readonly string[]>({
     name: "database-replica-urls",

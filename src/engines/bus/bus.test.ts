@@ -1,10 +1,14 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
+import { inspect } from "node:util";
 import { seededRandom } from "#base/random.ts";
 import { MemoryPeers } from "../peer/testing/memory-peers.ts";
 import { createFrames } from "./frames.ts";
 import type { Envelope } from "./memory.ts";
 import { createPeerBus } from "./peers.ts";
+import { redisBroker } from "./redis.ts";
 import { checkBusContract } from "./testing/contract.ts";
 
 test("the bus of a Raft cluster keeps the contract", async () => {
@@ -41,4 +45,17 @@ test("others on the same broker can't read, change or forge messages", () => {
     assert.deepEqual(receiver.decode(frame.subarray(0, at)), []);
   }
   assert.deepEqual(receiver.decode(frame), message);
+});
+
+test("the error from a full Valkey server doesn't contain the password", async () => {
+  await using server = createServer((socket) => {
+    socket.on("error", () => {}).on("data", () => socket.write("-ERR max number of clients reached\r\n"));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const broker = redisBroker(`redis://lyceum:hunter22@127.0.0.1:${(server.address() as AddressInfo).port}`);
+  await assert.rejects(broker.connect({ channels: ["all"], onFrame() {} }), (error) => {
+    assert.match(String(error), /max number of clients/);
+    assert.doesNotMatch(inspect(error, { depth: null }), /hunter22/);
+    return true;
+  });
 });

@@ -24,8 +24,9 @@ export function redisBroker(url: string): Broker {
       const clients = [new Redis(url, options), new Redis(url, options)] as const;
       const [publisher, subscriber] = clients;
       const broken = Promise.withResolvers<unknown>();
+      const onError = (error: unknown) => broken.resolve(withoutCommand(error));
       for (const client of clients) {
-        client.on("error", broken.resolve);
+        client.on("error", onError);
         client.on("end", () => broken.resolve("the server closed the connection"));
       }
       const close = () => {
@@ -38,17 +39,22 @@ export function redisBroker(url: string): Broker {
       } catch (error) {
         close();
         // The client's own error only says that the connection is closed.
-        broken.resolve(error);
+        onError(error);
         const reason = await broken.promise;
         const isRefused = reason instanceof Error && /^(WRONGPASS|NOAUTH|NOPERM)\b/.test(reason.message);
         throw isRefused ? new BusCredentialsRefused(reason.message) : reason;
       }
       return {
         broken: broken.promise,
-        publish: (channel, frame) => void publisher.publish(channel, frame).catch(broken.resolve),
+        publish: (channel, frame) => void publisher.publish(channel, frame).catch(onError),
         ping: () => Promise.all(clients.map((client) => client.ping())),
         close,
       };
     },
   };
+}
+
+/** The client attaches the failed command to its error. For AUTH, that would put the password into the log. */
+function withoutCommand(error: unknown): unknown {
+  return error instanceof Error && "command" in error ? new Error(error.message) : error;
 }

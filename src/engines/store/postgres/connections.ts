@@ -49,7 +49,11 @@ export function openPool({ url, max, connectMsMax, answerMsMax, onIdleError }: P
     types: valueTypes,
   });
   // Without a listener, the error would end the process.
-  pool.on("error", onIdleError);
+  pool.on("error", (error) => {
+    // The pool attaches the whole client, with its settings and keys, and the log would print it.
+    Reflect.deleteProperty(error, "client");
+    onIdleError(error);
+  });
   return pool;
 }
 
