@@ -235,4 +235,16 @@ eachEngine("followers", (engine) => {
       assert.ok((state.rebuilt[0] ?? 0) >= end);
     }
   });
+
+  test("a local subscriber that is ahead of a restored PostgreSQL rebuilds, and misses no new event", async (t) => {
+    const { store, follow } = await setUp(t, engine);
+    if (store.engine === "sqlite") return t.skip("a restore needs an empty data folder");
+    await emit(store, "a");
+    const { subscriber, state } = localSubscriber(500);
+    const subscribers = await follow(subscriber);
+    await subscribers.settle();
+    await emit(store, "b");
+    await subscribers.settle();
+    assert.deepEqual([state.rebuilt.length, state.taken], [1, ["b"]]);
+  });
 });

@@ -168,17 +168,16 @@ function localStep(
     (await store.read(work)).value;
   return async () => {
     const position = await subscriber.position(services);
-    const { missed, events } = await read(async (database) =>
-      position < (await eventLogStart(database))
-        ? { missed: await eventLogEnd(database), events: [] }
-        : {
-            missed: null,
-            events: await readEvents(database, {
-              after: Math.max(position, scannedTo),
-              limit: localChunkMax,
-            }),
-          },
-    );
+    const after = Math.max(position, scannedTo);
+    const { missed, events } = await read(async (database) => {
+      if (position < (await eventLogStart(database)))
+        return { missed: await eventLogEnd(database), events: [] };
+      const next = await readEvents(database, { after, limit: localChunkMax });
+      if (next.length > 0 || store.engine === "sqlite") return { missed: null, events: next };
+      // Nodes keep their data folders when PostgreSQL is restored or replaced, so they can be ahead of its event log.
+      const end = await eventLogEnd(database);
+      return { missed: after > end ? end : null, events: next };
+    });
     if (missed !== null) {
       await subscriber.rebuild({ services, read, log, position: missed });
       scannedTo = missed;
