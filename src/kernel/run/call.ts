@@ -157,7 +157,8 @@ export async function demandStillGiven(
       (database) => admit(parts, database, operation, asked),
       seen,
     );
-    if (position === knownAt) return { actor: value.actor, position };
+    // On PostgreSQL, two different snapshots can have the same position, and some providers only give 0.
+    if (position === knownAt && parts.store.engine === "sqlite") return { actor: value.actor, position };
     const planned = { ...asked, operation: operation.name, atLeast: position, origin };
     const answer = await answerRead(parts, operation, planned);
     if (!JSON.stringify(answer.output).includes(sha256)) throw linkExpired();
