@@ -73,7 +73,8 @@ async function targetOf(from: Config, flags: Flags): Promise<Config> {
     data: data ?? from.data,
     databaseUrl,
     databaseReplicaUrls: [],
-    blobsUrl,
+    // Nodes on PostgreSQL couldn't reach files in the data folder of whoever runs this command.
+    blobsUrl: blobsUrl ?? (databaseUrl === null ? null : from.blobsUrl),
     logArchive: null,
   };
   if (placeOf(to) === placeOf(from)) throw new ConfigError(`The school is already in ${placeOf(to)}.`);
@@ -107,7 +108,7 @@ async function stayIfSafe(options: MoveOptions): Promise<void> {
 }
 
 /** Every row was compared when it was copied. This also proves that no change was missed, and no one waits for it. */
-async function compareAgain({ rows, files }: Moved, report: MoveReporter): Promise<number> {
+async function compareAgain({ rows, files, oldCopy }: Moved, report: MoveReporter): Promise<number> {
   const old = await rows.hashSource((count) =>
     report.progress(`Reading the old database once more: ${count} rows`),
   );
@@ -121,7 +122,7 @@ async function compareAgain({ rows, files }: Moved, report: MoveReporter): Promi
       "The databases differ. Was the old one changed by hand? Keep it, and report this as a bug.",
     );
   report.done(
-    `Both are equal, and so are ${files.files} files. You can delete the old copy once you have a new backup.`,
+    `Both are equal, and so are ${files.files} files. Once you have a new backup, you can delete ${oldCopy.join(" and ")}. Keep the master key.`,
   );
   return exits.ok;
 }

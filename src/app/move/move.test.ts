@@ -6,10 +6,11 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { present } from "#base/assert.ts";
-import { readMove } from "#engines/store/move/move-table.ts";
+import { readMove, saveMove } from "#engines/store/move/move-table.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { temporaryFolder } from "#engines/store/sqlite/test-store.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
-import { heldBlobs } from "#kernel/files/blob-holds.ts";
+import { type BlobTables, heldBlobs } from "#kernel/files/blob-holds.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { backup } from "../commands/backup.ts";
 import { restore } from "../commands/restore.ts";
@@ -69,7 +70,10 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
         output += text;
       }),
     ]);
-    assert.match(output, /Both are equal/);
+    assert.match(
+      output,
+      /Both are equal.* delete (\S+store and \S+blobs|postgres:\S+ and \S+storage)\. Keep/,
+    );
     await assert.rejects(move(from, { ...flags, cancel: "" }, quiet), /already open/);
     await node.close();
   }
@@ -79,6 +83,25 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
   await rm(await first.kernel.services.blobs.localPath(hash("sha256", "lost")));
   await assert.rejects(move(small, toLarge, quiet), /missing or damaged/);
   await addFile(first, "lost");
+
+  await t.test("a move that another run has taken over writes no more rows", async () => {
+    await using places = new AsyncDisposableStack();
+    const old = await openOldSchool(small, places);
+    const target = await openOwnStore(large, places);
+    const takeOver = async () => {
+      await target.write((tx) => saveMove(tx.database, { id: "later", state: "arriving", place: "" }));
+    };
+    const stalled = { ...old, departure: { ...old.departure, record: takeOver } };
+    const report = { progress: quiet, done: quiet };
+    await assert.rejects(
+      moveSchool({ from: small, to: large, old: stalled, target, report, skipsLostFiles: false }),
+      /belongs to another move/,
+    );
+    const copied = await target.read((db) =>
+      tablesOf<BlobTables>(db).selectFrom("blobs").selectAll().execute(),
+    );
+    assert.deepEqual(copied.value, []);
+  });
 
   await t.test("a move that dies during the pause leaves both closed, until it's canceled", async () => {
     await using places = new AsyncDisposableStack();

@@ -8,14 +8,22 @@
  */
 import { randomUUID } from "node:crypto";
 import { type ChangedRow, type Move, MoveRefused } from "#engines/store/move/departure.ts";
-import { demandArriving, hasClosed, readMove, saveMove } from "#engines/store/move/move-table.ts";
+import {
+  beginArrival,
+  demandArriving,
+  hasClosed,
+  readMove,
+  saveMove,
+  whileArriving,
+} from "#engines/store/move/move-table.ts";
 import { continueEventLog, readEventLogTail } from "#engines/store/move/tables.ts";
 import type { Store } from "#engines/store/port.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
 import { sizeText } from "../commands/progress.ts";
 import type { Config } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { FileCopy } from "./file-copy.ts";
-import { type OldSchool, openFiles, openNewFiles, placeOf, prepareTarget } from "./places.ts";
+import { type OldSchool, openFiles, openNewFiles, placeOf, placeOfFiles, prepareTarget } from "./places.ts";
 import { RowCopy, type RowSource, rowSource } from "./row-copy.ts";
 
 /** The pause is about as long as the last round of catching up. */
@@ -45,6 +53,8 @@ export interface Moved {
   readonly rows: RowCopy;
   readonly files: FileCopy;
   readonly pauseMs: number;
+  /** What the school no longer uses, for people. The data folder may stay in use, and so may its files. */
+  readonly oldCopy: readonly string[];
 }
 
 /** Returns null if an earlier run has already opened the new database. If it throws, see `cancelMove`. */
@@ -71,14 +81,15 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
   await using cleanUp = new AsyncDisposableStack();
   await prepareTarget(target, to);
   const source = rowSource(old.store);
-  const rows = await RowCopy.between(source, target);
+  const rows = await RowCopy.between(source, whileArriving(target, move.id));
   const arrival = { id: move.id, place: placeOf(from) };
-  await target.write(({ database }) => saveMove(database, { ...arrival, state: "arriving" }));
+  await target.write(({ database }) => beginArrival(database, arrival));
   const oldFiles = {
     ...(await openFiles(from, old.store, cleanUp)),
     ...(old.departure.fetch && { fetch: old.departure.fetch }),
   };
-  const files = new FileCopy(source, oldFiles, await openNewFiles(to, target, cleanUp));
+  const newFiles = await openNewFiles(to, target, cleanUp);
+  const files = new FileCopy(source, oldFiles, newFiles);
   const demandAllFiles = () => {
     if (files.lost.size === 0 || options.skipsLostFiles) return;
     throw new MoveRefused(
@@ -124,7 +135,9 @@ export async function moveSchool(options: MoveOptions): Promise<Moved | null> {
   await openTarget(source, target, arrival);
   const pauseMs = performance.now() - pausedAt;
   await old.departure.close({ ...move, state: "moved" });
-  return { rows, files, pauseMs };
+  const oldCopy = [from.databaseUrl === null ? dataPathsOf(from).store : placeOf(from)];
+  if (placeOfFiles(oldFiles) !== placeOfFiles(newFiles)) oldCopy.push(placeOfFiles(oldFiles));
+  return { rows, files, pauseMs, oldCopy };
 }
 
 /** The last step of filling a database. From then on, nodes can use it. */

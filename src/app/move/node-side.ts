@@ -72,7 +72,10 @@ export async function untilSchoolIsHere(store: Store, isInCluster: boolean, log:
   for (; move?.state === "arriving"; move = await look()) await sleep(arrivalPollMs);
 }
 
-/** Calls `onMoved` once the school runs somewhere else. Returns a function that stops watching. */
+/**
+ * Calls `onMoved` once the school runs somewhere else, or if this node started just before a move into its database.
+ * Returns a function that stops watching.
+ */
 export function watchForDeparture(store: Store, clock: Clock, onMoved: (why: string) => void): () => void {
   let isWatching = true;
   let cancel = clock.after(departurePollMs, () => void look());
@@ -80,6 +83,8 @@ export function watchForDeparture(store: Store, clock: Clock, onMoved: (why: str
     // The store reports its own problems.
     const move = await readMove(store).catch(() => null);
     if (move?.state === "moved") onMoved(`the school has moved to ${move.place}`);
+    else if (move?.state === "arriving")
+      onMoved(`a school is arriving from ${move.place}, so start this node again`);
     else if (isWatching) cancel = clock.after(departurePollMs, () => void look());
   }
   return () => {

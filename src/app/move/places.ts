@@ -1,5 +1,6 @@
 /** Opens the two ends of a move: a school that may be running, and an empty database. */
 import { existsSync } from "node:fs";
+import { basename } from "node:path";
 import { present } from "#base/assert.ts";
 import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
@@ -32,6 +33,13 @@ export function placeOf(config: Config): string {
   const url = URL.parse(config.databaseUrl ?? "");
   if (config.databaseUrl === null) return dataPathsOf(config).data;
   return url === null ? "PostgreSQL" : `postgres://${url.host}${url.pathname}`;
+}
+
+/** A school's files as people know them. In a bucket, each school has its own folder. */
+export function placeOfFiles({ bucket, keyOf }: FilePlace): string {
+  const anyFile = "0".repeat(64);
+  const folder = basename(keyOf(anyFile).slice(0, -blobKey(anyFile).length));
+  return folder === "" ? bucket.location : `the folder ${folder} in ${bucket.location}`;
 }
 
 /** Opens the store in this process, with its log archive, until `cleanUp` is disposed. */

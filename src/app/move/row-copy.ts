@@ -33,6 +33,8 @@ export interface RowSource {
   read<T>(work: (database: Database) => Promise<T>): Promise<T>;
 }
 
+type RowTarget = Pick<Store, "engine" | "read" | "write">;
+
 export function rowSource(store: Pick<Store, "engine" | "read">): RowSource {
   return { engine: store.engine, read: async (work) => (await store.read(work)).value };
 }
@@ -58,13 +60,13 @@ export class RowCopy {
   /** Of what the target has returned. */
   readonly hash = new RowHash();
   readonly #source: RowSource;
-  readonly #target: Store;
+  readonly #target: RowTarget;
   readonly #tables: readonly Table[];
   /** The keys of rows that may differ, by table. */
   readonly #stale = new Map<string, Map<string, Row>>();
 
   /** Refuses databases with different schemas. */
-  static async between(source: RowSource, target: Store): Promise<RowCopy> {
+  static async between(source: RowSource, target: RowTarget): Promise<RowCopy> {
     const theirs = await source.read((database) => tablesIn(database, source.engine));
     const tables = (await target.read((database) => tablesIn(database, target.engine))).value;
     if (JSON.stringify(theirs) !== JSON.stringify(tables))
@@ -78,7 +80,7 @@ export class RowCopy {
     );
   }
 
-  private constructor(source: RowSource, target: Store, tables: readonly Table[]) {
+  private constructor(source: RowSource, target: RowTarget, tables: readonly Table[]) {
     this.#source = source;
     this.#target = target;
     this.#tables = tables;

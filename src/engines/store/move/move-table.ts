@@ -51,6 +51,29 @@ export async function forgetDeparture(database: Database, moveId: string | null)
   await tablesOf<Tables>(database).deleteFrom(moveTable).execute();
 }
 
+/** Makes this database wait for that move, in place of an earlier one. Refuses once a school has run in it. */
+export async function beginArrival(database: Database, arrival: Omit<Move, "state">): Promise<void> {
+  const earlier = await findMove(database);
+  if (earlier !== undefined) await demandArriving(database, earlier.id);
+  await saveMove(database, { ...arrival, state: "arriving" });
+}
+
+/**
+ * The new database for one move. Its writes fail once the move was canceled, or another run has taken over. So a run
+ * that was thought to be dead can't overwrite a school that has opened in the meantime.
+ */
+export function whileArriving(store: Store, moveId: string): Pick<Store, "engine" | "read" | "write"> {
+  return {
+    engine: store.engine,
+    read: (work, options) => store.read(work, options),
+    write: (work) =>
+      store.write(async (tx) => {
+        await demandArriving(tx.database, moveId);
+        return work(tx);
+      }),
+  };
+}
+
 /** Refuses unless this database is still waiting for that move. */
 export async function demandArriving(database: Database, moveId: string): Promise<void> {
   const move = await findMove(database);
