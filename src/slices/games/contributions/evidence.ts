@@ -26,7 +26,8 @@ export const gameEvidence = learningEvidence({
       .select(["player.game_id", "player.person_id", "player.active_at", "player.finished_at"])
       .select(["answer.player_id", "answer.number", "answer.fraction"])
       .where("player.person_id", "in", studentIds)
-      .where("player.course_id", "=", courseId)
+      // Not by the player's course, whose index also has every guest.
+      .where("player.game_id", "in", db.selectFrom("games").select("id").where("course_id", "=", courseId))
       .where("player.removed", "=", 0)
       .execute();
     if (rows.length === 0) return [];

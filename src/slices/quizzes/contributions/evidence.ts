@@ -36,11 +36,8 @@ export const quizEvidence = learningEvidence({
     const db = tablesOf<QuizzesTables>(database);
     const rows = await db
       .selectFrom("quiz_attempts as attempt")
-      .innerJoin("quiz_answers as answer", (join) =>
-        join
-          .onRef("answer.attempt_id", "=", "attempt.id")
-          .onRef("answer.course_id", "=", "attempt.course_id"),
-      )
+      // With a condition on the answer's course, SQLite would go through all answers of the class.
+      .innerJoin("quiz_answers as answer", "answer.attempt_id", "attempt.id")
       .select(["answer.id", "answer.student_id", "answer.quiz_id", "item_id", "saved_at", "submitted_at"])
       .select(["fraction", "manual_hundredths", "answer.points_max_hundredths"])
       .where("attempt.course_id", "=", courseId)
