@@ -38,7 +38,7 @@ async function evaluateCourse(folder: string, embedder: Embedder): Promise<Repor
   const titles = new Map(documents.map(({ id, title }) => [id, title]));
   const sourceOf = (sourceId: string) => ({ kind: "material", sourceId });
   const readers = simulateReaders(documents, simulated.train + simulated.test);
-  return evaluateRecommendations({
+  return await evaluateRecommendations({
     title: `${basename(folder)}: simulated students, ${documents.length} real texts`,
     items: [...titles.keys()],
     train: readers.slice(0, simulated.train),
