@@ -54,6 +54,7 @@ export const actions = {
     run: ({ get }) =>
       Promise.all([
         get("progress/get-today"),
+        get("practice/get-next-step"),
         get("calendar/get-calendar", { from: Date.now(), to: Date.now() + 7 * dayMs }),
       ]),
   },

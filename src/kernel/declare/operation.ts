@@ -133,8 +133,11 @@ export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType,
   readonly underView?: UnderView;
   /** `open`: also works in a restored school that is still closed. See `restored-copy.ts`. */
   readonly whileClosed?: "open";
-  /** `high`: students lose work or time if it's refused. Reports, exports and streams are `low` without saying so. */
-  readonly priority?: "high";
+  /**
+   * `high`: students lose work or time if it's refused. `low`: its page works without it. Reports, exports and streams
+   * are `low` by default.
+   */
+  readonly priority?: Priority;
   /** Examples for the API reference. */
   readonly examples?: readonly { readonly summary: string; readonly input: z.input<Input> }[];
 }

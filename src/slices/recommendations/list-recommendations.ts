@@ -20,6 +20,7 @@ export const listRecommendations = operation({
   name: "recommendations.listRecommendations",
   summary: "Recommends materials, videos and practice quizzes in one of your courses, each with its reason.",
   kind: "read",
+  priority: "low",
   input: z.strictObject({ courseId: courseIdField, limit: limitField(6) }),
   output: z.object({ items: z.array(Recommendation), isPersonalized: isPersonalizedField }),
   policy: coursePolicy("is a student of the course", only(studies, "Only students get recommendations.")),

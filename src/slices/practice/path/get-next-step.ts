@@ -17,6 +17,7 @@ export const getNextStep = operation({
   name: "practice.getNextStep",
   summary: "Suggests the next thing to do, in one course or in all that you take, and says why.",
   kind: "read",
+  priority: "low",
   underView: "closed",
   input: z.strictObject({ courseId: courseIdField.optional() }),
   output: z

@@ -21,6 +21,7 @@ export const listRecommendedCourses = operation({
   name: "recommendations.listRecommendedCourses",
   summary: "Recommends courses from the catalog, each with its reason.",
   kind: "read",
+  priority: "low",
   input: z.strictObject({ limit: limitField(3) }),
   output: z.object({
     items: z.array(CatalogCourse.extend({ reason: RecommendationReason }).meta({ id: "RecommendedCourse" })),
