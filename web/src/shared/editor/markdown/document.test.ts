@@ -134,3 +134,16 @@ test("formatting works in a word, next to punctuation and around spaces", () => 
 test("code that is typed as text keeps its indentation", () => {
   assert.equal(save(typed("if a:\n    b()")), `if a:\n${"\u00a0".repeat(4)}b()`);
 });
+
+test("the items of numbered lists keep the numbers that people saw", () => {
+  const list = (...texts: string[]) =>
+    nodes.numberedList.create(
+      null,
+      texts.map((text) => nodes.listItem.create(null, typed(text))),
+    );
+  const reopened = (...blocks: Node[]) => openMarkdown(save(...blocks)).doc.children.join();
+  for (const skipped of [list("a", "", "c"), list("", "b")]) assert.equal(reopened(skipped), String(skipped));
+  assert.equal(save(list("a", "")), "1. a");
+  const lists = [list("a", "b"), list("c"), list("d")];
+  assert.equal(reopened(...lists.flatMap((each) => [each, typed("")])), lists.join());
+});

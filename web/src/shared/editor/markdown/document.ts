@@ -40,6 +40,7 @@ export function openMarkdown(markdown: string): OpenedMarkdown {
     const blocks = edited.children.filter((block) => !block.isTextblock || block.childCount > 0);
     if (blocks.length === 0) return all.length === 0 ? markdown : "";
     let saved = "";
+    let previous = "";
     // The original that was written last: -1 at the start, and null after a changed block.
     let last: number | null = -1;
     for (let at = 0; at < blocks.length; ) {
@@ -52,11 +53,13 @@ export function openMarkdown(markdown: string): OpenedMarkdown {
         next && fits(next)
           ? next
           : (equal.find((each) => each.blocks[0] === blocks[at] && fits(each)) ?? equal.find(fits));
-      if (kept !== undefined && kept === next)
+      const source = kept ? markdown.slice(kept.from, kept.to) : writeBlock(blocks[at] as Node);
+      if (kept !== undefined && kept === next) {
         saved += markdown.slice(originals[kept.index - 1]?.to, kept.to);
-      else {
-        const written = kept ? markdown.slice(kept.from, kept.to) : writeBlock(blocks[at] as Node);
-        saved += saved === "" || written === "" ? written : `\n\n${written}`;
+        previous = source;
+      } else if (source !== "") {
+        previous = blocks[at]?.type === nodes.numberedList ? apartFrom(previous, source) : source;
+        saved += saved === "" ? previous : `\n\n${previous}`;
       }
       last = kept?.index ?? null;
       at += kept?.blocks.length ?? 1;
@@ -66,6 +69,13 @@ export function openMarkdown(markdown: string): OpenedMarkdown {
 
   const end = needsParagraphAfter(all.at(-1)) ? [nodes.paragraph.create()] : [];
   return { doc: nodes.doc.create(null, [...all, ...end]), save };
+}
+
+/** Markdown joins two numbered lists and counts on, unless one has `1.` and the other `1)`. */
+function apartFrom(previous: string, list: string): string {
+  const delimiter = /^\d+([.)])\s/.exec(previous)?.[1];
+  if (delimiter === undefined) return list;
+  return list.replaceAll(/^(\d+)[.)](?=\s|$)/gm, delimiter === "." ? "$1)" : "$1.");
 }
 
 /** Whether a text that ends with this block leaves no place to go on typing. */

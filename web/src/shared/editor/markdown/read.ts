@@ -57,7 +57,9 @@ function paragraph(tokens: readonly Token[]): Node {
 function list({ ordered, start, loose, items }: Tokens.List): Node {
   return (ordered ? nodes.numberedList : nodes.bulletList).createChecked(
     { start, isLoose: loose },
-    items.map(({ tokens }) => nodes.listItem.createChecked(null, blocks(tokens))),
+    items.map(({ text, tokens }) =>
+      nodes.listItem.createChecked(null, text.trim() === "" ? paragraph([]) : blocks(tokens)),
+    ),
   );
 }
 

@@ -90,11 +90,14 @@ function list(node: Node, caution: Caution): string {
     at > 0 && child.type !== nodes.bulletList && child.attrs.start !== 1 && child.content.size > 0;
   const isLoose = node.attrs.isLoose || node.children.some((item) => item.children.some(needsBlankLine));
   const separator = isLoose ? "\n\n" : "\n";
-  return node.children
-    .map((item) => blocks(item.children, caution, separator))
-    .filter((item) => item !== "")
+  const items = node.children.map((item) => blocks(item.children, caution, separator));
+  const lastFilled = items.findLastIndex((item) => item !== "");
+  // Without an empty second item, the answer to question 3 would get the number 2.
+  return items
+    .filter((item, at) => item !== "" || (node.type === nodes.numberedList && at < lastFilled))
     .map((item, at) => {
       const marker = node.type === nodes.bulletList ? "- " : `${node.attrs.start + at}. `;
+      if (item === "") return marker.trimEnd();
       return marker + item.replaceAll(/\n(?=.)/g, `\n${" ".repeat(marker.length)}`);
     })
     .join(separator);
