@@ -5,7 +5,7 @@ import { newOption, newPrompt, type Option } from "./blanks.ts";
 import { GapFields } from "./gap-fields.tsx";
 import { HotspotFields } from "./hotspot-fields.tsx";
 import { AnswerFields, keyOf, NumberFields, OptionFields } from "./key-fields.tsx";
-import { ShortTextField } from "./markdown-field.tsx";
+import { MarkdownField, ShortTextField } from "./markdown-field.tsx";
 import { FeedbackRows, Rows } from "./rows.tsx";
 import { entries, field, type Slot } from "./slot.ts";
 import { Amount, Choice, Fold, Line, Parsed, Percent, Toggle } from "./slot-fields.tsx";
@@ -85,7 +85,7 @@ export function TypeFields({ slot }: Props) {
               slot={field(slot, "wordsMax")}
             />
           </div>
-          <ShortTextField label={text("bank.template")} slot={field(slot, "template")} />
+          <MarkdownField label={text("bank.template")} slot={field(slot, "template")} />
         </>
       );
     case "file_upload": {

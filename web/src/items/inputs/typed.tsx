@@ -4,6 +4,7 @@ import { plainText } from "../../../../src/base/plain-text.ts";
 import { exactReadings } from "../../../../src/base/typed-number.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
+import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/text.ts";
 import { type ControlProps, typedLengthMax, unaided } from "./control.tsx";
 
@@ -56,12 +57,7 @@ export function Essay({ item, response, answer, questionId }: ControlProps) {
   // The template must not come back when people delete everything.
   const [isTouched, setTouched] = useState(false);
   if (answer === null && response.text === "") return <Written value="" />;
-  if (answer === null)
-    return (
-      <div className="answer-given">
-        <Markdown source={response.text} />
-      </div>
-    );
+  if (answer === null) return <WrittenEssay source={response.text} />;
   const value = isTouched || response.text !== "" ? response.text : item.template;
   let count = 0;
   for (const { isWordLike } of words.segment(plainText(value))) if (isWordLike) count++;
@@ -87,6 +83,28 @@ export function Essay({ item, response, answer, questionId }: ControlProps) {
       <p id={countId} className={item.wordsMax > 0 && count > item.wordsMax ? "field-error" : "field-hint"}>
         {facts.filter(Boolean).join(" · ")}
       </p>
+    </div>
+  );
+}
+
+/** Essays from before the editor are plain text. As Markdown, their code and numbering can look different. */
+function WrittenEssay({ source }: { readonly source: string }) {
+  const text = useText();
+  const [isAsTyped, setAsTyped] = useState(false);
+  return (
+    <div className="stack-tight">
+      {isAsTyped ? (
+        <Written value={source} />
+      ) : (
+        <div className="answer-given">
+          <Markdown source={source} />
+        </div>
+      )}
+      <div>
+        <Button look="link" onPress={() => setAsTyped(!isAsTyped)}>
+          {text(isAsTyped ? "input.showFormatted" : "input.showAsTyped")}
+        </Button>
+      </div>
     </div>
   );
 }

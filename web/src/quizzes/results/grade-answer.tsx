@@ -11,6 +11,7 @@ import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { CommentLibrary } from "../../shared/grading/comment-library.tsx";
 import { pointsText } from "../../shared/grading/points-text.ts";
 import { RubricLevels } from "../../shared/grading/rubric-levels.tsx";
+import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConflictNotice } from "../../ui/forms/conflict-notice.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
@@ -194,7 +195,7 @@ export function GradeLine({
       {levels.map(({ criterionId, criterion, level }) => (
         <p key={criterionId}>{`${criterion}: ${level}`}</p>
       ))}
-      {comment !== "" && <p className="preserve">{comment}</p>}
+      {comment !== "" && <Markdown source={comment} />}
       <p className="faint">
         {graderName} · <DateTime at={gradedAt} />
       </p>
