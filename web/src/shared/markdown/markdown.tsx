@@ -24,13 +24,20 @@ export interface MarkdownProps {
   readonly fill?: (text: string) => ReactNode;
 }
 
-type Setting = MarkdownProps & { readonly levelOf: (depth: number) => number };
+interface Setting extends MarkdownProps {
+  readonly levelOf: (depth: number) => number;
+  /** The addresses of the pictures so far that each need a request. */
+  readonly fetched: Set<string>;
+}
+
+/** Anyone can post a text that names thousands of pictures, and its readers would run into their rate limit. */
+const fetchedImagesMax = 40;
 
 export function Markdown(props: MarkdownProps) {
   const tokens = useMemo(() => tokensOf(props.source), [props.source]);
   // A text that fills the page must not skip heading levels. Elsewhere, its headings go below those around it.
   const levelOf = props.hasAnchors ? headingLevels() : (depth: number) => Math.min(depth + 1, 6);
-  return <div className="markdown prose">{nodesOf(tokens, { ...props, levelOf })}</div>;
+  return <div className="markdown prose">{nodesOf(tokens, { ...props, levelOf, fetched: new Set() })}</div>;
 }
 
 /** Tokens never move, so their index is a safe key. */
@@ -99,6 +106,10 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
         token.raw
       );
     case "image":
+      if (/^image:.*\//.test(token.href) && !setting.fetched.has(token.href)) {
+        if (setting.fetched.size >= fetchedImagesMax) return <em>{token.text}</em>;
+        setting.fetched.add(token.href);
+      }
       return <MarkdownImage address={token.href} alt={token.text} imageUrl={setting.imageUrl} />;
     case "formula":
       return <Formula tex={token.tex} isBlock={token.isBlock} />;
