@@ -123,7 +123,8 @@ export function usePages<Name extends PagedName>(
 function pagesQuery<Name extends PagedName>(name: Name, input: Omit<ReadInput<Name>, "cursor">) {
   return infiniteQueryOptions({
     queryKey: [name, input, "pages"],
-    queryFn: ({ pageParam, queryKey, signal }): Promise<ReadOutput<Name>> =>
+    queryFn: async ({ pageParam, queryKey, signal }): Promise<ReadOutput<Name>> =>
+      (liveQueries.unchangedPage(queryKey, pageParam) as ReadOutput<Name> | undefined) ??
       load(name, { ...input, ...(pageParam === null ? {} : { cursor: pageParam }) } as ReadInput<Name>, {
         queryKey,
         signal,

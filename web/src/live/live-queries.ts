@@ -44,6 +44,8 @@ export class LiveQueries {
   readonly #needed = new Set<Query>();
   /** The other loads, once they have begun. Editing stops them. */
   readonly #stoppable = new WeakSet<Promise<unknown>>();
+  /** Queries that are loading because the node reported a change, and so can keep their other pages. */
+  readonly #loadingChanges = new WeakSet<Query>();
   #watches: readonly Watch[] = [];
   #link: Link | null = null;
   #gathering: ReturnType<typeof setTimeout> | undefined;
@@ -69,6 +71,18 @@ export class LiveQueries {
     if (query !== undefined) this.#arriving.get(query)?.set(answer.input.cursor, answer);
   }
 
+  /** The page of a list that is shown for this cursor, if it needn't be loaded along with the pages that changed. */
+  unchangedPage(queryKey: QueryKey, cursor: string | null): unknown {
+    const query = this.#client.getQueryCache().find({ queryKey });
+    if (query === undefined || !this.#loadingChanges.has(query)) return undefined;
+    const shown = this.#answers.get(query)?.get(cursor ?? undefined);
+    const watch = this.#watchesOf(query).find(({ answer }) => answer === shown);
+    if (watch === undefined || watch.isRefused) return undefined;
+    if (watch.digest !== watch.answer.digest || watch.digest === unknownDigest) return undefined;
+    const data = query.state.data as InfiniteData<unknown> | undefined;
+    return data?.pages[data.pageParams.indexOf(cursor)];
+  }
+
   /** Resolves when the page shows everything up to now. Reads that the node can't vouch for are loaded again. */
   async refresh(): Promise<void> {
     this.#report();
@@ -82,6 +96,7 @@ export class LiveQueries {
     const others = reads.filter((query) => !isVouchedFor(query));
     const vouched = reads.filter(isVouchedFor);
     for (const query of vouched) this.#needed.add(query);
+    for (const query of others) this.#loadingChanges.delete(query);
     await Promise.all([
       ...vouched.map((query) => this.#load(query)),
       this.#client.invalidateQueries({ predicate: (query) => others.includes(query) }),
@@ -177,9 +192,11 @@ export class LiveQueries {
       this.#waiting.delete(query);
       const isNeeded = this.#needed.delete(query);
       if (!this.#isOutdated(query) || (!isNeeded && this.#isHeld(query))) return;
+      if (query.state.status === "success") this.#loadingChanges.add(query);
       const loading = this.#client.invalidateQueries({ predicate: (each) => each === query });
       if (!isNeeded && query.promise !== undefined) this.#stoppable.add(query.promise);
       await loading;
+      this.#loadingChanges.delete(query);
     };
     const waiting = this.#waiting.get(query) ?? load();
     this.#waiting.set(query, waiting);
