@@ -133,6 +133,51 @@ test("items move by mouse and by keyboard, alone and together, and the reader fo
   assert.deepEqual(await findings(page), []);
 });
 
+test("selecting, removing and stepping show students nothing by accident, and only changed pages load again", async () => {
+  const course = { code: "ABC-2", term: "Autumn", title: "Exams" };
+  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
+  const call = (name: string, input: object) =>
+    demo.call<Record<"moduleId" | "materialId" | "assignmentId" | "version", string>>("ines", name, input);
+  const addModule = async (title: string, published = true) =>
+    (await call("courses.createModule", { courseId, title, published })).moduleId;
+  const addLink = (moduleId: string, title: string) =>
+    call("materials.addLink", { courseId, moduleId, title, url: "https://example.org" });
+  const first = await addModule("First");
+  const closed = await addModule("Closed");
+  const last = await addModule("Last");
+  const draft = await addModule("Finals", false);
+  await addLink(first, "Notes");
+  for (let number = 0; number < 100; number++) await addLink(closed, `Link ${number}`);
+  const { materialId, version } = await addLink(last, "Solutions");
+  await call("materials.setMaterialRelease", { materialId, version, publishAt: Date.now() + 86_400_000 });
+  const exam = { courseId, title: "Exam", pointsMax: 10, published: true };
+  const { assignmentId } = await call("assignments.createAssignment", exam);
+  await call("materials.placeAssignment", { courseId, assignmentId, moduleId: draft });
+
+  const page = await demo.openAs("ines", `/courses/${courseId}`);
+  const checkbox = (title: string) => page.getByLabel(say("materials.select", { title }), { exact: true });
+  await page.getByText(say("module.count", { count: 103 })).waitFor();
+  for (const title of ["First", "Last", "Finals"]) await button(page, title).click();
+  await checkbox("Notes").click();
+  await checkbox("Solutions").click({ modifiers: ["Shift"] });
+  await page.getByText(say("selection.count", { count: 2 })).waitFor();
+  let loads = 0;
+  page.on("request", (request) => request.url().includes("get-course-contents") && loads++);
+  await button(page, say("materials.publish")).click();
+  await page.getByText(say("materials.staysScheduled", { count: 1, title: "Solutions" })).waitFor();
+  await button(page, say("materials.unpublish")).waitFor();
+  assert.equal(loads, 1);
+  await button(page, say("selection.clear")).click();
+
+  await button(page, say("materials.drag", { title: "Exam" })).press("ArrowUp");
+  await page.getByText(say("materials.stepWouldShow", { title: "Exam" })).waitFor();
+  await checkbox("Exam").click();
+  await button(page, say("remove")).click();
+  await page.getByText(say("materials.takenOut", { title: "Exam" })).waitFor();
+  const { state } = await demo.call<{ state: string }>("ines", "assignments.getAssignment", { assignmentId });
+  assert.equal(state, "draft");
+});
+
 test("a page that has been open since before an upgrade loads the new code, and keeps what was typed", async () => {
   const page = await demo.openAs("mira", `/courses/${demo.courseId}/queries/new`);
   const title = page.getByLabel(say("title"), { exact: true });

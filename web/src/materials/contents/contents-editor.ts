@@ -10,6 +10,7 @@ import {
   type Position,
   positionAmongOthers,
   positionsOf,
+  shownModuleIds,
   stepOf,
 } from "./contents-order.ts";
 import { moveItem, publishItems, removeItem, restoreItem } from "./item-commands.ts";
@@ -28,6 +29,7 @@ export interface EditedPage {
   readonly selectedIds: ReadonlySet<string>;
   readonly setSelectedIds: (ids: ReadonlySet<string>) => void;
   readonly openDialog: (dialog: OpenDialog) => void;
+  readonly isExpanded: (moduleId: string | null) => boolean;
   readonly expand: (moduleId: string | null) => void;
 }
 
@@ -47,10 +49,12 @@ export class ContentsEditor {
     this.#page().openDialog(dialog);
   }
 
-  /** With `isRange`, this includes everything since the last item that was selected. */
+  /** With `isRange`, this includes everything since the last item that was selected, except in closed modules. */
   select(id: string, isSelected: boolean, isRange: boolean): void {
-    const { contents, selectedIds, setSelectedIds } = this.#page();
-    const ids = contents.items.map((item) => item.id);
+    const { contents, selectedIds, setSelectedIds, isExpanded } = this.#page();
+    const ids = contents.groups
+      .filter(({ module }) => isExpanded(module?.moduleId ?? null))
+      .flatMap(({ items }) => items.map((item) => item.id));
     const to = ids.indexOf(id);
     const from = isRange && ids.includes(this.#lastSelectedId) ? ids.indexOf(this.#lastSelectedId) : to;
     const range = new Set(ids.slice(Math.min(from, to), Math.max(from, to) + 1));
@@ -69,36 +73,71 @@ export class ContentsEditor {
     const to = positionAmongOthers(contents.groups, ids, wanted);
     const items = this.#itemsOf(ids);
     const undo = this.#undoWith(items, moveItem);
+    const revealed = this.#revealedBy(items, to.moduleId);
+    const canUndo = revealed.every((item) => this.#hasModule(item));
     expand(to.moduleId);
     const isDone = await attempt(async () => {
       for (const item of items) await moveItem(this.courseId, item, to);
     });
-    if (isDone) toast(text("materials.moved", named(items)), undo);
+    const message = revealed.length > 0 ? "materials.movedAndShown" : "materials.moved";
+    if (isDone) toast(text(message, named(items)), canUndo ? undo : undefined);
   }
 
   /** Keys repeat faster than the page changes, so a step is skipped while another one is on its way. */
   async step(id: string, direction: "up" | "down"): Promise<void> {
     const to = stepOf(this.#page().contents.groups, id, direction);
     if (to === null || this.#isStepping) return;
+    // One key press too many must not release an exam.
+    const revealed = this.#revealedBy(this.#itemsOf([id]), to.moduleId);
+    if (revealed.length > 0) return toast(text("materials.stepWouldShow", named(revealed)));
     this.#isStepping = true;
     await this.move([id], to);
     this.#isStepping = false;
   }
 
+  /** Among several items, scheduled ones keep their dates: they are often solutions. */
   async publish(ids: readonly string[], published: boolean): Promise<void> {
-    const items = this.#itemsOf(ids).filter(({ isPublished }) => isPublished !== published);
+    const others = this.#itemsOf(ids).filter(({ isPublished }) => isPublished !== published);
+    const scheduled = others.filter(({ material }) => ids.length > 1 && material?.state === "scheduled");
+    const items = others.filter((item) => !scheduled.includes(item));
     const isDone = await attempt(() => publishItems(this.courseId, items, published));
-    if (isDone) toast(text(published ? "materials.published" : "materials.unpublished", named(items)));
+    const messages = [
+      items.length > 0 && text(published ? "materials.published" : "materials.unpublished", named(items)),
+      scheduled.length > 0 && text("materials.staysScheduled", named(scheduled)),
+    ].filter(Boolean);
+    if (isDone && messages.length > 0) toast(messages.join(" · "));
   }
 
   async remove(ids: readonly string[]): Promise<void> {
     const items = this.#itemsOf(ids);
-    const undo = this.#undoWith(items, restoreItem);
+    // Assignments and quizzes stay in the course, where their module no longer hides them.
+    const revealed = this.#revealedBy(items, null).filter(({ material }) => material === null);
+    const hiddenAgain = revealed.filter((item) => this.#hasModule(item));
+    const undo = this.#undoWith(items, async (courseId, item, position) => {
+      await restoreItem(courseId, item, position);
+      if (hiddenAgain.includes(item)) await publishItems(courseId, [item], true);
+    });
     const isDone = await attempt(async () => {
+      await publishItems(this.courseId, revealed, false);
       for (const item of items) await removeItem(this.courseId, item);
     });
     const isActivity = items.length === 1 && items[0]?.material === null;
-    if (isDone) toast(text(isActivity ? "materials.takenOut" : "materials.removed", named(items)), undo);
+    const messages = [
+      text(isActivity ? "materials.takenOut" : "materials.removed", named(items)),
+      revealed.length > 0 && text("materials.unpublished", named(revealed)),
+    ];
+    if (isDone) toast(messages.filter(Boolean).join(" · "), undo);
+  }
+
+  /** The published items that only their module hides, and that this other module wouldn't. */
+  #revealedBy(items: readonly ContentsItem[], moduleId: string | null): ContentsItem[] {
+    const shown = shownModuleIds(this.#page().contents.outline);
+    return items.filter((item) => item.isPublished && !shown.has(item.moduleId) && shown.has(moduleId));
+  }
+
+  /** False if its module was removed, so that nothing can move back there. */
+  #hasModule({ moduleId }: ContentsItem): boolean {
+    return this.#page().contents.groups.some(({ module }) => module?.moduleId === moduleId);
   }
 
   #itemsOf(ids: readonly string[]): ContentsItem[] {

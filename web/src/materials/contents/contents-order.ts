@@ -53,6 +53,13 @@ export function contentsOf(outline: Outline, items: readonly ContentsItem[]): Co
   ];
 }
 
+/** The modules that students see. Null stands for the items outside all modules. */
+export function shownModuleIds({ modules, sections }: Outline): Set<string | null> {
+  const isPublished = ({ state }: Pick<Module, "state">) => state !== "draft";
+  const inSections = sections.filter(isPublished).flatMap((section) => section.modules);
+  return new Set([null, ...[...modules, ...inSections].filter(isPublished).map(({ moduleId }) => moduleId)]);
+}
+
 function positionAt({ module, items }: ContentsGroup, index: number): Position {
   return { moduleId: module?.moduleId ?? null, beforeId: items[index]?.id ?? null };
 }

@@ -73,7 +73,7 @@ export const EditableRow = memo(function EditableRow(props: EditableRowProps) {
           }
         />
       </label>
-      <ItemSummary {...props} />
+      <ItemSummary {...props} isInRemovedModule={props.moduleId !== shownModuleId} />
       {isPublishable(props) && (
         <PublishSwitch title={title} isOn={isPublished} onChange={(isOn) => editor.publish([id], isOn)} />
       )}

@@ -56,6 +56,7 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
     selectedIds,
     setSelectedIds,
     openDialog,
+    isExpanded: (moduleId) => isExpanded(moduleId ?? ""),
     expand: (moduleId) => setExpanded([moduleId ?? ""], true),
   });
   const hasModules = groups.length > 1;

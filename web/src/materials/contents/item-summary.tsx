@@ -3,7 +3,7 @@ import { plainText } from "../../../../src/base/plain-text.ts";
 import type { Material } from "../../contract.ts";
 import { iconOf } from "../../features.ts";
 import { LockReasons } from "../../shared/course/lock-reasons.tsx";
-import { iconOfKind, kindKey, kindOfMaterial } from "../../shared/files/file-kind.ts";
+import { iconOfKind, kindKey, kindOfMaterial, titleOfFile } from "../../shared/files/file-kind.ts";
 import { placeLabel } from "../../shared/links/place-label.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -16,6 +16,8 @@ export interface ItemSummaryProps extends ContentsItem {
   readonly isStudying: boolean;
   /** Why search and the tutor can't read it. */
   readonly indexingProblem: string | undefined;
+  /** Then students can't see it, even if it's published. */
+  readonly isInRemovedModule?: boolean;
 }
 
 export function ItemSummary(props: ItemSummaryProps) {
@@ -25,7 +27,12 @@ export function ItemSummary(props: ItemSummaryProps) {
   const facts =
     material === null
       ? [labelOf(`kind.${kind}`)]
-      : [...factsOf(material), isStudying && stoppedAt(material), ...releaseFacts(material)];
+      : [
+          ...factsOf(material),
+          draftFileName(material),
+          isStudying && stoppedAt(material),
+          ...releaseFacts(material),
+        ];
   return (
     <>
       <span className="contents-icon" data-activity={material === null ? "" : undefined}>
@@ -40,6 +47,9 @@ export function ItemSummary(props: ItemSummaryProps) {
             <Badge tone="warm">
               {text(material?.state === "scheduled" ? "materials.scheduled" : "materials.draft")}
             </Badge>
+          )}
+          {isPublished && props.isInRemovedModule && (
+            <Badge tone="warm">{text("materials.moduleRemoved")}</Badge>
           )}
         </p>
         {material !== null && material.description !== "" && (
@@ -86,6 +96,12 @@ function factsOf(material: Material) {
     pages !== null && text("materials.pages", { count: pages }),
     file !== null && ["audio", "video", "archive", "file"].includes(kind) && bytesText(file.bytes),
   ];
+}
+
+/** A sheet of solutions often has the same heading as its exercises. Only its file's name tells instructors which it is. */
+function draftFileName({ state, kind, file, title }: Material): string | false {
+  const isRenamed = kind === "file" && file !== null && titleOfFile(file.fileName) !== title;
+  return state !== "published" && isRenamed && file.fileName;
 }
 
 function stoppedAt({ myReading, pages }: Material): string | false {
