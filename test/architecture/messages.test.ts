@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
+import { importsOf, root, filesUnder as sourcesUnder } from "./imports.ts";
 
 const web = resolve(import.meta.dirname, "../../web/src");
 
@@ -37,3 +38,47 @@ test("no two messages have the same key, because the one that loads last would r
   const repeated = [...Map.groupBy(messages, ({ key }) => key).values()].filter(({ length }) => length > 1);
   assert.deepEqual(repeated.flat(), [], "Rename one of them.");
 });
+
+test("a page loads the catalog of each message that it names, whichever page was open before", () => {
+  const catalogs = new Map(
+    filesUnder(web, /(?<!labels)\.json$/).flatMap((file) =>
+      Object.keys(JSON.parse(readFileSync(file, "utf8")) as object).map((key) => [
+        key.replace(/_(zero|one|two|few|many|other)$/, ""),
+        file,
+      ]),
+    ),
+  );
+  const modules = new Map(sourcesUnder("web/src").map((file) => [file, describeModule(file)]));
+  const missing = new Set<string>();
+  function open(entries: readonly string[], loadedBefore: ReadonlySet<string>): void {
+    const added = new Set(entries.filter((file) => !loadedBefore.has(file)));
+    for (const file of added)
+      for (const other of modules.get(file)?.imports ?? []) if (!loadedBefore.has(other)) added.add(other);
+    const loaded = new Set([...loadedBefore, ...added]);
+    const paths = new Set(
+      [...loaded].filter((file) => file.endsWith(".json")).map((file) => join(root, file)),
+    );
+    for (const file of added) {
+      const { keys = [], loadsLater = [] } = modules.get(file) ?? {};
+      for (const key of keys) {
+        const catalog = catalogs.get(key);
+        if (catalog !== undefined && !paths.has(catalog)) missing.add(`${key} in ${file}`);
+      }
+      for (const later of loadsLater) open([later], loaded);
+    }
+  }
+  // The app finds these files by their names.
+  const features = [...modules.keys()].filter((file) => /^web\/src\/[^/]+\/(feature|routes)\.ts$/.test(file));
+  open(["web/src/app.tsx", ...features], new Set());
+  assert.deepEqual([...missing], [], "Import the file that adds the catalog, or move the message.");
+});
+
+function describeModule(file: string) {
+  const all = importsOf(file).filter(({ line }) => !/^(import|export) type /.test(line));
+  const source = readFileSync(join(root, file), "utf8");
+  return {
+    imports: all.filter(({ line }) => !line.startsWith("import(")).map(({ to }) => to),
+    loadsLater: all.filter(({ line }) => line.startsWith("import(")).map(({ to }) => to),
+    keys: [...source.matchAll(/\btext\(\s*"([\w.]+)"/g)].map(([, key = ""]) => key),
+  };
+}

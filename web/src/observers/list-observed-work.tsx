@@ -76,7 +76,7 @@ function WorkCard({
     dueAt === null ? text("observed.undated") : text("observed.dueAt", { when: dateTimeIn(dueAt, timeZone) }),
     ...(isOwnDate ? [text("observed.ownDate")] : []),
     ...(receivedAt === null ? [] : [text("observed.receivedAt", { when: dateTimeIn(receivedAt, timeZone) })]),
-    ...(override === undefined ? [] : [text("grade.changedInGradebook")]),
+    ...(override === undefined ? [] : [text("observed.changedInGradebook")]),
   ];
   return (
     <>

@@ -12,6 +12,7 @@ import { Badge, EmptyState, type Tone } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
 import { lateRuleText } from "../deadlines/late-rule.ts";
 import "../messages.ts";
+import "../../shared/grading/grading.css";
 import "../assignments.css";
 
 const filters = {

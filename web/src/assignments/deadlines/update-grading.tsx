@@ -12,6 +12,7 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { useText } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "../../shared/grading/grading-messages.ts";
+import "../assignments.css";
 
 const schemes = ["single", "double_blind", "second_reads_first"] as const;
 const places = ["first", "second"] as const;
