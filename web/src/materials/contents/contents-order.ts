@@ -53,7 +53,7 @@ export function contentsOf(outline: Outline, items: readonly ContentsItem[]): Co
   ];
 }
 
-/** The modules that students see. Null stands for the items outside all modules. */
+/** The modules that students see. They also see the items outside all modules, whose module is null. */
 export function shownModuleIds({ modules, sections }: Outline): Set<string | null> {
   const isPublished = ({ state }: Pick<Module, "state">) => state !== "draft";
   const inSections = sections.filter(isPublished).flatMap((section) => section.modules);
