@@ -1,6 +1,7 @@
 /** Outages of Kafka and MLflow. `npm run prove -- kafka mlflow` uses the real servers. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { KafkaMessage } from "#engines/kafka/producer.ts";
 import type { TrackedRun } from "#engines/mlflow/client.ts";
@@ -9,6 +10,7 @@ import { personToken } from "#kernel/testing.ts";
 import { identitySlice } from "../../identity/slice.ts";
 import { studentIds } from "../fixtures.ts";
 import { openPredictions } from "../testing.ts";
+import { disclosed } from "./disclosure.ts";
 import { messagesFor } from "./stream-events.ts";
 
 const slices = [identitySlice({ coursesTaughtBy: async () => [] })];
@@ -105,4 +107,20 @@ test("an event is keyed by its student, once for each member of a group, or else
   assert.deepEqual(sent({ courseId: "c", personId: "teacher", studentId: "ada" }), ["ada 7"]);
   assert.deepEqual(sent({ courseId: "c", studentIds: ["ada", "ben"] }), ["ada 7", "ben 7-1"]);
   assert.deepEqual(sent({ courseId: "c", studentIds: [] }), ["c 7"]);
+});
+
+test("Kafka isn't told who asked, whose work is anonymous, who has an accommodation, or how someone who opted out studies", () => {
+  const sent = (type: string, data: JsonObject) =>
+    disclosed({ position: 7, type, data: { courseId: "c", ...data }, at: 0 }, new Set(["ben"])).data;
+  assert.deepEqual(sent("query.created", { queryId: "q", askerId: "ada" }), { courseId: "c", queryId: "q" });
+  const work = { submissionId: "s", studentId: "ada" };
+  assert.deepEqual(sent("submission.received", { ...work, studentIds: ["ada"], hidesNames: true }), {
+    courseId: "c",
+    hidesNames: true,
+  });
+  assert.deepEqual(sent("appeal.opened", { ...work, appealId: "a" }), { courseId: "c", studentId: "ada" });
+  assert.deepEqual(sent("quiz.accommodation-granted", { studentId: "ada" }), { courseId: "c" });
+  assert.deepEqual(sent("material.read", { personId: "ben" }), { courseId: "c" });
+  assert.deepEqual(sent("material.read", { personId: "ada" }), { courseId: "c", personId: "ada" });
+  assert.deepEqual(sent("attempt.submitted", { studentId: "ben" }), { courseId: "c", studentId: "ben" });
 });

@@ -7,18 +7,18 @@ import type { LoggedEvent } from "#kernel/declare/event.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
 import { eventLogStart } from "#kernel/events/event-log-ends.ts";
 import { schedule } from "../tables.ts";
+import { optedOutAmong } from "../training/examples.ts";
 import { deliver, openDelivery } from "./delivery.ts";
+import { disclosed, peopleIn } from "./disclosure.ts";
 
 /** Well below the 1 MB that a broker accepts by default. */
 const batchEventsMax = 500;
-/** The fields that say who an event is about, best first. */
-const personFields = ["studentId", "studentIds", "personId", "askerId"];
 
 export const streamEvents = schedule({
   name: "predictions.streamEvents",
   everyMs: 1_000,
   async run(run) {
-    const { kafka, restoredCopy } = run.services;
+    const { kafka, restoredCopy, slices } = run.services;
     const row = kafka === null ? null : await openDelivery(run, "kafka", kafka.address);
     if (kafka === null || row === null) return false;
     const { start, events } = await run.read(async (db) => ({
@@ -27,8 +27,11 @@ export const streamEvents = schedule({
     }));
     const last = events.at(-1);
     if (last === undefined) return false;
+    const people = new Set(events.flatMap(({ data }) => peopleIn(data)));
+    const optedOut = await optedOutAmong({ read: run.read, slices }, [...people]);
+    const source = `urn:lyceum:${restoredCopy.copyId}`;
     const isDelivered = await deliver(run, row, async () => {
-      await kafka.send(events.flatMap((event) => messagesFor(event, `urn:lyceum:${restoredCopy.copyId}`)));
+      await kafka.send(events.flatMap((event) => messagesFor(disclosed(event, optedOut), source)));
       // The log doesn't wait for Kafka, or an outage could fill the disk.
       const hasGap = row.delivered_at !== null && row.position < start;
       return { position: last.position, ...(hasGap && { gap_found_at: run.now }) };
@@ -42,10 +45,8 @@ export const streamEvents = schedule({
  * that it has its place in the order of each.
  */
 export function messagesFor({ position, type, data, at }: LoggedEvent, source: string): KafkaMessage[] {
-  const people = personFields
-    .map((field) => [data[field]].flat().filter((id) => typeof id === "string"))
-    .find((ids) => ids.length > 0);
-  const keys = people ?? [typeof data.courseId === "string" ? data.courseId : "school"];
+  const people = peopleIn(data);
+  const keys = people.length > 0 ? people : [typeof data.courseId === "string" ? data.courseId : "school"];
   return keys.map((key, index) => ({
     key,
     headers: { "content-type": "application/cloudevents+json" },

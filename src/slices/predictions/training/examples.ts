@@ -56,7 +56,11 @@ export async function loadExamples(
   return { examples, isSample: share < 1 };
 }
 
-async function optedOutAmong({ read, slices }: ExampleSource, personIds: readonly string[]) {
+/** Those of these people who have turned personalization off. */
+export async function optedOutAmong(
+  { read, slices }: Pick<ExampleSource, "read" | "slices">,
+  personIds: readonly string[],
+): Promise<Set<string>> {
   const optedOut = new Set<string>();
   for (let start = 0; start < personIds.length; start += peoplePerQuery) {
     const some = personIds.slice(start, start + peoplePerQuery);
