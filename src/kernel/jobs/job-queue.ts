@@ -1,6 +1,6 @@
 /** The queue for commands. A job is a row, written in the command's transaction. */
 import type { JsonObject } from "#base/json.ts";
-import type { Database } from "#engines/store/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { EnqueueOptions, JobType } from "../declare/job.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import { type EventLogTables, hasJobQueues } from "../events/event-log-tables.ts";
@@ -45,4 +45,25 @@ export async function enqueueJob<Input extends JsonObject>(
     queue: job.batchId ?? (typeof courseId === "string" ? courseId : type.name),
   });
   return id;
+}
+
+/**
+ * For work that only needs to be done once, however often it's asked for: gives the course's job that hasn't started
+ * yet this input. Returns false if there is none, so that one must be added.
+ */
+export async function updateWaitingJob<Input extends JsonObject & { readonly courseId: string }>(
+  database: Database,
+  type: JobType<Input>,
+  input: Input,
+): Promise<boolean> {
+  if (!(await hasJobQueues(database))) return false;
+  const { numUpdatedRows } = await tablesOf<EventLogTables>(database)
+    .updateTable("jobs")
+    .set({ input: JSON.stringify(input) })
+    .where("state", "=", "waiting")
+    .where("name", "=", type.name)
+    .where("queue", "=", input.courseId)
+    .where("attempt", "=", 0)
+    .executeTakeFirstOrThrow();
+  return numUpdatedRows > 0n;
 }

@@ -15,7 +15,7 @@ import { jobQueuesMigration } from "../events/event-log-tables.ts";
 import { kernelMigrations } from "../tables.ts";
 import { createDispatcher, retryDelayMs } from "./dispatcher.ts";
 import { findJob, type JobEntry, jobPage, requeueJob, withdrawJob } from "./job-admin.ts";
-import { enqueueJob } from "./job-queue.ts";
+import { enqueueJob, updateWaitingJob } from "./job-queue.ts";
 import { leaseMs } from "./leases.ts";
 import { jobAbout } from "./progress.ts";
 import { createWorker } from "./worker.ts";
@@ -139,6 +139,20 @@ eachEngine("lanes and leases", (engine) => {
     await runner({ ...doubling(), where: "anyNode" }).settle();
     assert.deepEqual(await results(), [14]);
     assert.equal((await job(id)).attempt, 1);
+  });
+
+  test("a course's job gets a newer input until it starts", async (t) => {
+    const { store, runner, enqueue, results } = await setUp(t, engine);
+    const update = async (courseId: string) =>
+      (
+        await store.write((tx) =>
+          updateWaitingJob(tx.database, { name: "results.double" }, { courseId, number: 5 }),
+        )
+      ).value;
+    await enqueue(1, { courseId: "art" });
+    assert.deepEqual([await update("art"), await update("law")], [true, false]);
+    await runner(doubling()).settle();
+    assert.deepEqual([await results(), await update("art")], [[10], false]);
   });
 
   test("a full lane doesn't hold up another", async (t) => {

@@ -1,13 +1,13 @@
 /** Reads a course's materials and questions, and updates its skills, prerequisites and matches. */
 import { z } from "zod";
-import { type JobRun, lanes } from "#kernel/declare/job.ts";
+import type { JobRun } from "#kernel/declare/job.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
 import { listMaterialOutline, openToAllStudents } from "#slices/materials/api.ts";
 import { passagesOfSources, StillReading } from "#slices/search/api.ts";
 import { skillsDerived } from "../events.ts";
 import { courseSkills, materialEdition, moduleTitles, skillRows } from "../map/skills.ts";
 import { job, type SkillsTables } from "../tables.ts";
-import { requestUpdate } from "../updates/requests.ts";
+import { requestUpdate, skillsLane } from "../updates/requests.ts";
 import { matchTasks } from "./match-tasks.ts";
 import {
   type ProposedSkill,
@@ -29,7 +29,7 @@ const indexWaitMs = 20_000;
 export const deriveSkills = job({
   name: "skills.deriveSkills",
   title: "Update the skills of a course",
-  lane: lanes.documents,
+  lane: skillsLane,
   inputSchema: Input,
   async run(run) {
     const { courseId } = run.input;

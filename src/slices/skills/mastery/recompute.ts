@@ -2,12 +2,11 @@
 import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
-import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { courseTimeZone, isLiveCourse, rolesIn, studentIdsOf } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { job, type SkillsTables, type StudentMasteryTable } from "../tables.ts";
-import { requestUpdate } from "../updates/requests.ts";
+import { requestUpdate, skillsLane } from "../updates/requests.ts";
 import { countClassAnswers, studentsAtOnce } from "./class-answers.ts";
 import { loadCourseModel } from "./course-model.ts";
 import { loadSkillAssigner, type StudentsQuestion, shownEvidence } from "./evidence.ts";
@@ -81,7 +80,7 @@ export async function saveStudents(
 export const recomputeClass = job({
   name: "skills.recomputeClass",
   title: "Recompute the mastery of a class",
-  lane: lanes.bulk,
+  lane: skillsLane,
   inputSchema: z.object({ courseId: z.string() }),
   async run({ input: { courseId }, read, write, progress, services: { slices }, now: startedAt }) {
     progress(0, "Counting answers");

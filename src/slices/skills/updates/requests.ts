@@ -1,9 +1,13 @@
 /** Notes what is out of date. Many requests for the same thing become one update. */
 import { type Kysely, sql } from "kysely";
+import type { Lane } from "#kernel/declare/job.ts";
 import type { SkillsTables, SkillUpdatesTable } from "../tables.ts";
 
 /** Edits come in bursts, and the search index needs a moment to follow them. */
 export const settlingMs = 3_000;
+
+/** An upgrade or a new model starts a job for every course. Uploads, imports and erasures must not wait for those. */
+export const skillsLane: Lane = { name: "skills", runningMax: 2 };
 
 export interface UpdateRequest {
   readonly courseId: string;

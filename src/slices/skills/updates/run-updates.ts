@@ -3,6 +3,7 @@ import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
+import { updateWaitingJob } from "#kernel/jobs/job-queue.ts";
 import { liveCourseIds } from "#slices/courses/api.ts";
 import { deriveSkills } from "../deriving/derive-skills.ts";
 import { masteryUpdated } from "../events.ts";
@@ -59,11 +60,17 @@ async function updateStudents(
   });
 }
 
-async function startJob(step: Step<SkillsTables>, update: SkillUpdatesTable): Promise<void> {
-  if (!(await completeUpdate(step.tx, update))) return;
+/** A large class takes a minute, and each edit of a quiz asks for it. So a course has one waiting job of each kind. */
+async function startJob({ tx, enqueue }: Step<SkillsTables>, update: SkillUpdatesTable): Promise<void> {
+  if (!(await completeUpdate(tx, update))) return;
   const courseId = update.course_id;
-  if (update.kind === "class") await step.enqueue(recomputeClass, { courseId });
-  else await step.enqueue(deriveSkills, { courseId, position: await eventLogEnd(step.tx) });
+  if (update.kind === "class") {
+    if (!(await updateWaitingJob(tx, recomputeClass, { courseId })))
+      await enqueue(recomputeClass, { courseId });
+  } else {
+    const input = { courseId, position: await eventLogEnd(tx) };
+    if (!(await updateWaitingJob(tx, deriveSkills, input))) await enqueue(deriveSkills, input);
+  }
 }
 
 async function updateSchool(run: Run, update: SkillUpdatesTable): Promise<void> {
