@@ -6,9 +6,10 @@ import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
+import { tokenOf } from "#kernel/testing.ts";
 import type { BuiltCourse, Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
-import { numberQuestion } from "#slices/games/fixtures.ts";
+import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import { updateSkillsNow } from "#slices/skills/api.ts";
 
@@ -49,6 +50,15 @@ eachCourse("practice with the question bank", used, (built) => {
     await refused("nothing_to_practice", "practice.startRound", {});
   });
 
+  test("a quiz or game that no one took has revealed nothing", async () => {
+    const itemId = await newItem();
+    await buildQuiz(built(), [{ itemId }], { closesAt: inHours(1) });
+    const homework = { settings: { pace: "homework" }, closesAt: inHours(1) };
+    const game = await buildGame(built(), homework, [numberQuestion(8)]);
+    await wait(2 * hourMs);
+    assert.deepEqual(await availability(itemId, ...game.itemIds), ["reserved", "unused"]);
+  });
+
   test("a quiz's questions join once it has closed for the last student, but not those added afterward", async () => {
     const asked = await newItem({ category: ["Week 1"] });
     const draw = { pool: { category: ["Week 1"] }, count: 1 };
@@ -56,6 +66,7 @@ eachCourse("practice with the question bank", used, (built) => {
     const { courseId } = built().course;
     const extension = { courseId, quizId, studentId: built().people.classmate.id, closesAt: inHours(3) };
     await call("quizzes.setAccommodation", extension, "instructor");
+    await buildAttempt(built(), quizId);
     await wait(2 * hourMs);
     assert.deepEqual(await availability(asked), ["reserved"]);
     await wait(2 * hourMs);
@@ -276,5 +287,36 @@ eachCourse("practice without any questions", used, (built) => {
     assert.deepEqual(await terms("classmate"), []);
     await derive();
     assert.deepEqual(await terms("classmate"), ["Delta"]);
+  });
+});
+
+eachCourse("practice after anonymous work", used, (built) => {
+  const { call } = callsOf(built);
+
+  test("a grader who views the course as a student doesn't see the skills that their submission unlocked", async () => {
+    const { test: school, people } = built();
+    const { courseId } = built().course;
+    const work = { title: "Essay", pointsMax: 10, published: true, isAnonymous: true };
+    const { assignmentId } = await call("assignments.createAssignment", work, "instructor");
+    const page = { title: "Earth", text: chapter, published: true };
+    const { materialId, version } = await call("materials.createPage", page, "instructor");
+    await updateSkillsNow(school.kernel, courseId);
+    await school.must(people.instructor.token, "materials.setMaterialRelease", {
+      materialId,
+      version,
+      after: [{ kind: "assignment", id: assignmentId }],
+    });
+    const uploadId = await school.upload(`person:${people.student.id}`, "essay.txt", Buffer.from("Mine."));
+    await school.must(people.student.token, "assignments.submitAssignment", { assignmentId, uploadId });
+    await school.kernel.settle();
+    async function seenBy(token: string) {
+      const read = <Name extends OperationName>(name: Name) =>
+        school.must<OutputOf<Name>>(token, name, { courseId });
+      const { skills, cards } = await read("practice.getOverview");
+      return [(await read("skills.getMastery")).skills.length, skills.length, cards.total];
+    }
+    assert.deepEqual(await seenBy(people.student.token), [2, 2, 6]);
+    const view = { viewerId: people.instructor.id, courseId };
+    assert.deepEqual(await seenBy(tokenOf({ ...people.student.actor, view })), [0, 0, 0]);
   });
 });

@@ -1,5 +1,6 @@
 /** How practice takes part in mastery, progress and the tutor. */
 import { tablesOf } from "#engines/store/port.ts";
+import { isToldToOthers } from "#kernel/access/view.ts";
 import { on } from "#kernel/declare/event.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { lastActive, learningEvidence, practiceOffers } from "#slices/courses/api.ts";
@@ -54,6 +55,7 @@ export const roundsForTutor = practiceOffers(
       courseId,
       studentId: personOf(actor).personId,
       now,
+      isForGraders: isToldToOthers(actor),
     });
     if (places.length === 0) return questions.size === 0 ? null : { title: "", path: roundPath(courseId) };
     const skill = places

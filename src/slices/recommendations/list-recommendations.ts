@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { isToldToOthers } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, coursePolicy, only, studies } from "#slices/courses/api.ts";
 import { interestsOf, practiceRulesOf } from "#slices/practice/api.ts";
@@ -95,7 +96,7 @@ function latestFirst(items: readonly CourseItem[]): CourseItem[] {
 /** The materials that teach pinned and weak skills. `excluded` also has those that only teach excluded skills. */
 async function skillSignals(db: Db, { actor, courseId, slices, now }: StudentInCourse, isPersonal: boolean) {
   const rules = await practiceRulesOf(db, courseId);
-  const question = { slices, courseId, studentId: actor.personId, now };
+  const question = { slices, courseId, studentId: actor.personId, now, isForGraders: isToldToOthers(actor) };
   const skills = isPersonal
     ? (await masteryOfStudent(db, question)).skills
     : (await skillsOfStudent(db, question)).map((skill) => ({ ...skill, level: "not_started" }));

@@ -1,4 +1,5 @@
 /** Tells practice which questions the games keep secret, and which they have revealed. */
+import type { SqlBool } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import { itemUses, type UseState } from "#slices/items/api.ts";
 import { frozenQuestions, isOver, itemIdsIn } from "../game/games.ts";
@@ -8,10 +9,22 @@ export const itemsInGames = itemUses(async (database, { courseId, now }) => {
   const games = await tablesOf<GamesTables>(database)
     .selectFrom("games")
     .selectAll()
+    .select(({ exists, selectFrom }) =>
+      exists(
+        selectFrom("game_players")
+          .select("game_id")
+          .whereRef("game_id", "=", "games.id")
+          .where("person_id", "is not", null),
+      ).as("was_played"),
+    )
     .where("course_id", "=", courseId)
+    // It never ends, and would keep the questions that the class missed out of practice for good.
+    .where("practice_of", "is", null)
     .orderBy("id")
     .execute();
-  return games.map((game) => ({
+  // A rehearsal with simulated players has shown the class nothing, and neither has homework that no one played.
+  const counted = games.filter((game) => game.was_played || game.graded === 1 || !isOver(game, now));
+  return counted.map((game) => ({
     title: game.title,
     // A live game that ended early didn't ask the rest.
     itemIds: itemIdsIn(frozenQuestions(game).slice(0, game.question_count)),
@@ -20,7 +33,7 @@ export const itemsInGames = itemUses(async (database, { courseId, now }) => {
   }));
 });
 
-function stateOf(game: GamesTable, now: number): UseState {
-  if (isOver(game, now)) return { state: "revealed", askedAt: game.created_at };
+function stateOf(game: GamesTable & { readonly was_played: SqlBool }, now: number): UseState {
+  if (game.was_played && isOver(game, now)) return { state: "revealed", askedAt: game.created_at };
   return { state: game.graded === 1 ? "reserved" : "open" };
 }

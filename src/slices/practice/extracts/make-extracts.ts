@@ -14,7 +14,8 @@ import type { PracticeExtractsTable } from "../tables.ts";
 export type NewExtract = Omit<PracticeExtractsTable, "course_id" | "material_id" | "position">;
 
 const sentenceLengthMax = 400;
-const blank = "\\_\\_\\_\\_\\_";
+/** As long as a gap in an excerpt, so that a question is recognized when it's copied into the bank. */
+const blank = "\\_\\_\\_";
 
 const idOf = (kind: NewExtract["kind"], text: string) =>
   hash("sha256", `${kind}:${text.toLowerCase()}`).slice(0, 32);

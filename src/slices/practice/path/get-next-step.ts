@@ -39,7 +39,7 @@ export const getNextStep = operation({
     const found = [];
     for (const { courseId } of courses)
       if (!closed.some((book) => book.courseId === courseId))
-        found.push(await stepsInCourse({ db, slices, courseId, studentId, now }));
+        found.push(await stepsInCourse({ db, slices, courseId, studentId, now, isForGraders: false }));
     // Courses take turns.
     const steps = found
       .sort((one, other) => one.practicedAt - other.practicedAt)

@@ -17,6 +17,8 @@ export interface Practicing {
   readonly courseId: string;
   readonly studentId: string;
   readonly now: number;
+  /** Whether someone views the course as the student. Then anonymous work must not open anything. */
+  readonly isForGraders: boolean;
 }
 
 export interface Question {
@@ -30,9 +32,9 @@ export type Catalog = Awaited<ReturnType<typeof loadCatalog>>;
 
 /** The rules of the course, and the materials that the student can open and that aren't excluded. */
 export async function loadCatalog(practicing: Practicing) {
-  const { db, courseId, studentId, now } = practicing;
+  const { db, courseId, studentId, now, isForGraders } = practicing;
   const rules = await practiceRulesOf(db, courseId);
-  const all = await readingOfStudent(db, { courseId, studentId, now, isForGraders: false });
+  const all = await readingOfStudent(db, { courseId, studentId, now, isForGraders });
   const reading = all.filter(({ id, locks }) => locks.length === 0 && !rules.excluded.has(id));
   const open = new Set(reading.map(({ id }) => id));
   const materials = (await listMaterialOutline(db, courseId)).filter(({ materialId }) =>

@@ -8,9 +8,9 @@ export type Student = Awaited<ReturnType<typeof loadStudent>>;
 
 /** Answers in quizzes and games count too, so no one has to practice what they have already shown. */
 export async function loadStudent(practicing: Practicing) {
-  const { db, slices, courseId, studentId, now } = practicing;
+  const { db, studentId, now } = practicing;
   const catalog = await loadCatalog(practicing);
-  const mastery = await masteryOfStudent(db, { slices, courseId, studentId, now });
+  const mastery = await masteryOfStudent(db, practicing);
   const questions = await questionsOfSkills(practicing, catalog, mastery.skills);
   const learner: Learner = {
     skills: mastery.skills.flatMap(({ skillId: id, prerequisiteIds }) => {

@@ -1,5 +1,6 @@
 /** Loads a person's rounds, and turns their rows into questions and results. */
 import { present } from "#base/assert.ts";
+import { isToldToOthers } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -32,7 +33,14 @@ export async function requirePractice(
   { actor, now, slices, input: { courseId } }: Call,
 ): Promise<Practicing> {
   await requireOpenBook({ database: db, actor, now, slices }, courseId);
-  return { db, slices, courseId, studentId: personOf(actor).personId, now };
+  return {
+    db,
+    slices,
+    courseId,
+    studentId: personOf(actor).personId,
+    now,
+    isForGraders: isToldToOthers(actor),
+  };
 }
 
 /**

@@ -13,24 +13,43 @@ export const itemsInQuizzes = itemUses(async (database, { courseId, now }) => {
   const quizzes = await quizzesIn(database, [courseId]);
   if (quizzes.length === 0) return [];
   const isVisible = await loadVisibility(database, quizzes);
-  const rules = await loadClassRules(tablesOf<QuizzesTables>(database), [courseId]);
+  const db = tablesOf<QuizzesTables>(database);
+  const rules = await loadClassRules(db, [courseId]);
+  const taken = await db
+    .selectFrom("quizzes")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where(({ exists, selectFrom }) =>
+      exists(selectFrom("quiz_attempts").select("quiz_id").whereRef("quiz_id", "=", "quizzes.id")),
+    )
+    .execute();
+  const takenIds = new Set(taken.map(({ id }) => id));
   return quizzes.map((quiz) => {
     const sections = sectionsOf(quiz);
     return {
       title: quiz.title,
       itemIds: fixedIdsOf(sections),
       pools: sections.flatMap(({ slots }) => slots.flatMap(({ draw }) => draw?.pool ?? [])),
-      ...(isVisible(quiz) ? stateOf(quiz, rules, now) : { state: "reserved" }),
+      ...(isVisible(quiz)
+        ? stateOf(quiz, rules, { now, wasTaken: takenIds.has(quiz.id) })
+        : { state: "reserved" }),
     };
   });
 });
 
-/** Exams stay secret for good, because instructors use their questions again. */
-function stateOf(quiz: QuizzesTable, rules: ClassRules, now: number): UseState {
+/**
+ * Exams stay secret for good, because instructors use their questions again. A closed quiz that no one took has shown
+ * nothing: it was probably published too late, and will get a new date.
+ */
+function stateOf(
+  quiz: QuizzesTable,
+  rules: ClassRules,
+  { now, wasTaken }: { readonly now: number; readonly wasTaken: boolean },
+): UseState {
   if (isExam(quiz)) return { state: "reserved" };
   const { closes_at: closesAt } = quiz;
   const isOver = closesAt !== null && Math.max(...rules.closingDates(quiz)) <= now;
-  if (isOver && Math.max(...partsShownFrom(quiz, rules)) <= now)
+  if (wasTaken && isOver && Math.max(...partsShownFrom(quiz, rules)) <= now)
     return { state: "revealed", askedAt: closesAt };
   return { state: quiz.graded === 1 ? "reserved" : "open" };
 }

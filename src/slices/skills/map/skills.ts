@@ -33,8 +33,11 @@ export interface StudentQuestion {
   readonly courseId: string;
   readonly studentId: string;
   readonly now: number;
-  /** Set it if the answer is for staff: a skill that anonymous work has unlocked would tell them who submitted. */
-  readonly isForGraders?: boolean;
+  /**
+   * Whether staff see the answer, also by viewing the course as the student. A skill that anonymous work has unlocked
+   * would tell them who submitted.
+   */
+  readonly isForGraders: boolean;
 }
 
 export type EditableField = "title" | "sources" | "prerequisites";
@@ -91,7 +94,7 @@ export async function courseSkills(database: Database, courseId: string): Promis
 export async function skillsOfStudent(database: Database, question: StudentQuestion): Promise<Skill[]> {
   const rows = await skillRows(database, question.courseId);
   if (rows.length === 0) return [];
-  const reading = await readingOfStudent(database, { isForGraders: false, ...question });
+  const reading = await readingOfStudent(database, question);
   const open = new Set(reading.filter(({ locks }) => locks.length === 0).map(({ id }) => id));
   const hasDrafts = rows.some((row) => sourcesOf(row).some((source) => source.draftEdition !== undefined));
   const materials = hasDrafts ? await listMaterialOutline(database, question.courseId) : [];

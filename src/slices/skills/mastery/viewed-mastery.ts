@@ -1,5 +1,6 @@
 /** A student's mastery for the API, whether they or their instructor is looking. */
 import type { z } from "zod";
+import { isToldToOthers } from "#kernel/access/view.ts";
 import type { ReadContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { type InCourse, teaches } from "#slices/courses/api.ts";
@@ -18,7 +19,7 @@ export async function viewedMastery({ input, found: { courseId, access }, actor,
     courseId,
     studentId,
     now,
-    isForGraders: teaches(access),
+    isForGraders: teaches(access) || isToldToOthers(actor),
   });
   return {
     ...mastery,
