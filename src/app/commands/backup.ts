@@ -13,11 +13,12 @@ import { snapshotInSqlite } from "../backup/other-places.ts";
 import { checkBackup } from "../backup/restore.ts";
 import { backupOfRunningNode } from "../control-socket.ts";
 import { exits } from "../lifecycle/run-node.ts";
-import { openOwnStore } from "../move/places.ts";
+import { openOwnStore, placeOf } from "../move/places.ts";
 import { openBlobs } from "../open-blobs.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { version } from "../version.ts";
+import { databaseState } from "./database-state.ts";
 import { progressLine, sizeText } from "./progress.ts";
 
 /** Writes the backup, reads it again to check every hash, and only then gives it its name. */
@@ -32,7 +33,7 @@ export async function backup(config: Config, file: string, say: (text: string) =
   const progress = progressLine(say);
   try {
     const running = config.databaseUrl === null ? await backupOfRunningNode(paths.data) : null;
-    const source = running ?? ownBackup(config, progress.show);
+    const source = running ?? ownBackup(config, progress.show, say);
     await pipeline(
       Readable.from(
         counted(source, (bytes) => progress.show(`Writing ${sizeText(bytes)}`)),
@@ -58,9 +59,22 @@ export async function backup(config: Config, file: string, say: (text: string) =
 }
 
 /** Backs up a stopped node or a school on PostgreSQL, by opening its store. */
-async function* ownBackup(config: Config, progress: (text: string) => void): AsyncGenerator<Uint8Array> {
+async function* ownBackup(
+  config: Config,
+  progress: (text: string) => void,
+  say: (text: string) => void,
+): AsyncGenerator<Uint8Array> {
   await using cleanUp = new AsyncDisposableStack();
   const school = await openOwnStore(config, cleanUp);
+  const state = await databaseState(school);
+  if (state.kind === "empty")
+    throw new ConfigError(`There is no school in ${placeOf(config)}. Check the settings.`);
+  if (state.kind === "arriving") throw new ConfigError(`No backup was created. ${state.problem}`);
+  // It's still allowed, as the way back if the new database is lost.
+  if (state.kind === "moved")
+    say(
+      "Warning: the school has moved away from this database, so this backup has no work from after the move.\n",
+    );
   const parts = { config, store: school, clock: systemClock, random: systemRandom, log: () => {} };
   const blobs = cleanUp.adopt(await openBlobs(parts), (each) => each.close());
   const store =

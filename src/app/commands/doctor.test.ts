@@ -1,14 +1,18 @@
-/** What `lyceum doctor` says about ports. Its other findings are tested with backups and the master key. */
+/** What `lyceum doctor` says about ports and about databases without a school. Its other findings are tested with backups and the master key. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { moveMigration, saveMove } from "#engines/store/move/move-table.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
+import { openOwnStore } from "../move/places.ts";
 import { readConfig } from "../settings/config.ts";
 import { withoutModel } from "../testing/environment.ts";
+import { backup } from "./backup.ts";
 import { examine } from "./doctor.ts";
 
 test("a port in use is only blamed on another program if the node can't be running", async (t) => {
@@ -30,3 +34,49 @@ test("a port in use is only blamed on another program if the node can't be runni
   assert.match((await saidWith(null)) ?? "", /used by another program/);
   assert.match((await saidWith(database.url)) ?? "", /fine if this node is running/);
 });
+
+for (const engine of ["sqlite", "postgres"] as const)
+  test(`doctor and backup don't vouch for a database that is empty, half filled or left behind (${engine})`, async () => {
+    await using cleanUp = new AsyncDisposableStack();
+    const data = await mkdtemp(join(tmpdir(), "lyceum-doctor-"));
+    cleanUp.defer(() => rm(data, { recursive: true }));
+    const database = engine === "postgres" ? await createTestDatabase() : null;
+    cleanUp.defer(() => database?.drop());
+    const flags = {
+      data,
+      "http-port": "0",
+      "grpc-port": "0",
+      ...(database && { "database-url": database.url }),
+    };
+    const { config } = readConfig({ flags, environment: withoutModel, file: null });
+    const file = join(data, "school.backup");
+    async function assertOnlyProblem(words: RegExp): Promise<void> {
+      const [first, ...others] = (await examine(config)).filter(({ level }) => level !== "ok");
+      assert.equal(first?.level, "error");
+      assert.match(first.message, words);
+      assert.deepEqual(others, []);
+    }
+    async function setMove(state: "arriving" | "moved"): Promise<void> {
+      await using opened = new AsyncDisposableStack();
+      const store = await openOwnStore(config, opened);
+      await store.migrate([moveMigration]);
+      await store.write(({ database }) => saveMove(database, { id: "move", state, place: "elsewhere" }));
+    }
+
+    await assertOnlyProblem(/There is no school in .* lyceum serve/);
+    await assert.rejects(
+      backup(config, file, () => {}),
+      /There is no school in/,
+    );
+
+    await setMove("arriving");
+    await assertOnlyProblem(/hasn't completely arrived from elsewhere.* run it again/);
+    await assert.rejects(
+      backup(config, file, () => {}),
+      /hasn't completely arrived/,
+    );
+    assert.equal(existsSync(file), false);
+
+    await setMove("moved");
+    await assertOnlyProblem(/has moved to elsewhere/);
+  });

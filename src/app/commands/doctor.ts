@@ -15,9 +15,11 @@ import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { unreadableFiles } from "../lifecycle/service-user.ts";
 import { foreignKey, readMasterKey } from "../master-key.ts";
+import { placeOf } from "../move/places.ts";
 import { embedderFinding } from "../open-embedder.ts";
 import { type Config, describeConfig, type Provenance } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import { type DatabaseState, databaseState } from "./database-state.ts";
 import { fileFindings } from "./file-findings.ts";
 import { chatModelFindings } from "./model-findings.ts";
 import { sizeText } from "./progress.ts";
@@ -44,27 +46,22 @@ export async function examine(config: Config): Promise<Finding[]> {
   const paths = dataPathsOf(config);
   // A node on PostgreSQL has no control socket, so there is no way to tell.
   const runs = config.databaseUrl === null ? await isNodeRunning(paths.data) : null;
-  const isSchool = config.databaseUrl !== null || existsSync(paths.store);
+  const state = await stateOf(config);
+  const isSchool = state.kind === "school";
   return [
     nodeFinding(),
     clockFinding(),
     ...(await folderFindings(paths.data)),
-    ...(config.databaseUrl === null
-      ? existsSync(paths.store)
-        ? verifyDataFolder(paths.store)
-        : [
-            {
-              level: "error" as const,
-              message: `There is no school in ${paths.data}. Choose its folder with --data, or create a new school there with lyceum serve.`,
-            },
-          ]
-      : await (await import("../fleet/findings.ts")).fleetFindings(config, () => readSchool(config))),
+    ...(await databaseFindings(config, state)),
+    ...(config.databaseUrl !== null && config.busUrl !== null
+      ? [await (await import("../fleet/findings.ts")).busFinding(config)]
+      : []),
     ...(config.logArchive !== null && config.databaseUrl === null && existsSync(paths.store)
       ? [archiveFinding(paths.store, config.logArchive)]
       : []),
     ...(isSchool ? [...(await closedFindings(config)), ...(await jobFindings(config))] : []),
     ...(isSchool ? await fileFindings(config, () => readSchool(config)) : []),
-    await keyFinding(config, paths.masterKey, isSchool),
+    ...("problem" in state ? [] : [await keyFinding(config, paths.masterKey, isSchool)]),
     ...unreadableFiles(config).map((message) => ({ level: "error" as const, message })),
     ...(await certificateFindings(config)),
     ...(await clusterFindings(paths.cluster, Date.now())),
@@ -77,6 +74,37 @@ export async function examine(config: Config): Promise<Finding[]> {
       : []),
     ...(runs ? await checkupFindings(paths.data) : []),
   ];
+}
+
+type State = DatabaseState | { readonly kind: "unreachable"; readonly problem: string };
+
+async function stateOf(config: Config): Promise<State> {
+  const engine = config.databaseUrl === null ? "sqlite" : "postgres";
+  if (engine === "sqlite" && !existsSync(dataPathsOf(config).store)) return { kind: "empty" };
+  try {
+    const store = await readSchool(config);
+    const state = await databaseState({ ...store, engine }).finally(() => store.close());
+    // A node of a cluster has no tables until the leader has sent them.
+    return engine === "sqlite" && state.kind === "empty" ? { kind: "school" } : state;
+  } catch (error) {
+    // Checking the folder finds out more.
+    if (engine === "sqlite") return { kind: "school" };
+    const advice = `Check the address, and that this machine can reach ${placeOf(config)}.`;
+    return { kind: "unreachable", problem: `${(error as Error).message} ${advice}` };
+  }
+}
+
+async function databaseFindings(config: Config, state: State): Promise<readonly Finding[]> {
+  if ("problem" in state) return [{ level: "error", message: state.problem }];
+  if (state.kind === "school")
+    return config.databaseUrl === null
+      ? verifyDataFolder(dataPathsOf(config).store)
+      : (await import("../fleet/findings.ts")).fleetFindings(config, () => readSchool(config));
+  const advice =
+    config.databaseUrl === null
+      ? "Choose its folder with --data, or create a new school there with lyceum serve."
+      : "The database answers, but it's empty. Create a new school there with lyceum serve, or bring yours with lyceum move or lyceum restore.";
+  return [{ level: "error", message: `There is no school in ${placeOf(config)}. ${advice}` }];
 }
 
 /** A restored school that is still closed looks broken to everyone but admins. */

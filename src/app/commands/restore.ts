@@ -65,6 +65,7 @@ export async function restore(
     `Restored ${restored.rows} rows and ${restored.files} files into ${placeOf(config)}, as of ${made}. Everything was checked.\n`,
   );
   for (const note of notes) say(note);
+  say("The school starts closed. An admin can open it in the web app, or with: lyceum system open-school\n");
   if (!existsSync(paths.masterKey))
     say(
       `Now copy the school's master key to ${paths.masterKey}. Backups don't include it, and the school can't start without it.\n`,

@@ -11,19 +11,10 @@ import type { Config } from "../settings/config.ts";
 import { busCheck, hostOf } from "./engine-checks.ts";
 import { problemText } from "./fleet-text.ts";
 
-/** What the running nodes report, and whether this machine reaches the database and the bus with its settings. */
+/** What the running nodes report. */
 export async function fleetFindings(
   config: Config,
   openStore: () => Promise<Pick<Store, "read" | "close">>,
-): Promise<Finding[]> {
-  return [
-    ...(await reportedFindings(config, openStore)),
-    ...(config.busUrl === null ? [] : [await busFinding(config)]),
-  ];
-}
-
-async function reportedFindings(
-  ...[config, openStore]: Parameters<typeof fleetFindings>
 ): Promise<Finding[]> {
   const database = `PostgreSQL at ${hostOf(config.databaseUrl ?? "")}`;
   const ok = (message: string): Finding => ({ level: "ok", message });
@@ -49,7 +40,8 @@ async function reportedFindings(
   ];
 }
 
-async function busFinding(config: Config): Promise<Finding> {
+/** Whether this machine reaches the bus with its settings. */
+export async function busFinding(config: Config): Promise<Finding> {
   try {
     // With a key of its own, so that the school's nodes hear nothing of it.
     const opened = await openSharedBus({ config, masterKey: random.bytes(32), clock, random, log: () => {} });

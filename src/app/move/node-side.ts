@@ -47,6 +47,13 @@ export function departureOfNode(data: string, isInCluster: boolean): Departure &
   };
 }
 
+/** What to do about a database that `move` has closed for changes. */
+export function whyClosed({ state, place }: Move): string {
+  return state === "moved"
+    ? `This school has moved to ${place}. Start Lyceum with the settings for that place.`
+    : `This school's move to ${place} was interrupted. To finish it, run lyceum move again. To stay here, add --cancel.`;
+}
+
 /** Refuses a school that has moved away. Waits for one that is arriving, so that new nodes can be started early. */
 export async function untilSchoolIsHere(store: Store, isInCluster: boolean, log: Log): Promise<void> {
   // A node of a cluster may have no data yet, and its leader is needed to finish or cancel a move.
@@ -55,14 +62,8 @@ export async function untilSchoolIsHere(store: Store, isInCluster: boolean, log:
       isInCluster && error instanceof Unavailable ? null : Promise.reject(error),
     );
   let move = await look();
-  if (move?.state === "moved")
-    throw new MoveRefused(
-      `This school has moved to ${move.place}. Start Lyceum with the settings for that place.`,
-    );
-  if (move?.state === "leaving" && !isInCluster)
-    throw new MoveRefused(
-      `This school's move to ${move.place} was interrupted. To finish it, run lyceum move again. To stay here, add --cancel.`,
-    );
+  if (move?.state === "moved" || (move?.state === "leaving" && !isInCluster))
+    throw new MoveRefused(whyClosed(move));
   if (move?.state !== "arriving") return;
   const unfinished = `The school hasn't completely arrived from ${move.place}.`;
   // This node would keep the folder locked.
