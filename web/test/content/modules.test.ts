@@ -178,6 +178,28 @@ test("selecting, removing and stepping show students nothing by accident, and on
   assert.equal(state, "draft");
 });
 
+test("uploads continue while the instructor is on another page", async () => {
+  const course = { code: "UP-1", term: "Autumn", title: "Uploads" };
+  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
+  const page = await demo.openAs("ines", `/courses/${courseId}`);
+  const hasLeft = Promise.withResolvers<void>();
+  await page.route("**/api/v1/uploads", (route) => hasLeft.promise.then(() => route.continue()));
+  const choosing = page.waitForEvent("filechooser");
+  await button(page, say("materials.choose")).click();
+  await (await choosing).setFiles(
+    ["One", "Two"].map((name) => ({
+      name: `${name}.md`,
+      mimeType: "text/markdown",
+      buffer: Buffer.from(name),
+    })),
+  );
+  await page.locator(`main a[href="/courses/${courseId}/home"]`).click();
+  await page.getByText(say("firstSteps.students")).waitFor();
+  hasLeft.resolve();
+  await page.goBack();
+  await lists(page, say("materials.list"), ["One", "Two"]);
+});
+
 test("a page that has been open since before an upgrade loads the new code, and keeps what was typed", async () => {
   const page = await demo.openAs("mira", `/courses/${demo.courseId}/queries/new`);
   const title = page.getByLabel(say("title"), { exact: true });

@@ -6,12 +6,13 @@ import { Loaded } from "../../frame/loaded.tsx";
 import { lazyPart } from "../../lazy-part.ts";
 import { News, ToDo } from "../../progress/get-today.tsx";
 import { ModuleProgress } from "../../progress/module-progress.tsx";
-import { useCourse } from "../../shared/course/course-context.ts";
+import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { NextStep } from "../../shared/practice/next-step.tsx";
 import { useText } from "../../ui/text.ts";
 import { AnnouncementCard } from "../announcements/announcement-card.tsx";
 import { RoleBadge } from "../members/role-badge.tsx";
+import { FirstSteps } from "./first-steps.tsx";
 import "../messages.ts";
 
 const TopDecisions = lazyPart(
@@ -28,6 +29,7 @@ export function CourseHomePage() {
       {(data) => (
         <div className="today">
           <div className="stack-wide">
+            {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
             <NextStep courseId={courseId} />
             <ToDo today={data} isInCourse />
             <LatestAnnouncement course={course} />

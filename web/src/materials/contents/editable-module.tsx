@@ -5,9 +5,9 @@ import { command } from "../../client.ts";
 import type { Outline } from "../../contract.ts";
 import { OutlineActions } from "../../courses/outline/outline-actions.tsx";
 import { refresh } from "../../data.ts";
+import { useBackgroundUploads } from "../../shared/files/background-uploads.ts";
 import { titleOfFile } from "../../shared/files/file-kind.ts";
 import { UploadList } from "../../shared/files/upload-list.tsx";
-import { useUploads } from "../../shared/files/upload-queue.ts";
 import { places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -35,14 +35,17 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
   const router = useRouter();
   const card = useRef<HTMLElement>(null);
   const fileInput = useRef<HTMLInputElement>(null);
-  const { queue, items: uploads } = useUploads(async (uploadId, file, key) => {
-    const input = { courseId, moduleId, uploadId, title: titleOfFile(file.name), titleFromDocument: true };
-    await command("materials.courseMaterialUpload", input, key);
-    await refresh();
-  });
+  const { queue, items: uploads } = useBackgroundUploads(
+    moduleId ?? courseId,
+    async (uploadId, file, key) => {
+      const input = { courseId, moduleId, uploadId, title: titleOfFile(file.name), titleFromDocument: true };
+      await command("materials.courseMaterialUpload", input, key);
+      await refresh();
+    },
+  );
   const dropProps = useDropTarget(card, { editor, queue, positionAt: () => ({ moduleId, beforeId: null }) });
   const unfinished = uploads.filter(({ state }) => state !== "done");
-  const showUploads = useEffectEvent(() => onExpand(true));
+  const showUploads = useEffectEvent(() => unfinished.length > 0 && onExpand(true));
   useEffect(() => {
     if (uploads.length > 0) showUploads();
   }, [uploads.length]);
@@ -63,7 +66,12 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
       icon: "book",
       run: () => editor.open({ about: "page", moduleId }),
     },
-    { id: "link", label: text("add.link"), icon: "out", run: () => editor.open({ about: "link", moduleId }) },
+    {
+      id: "link",
+      label: text("add.link"),
+      icon: "link",
+      run: () => editor.open({ about: "link", moduleId }),
+    },
     {
       id: "assignment",
       label: text("add.assignment"),

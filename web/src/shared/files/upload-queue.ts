@@ -25,6 +25,8 @@ export interface UploadItem {
   readonly error: unknown;
 }
 
+export const isBusy = ({ state }: UploadItem) => state === "sending" || state === "checking";
+
 /** Runs after the upload. Gets the upload's id and one key per file. */
 export type Finish = (uploadId: string, file: File, key: string) => Promise<void>;
 
@@ -104,7 +106,7 @@ export class UploadQueue {
   }
 
   #next(): void {
-    if (this.#items.some(({ state }) => state === "sending" || state === "checking")) return;
+    if (this.#items.some(isBusy)) return;
     const item = this.#items.find(({ state }) => state === "waiting");
     if (item) void this.#send(item);
   }
@@ -245,13 +247,13 @@ export function useUploads(finish: Finish): Uploads {
   });
   useEffect(() => () => queue.stop(), [queue]);
   const items = useSyncExternalStore(queue.subscribe, queue.items);
-  const isBusy = items.some(({ state }) => state === "sending" || state === "checking");
+  const isUploading = items.some(isBusy);
   useEffect(() => {
-    if (!isBusy) return;
+    if (!isUploading) return;
     const ask = (event: BeforeUnloadEvent) => event.preventDefault();
     addEventListener("beforeunload", ask);
     return () => removeEventListener("beforeunload", ask);
-  }, [isBusy]);
+  }, [isUploading]);
   const pending = items.filter(({ state }) => state !== "done" && state !== "failed").length;
   return { queue, items, pending };
 }
