@@ -58,7 +58,7 @@ function OneSubmission({ submissionId }: { readonly submissionId: string }) {
 
 function Waiting({ error, onRetry }: { readonly error: unknown; readonly onRetry: () => void }) {
   return (
-    <div className="page">
+    <div className="page grader">
       <UnsentNotes />
       <ErrorNotice error={error} onRetry={onRetry} />
       {error === null && <Skeleton lines={6} />}
@@ -105,7 +105,7 @@ function Desk({ found, onStale }: DeskProps) {
 
   return (
     // The keys are shortcuts for the buttons inside.
-    <div className="grade-page" onKeyDownCapture={onKeyDown}>
+    <div className="grade-page grader" onKeyDownCapture={onKeyDown}>
       <header className="reader-head">
         <PlaceLink look="quiet" icon="back" href={places.submissions(courseId, assignmentId)}>
           {text("grading.back")}
