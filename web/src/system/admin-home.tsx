@@ -1,6 +1,7 @@
 /** An admin's home: what is left to set up, and whether all is well. */
 import { useRead } from "../data.ts";
 import { useMe } from "../frame/me.ts";
+import { PlaceLink } from "../shared/links/place-link.tsx";
 import { Line } from "../shared/short-list.tsx";
 import { Badge, bytesText, relativeText } from "../ui/pieces.tsx";
 import { text, useText } from "../ui/text.ts";
@@ -31,7 +32,13 @@ export function AdminHome() {
             {steps.map(({ name, href, isDone }) => (
               <li key={name} data-done={isDone || undefined}>
                 <Line href={href} title={text(`admin.step.${name}`)} facts={[text(`admin.hint.${name}`)]} />
-                {isDone && <Badge tone="good">{text("done")}</Badge>}
+                {isDone ? (
+                  <Badge tone="good">{text("done")}</Badge>
+                ) : (
+                  <PlaceLink href={href} look="plain">
+                    {text("admin.start")}
+                  </PlaceLink>
+                )}
               </li>
             ))}
           </ul>

@@ -113,7 +113,7 @@ function actionsOf(editor: ContentsEditor, { id, material }: ContentsItem): Menu
   const remove = { id: "remove", icon: "close", run: () => void editor.remove([id]) } as const;
   if (material === null) return [...moves, { ...remove, label: text("materials.takeOut") }];
   const dialogs = [
-    { about: "edit", label: text("edit"), icon: "task" },
+    { about: "edit", label: text("edit"), icon: "edit" },
     { about: "release", label: text("release.action"), icon: "clock" },
     { about: "history", label: text("history.action"), icon: "again" },
     { about: "captions", label: text("captions.action"), icon: "play" },

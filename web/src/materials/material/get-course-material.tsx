@@ -143,7 +143,7 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
             </IfOpen>
           )}
           {course.data?.mayTeach && isOpen(course.data) && material.kind === "page" && (
-            <PlaceLink look="quiet" icon="task" href={places.editPage(courseId, materialId)}>
+            <PlaceLink look="quiet" icon="edit" href={places.editPage(courseId, materialId)}>
               {text("page.edit")}
             </PlaceLink>
           )}

@@ -16,7 +16,7 @@ import { Button } from "../../ui/button.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { PageTitle } from "../../ui/pieces.tsx";
 import { useText } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
+import { reasonOf, toast } from "../../ui/toast.tsx";
 import "../messages.ts";
 import "../../shared/files/reader.css";
 import "../../shared/messages.ts";
@@ -84,6 +84,8 @@ function Editor({ material, saved, begun }: EditorProps) {
   const [conflict, setConflict] = useState<{ base: string; theirs: string; revision: number } | null>(null);
   const save = useCommand("materials.savePage");
   const discard = useCommand("materials.discardPageDraft");
+  const publish = useCommand("materials.publishMaterials");
+  const isDraft = material.state === "draft";
   const isUntouched = useRef(unsent === null);
 
   useEffect(() => {
@@ -121,7 +123,7 @@ function Editor({ material, saved, begun }: EditorProps) {
     setConflict({ base: before?.text ?? "", theirs: theirs.text, revision: theirs.revision });
   }
 
-  async function saveNow() {
+  async function saveNow({ publishes = false } = {}) {
     try {
       await save.run({ materialId, baseRevision: base, text: source });
     } catch (error) {
@@ -129,7 +131,12 @@ function Editor({ material, saved, begun }: EditorProps) {
       return;
     }
     forgetDraft(name);
-    toast(text("page.saved", { title }));
+    try {
+      if (publishes) await publish.run({ courseId, materialIds: [materialId], published: true });
+      toast(text(publishes ? "page.published" : "page.saved", { title }));
+    } catch (error) {
+      toast(text("page.notPublished", { reason: reasonOf(error) }), undefined, { stays: true });
+    }
     router.history.push(places.material(courseId, materialId));
   }
 
@@ -158,6 +165,7 @@ function Editor({ material, saved, begun }: EditorProps) {
           {text(`page.${kept}`)}
         </span>
         <Button
+          look="quiet"
           onPress={() =>
             void discard.run({ materialId }).then(
               () => {
@@ -165,7 +173,7 @@ function Editor({ material, saved, begun }: EditorProps) {
                 forgetDraft(name);
                 setSource(saved.text);
                 setBase(saved.revision);
-                toast(text("page.discarded"));
+                toast(text("page.discarded"), () => settle(source, base));
               },
               () => {},
             )
@@ -173,9 +181,22 @@ function Editor({ material, saved, begun }: EditorProps) {
         >
           {text("page.discard")}
         </Button>
-        <Button look="primary" isPending={save.isPending} onPress={() => void saveNow()}>
+        <Button
+          look={isDraft ? "plain" : "primary"}
+          isPending={save.isPending}
+          onPress={() => void saveNow()}
+        >
           {text("page.save")}
         </Button>
+        {isDraft && (
+          <Button
+            look="primary"
+            isPending={save.isPending || publish.isPending}
+            onPress={() => void saveNow({ publishes: true })}
+          >
+            {text("page.publish")}
+          </Button>
+        )}
       </div>
       {conflict === null ? (
         <ErrorNotice error={save.error ?? discard.error} />

@@ -48,7 +48,7 @@ export function kindOfMaterial({ kind, file }: Pick<Material, "kind" | "file">):
 }
 
 export function iconOfKind(kind: FileKind): IconName {
-  if (kind === "link") return "next";
+  if (kind === "link" || kind === "image" || kind === "slides") return kind;
   if (kind === "audio" || kind === "video") return "play";
   return kind === "pdf" || kind === "page" ? "book" : "file";
 }
