@@ -20,7 +20,10 @@ export const inactiveDays = 14;
 const comparedShareMin = 0.2;
 /** In percent, for courses without letter grades. */
 export const usualPassMark = 50;
-/** Grades are falling if the latest ones are this many percentage points below the earlier ones. */
+/**
+ * Grades are falling if the latest ones are this many percentage points below the earlier ones, beyond the class's own
+ * fall. Otherwise one hard assignment would put most of the class on the list.
+ */
 const fallMin = 20;
 const latestGrades = 2;
 
@@ -94,6 +97,8 @@ export interface ClassFacts {
   readonly hasContents: boolean;
   /** What half of the class has read or exceeded, as a share of what counts for each student. */
   readonly medianShare: number;
+  /** By how many percentage points the grades of half the class fell. Never below 0. */
+  readonly medianFall: number;
 }
 
 export interface StudentFacts extends Pick<StudentProgress, "count" | "lastActiveAt"> {
@@ -104,8 +109,26 @@ export interface StudentFacts extends Pick<StudentProgress, "count" | "lastActiv
 }
 
 export function medianShare(students: readonly Pick<StudentFacts, "count">[]): number {
-  const shares = students.map(readShare).sort((one, other) => one - other);
-  return shares.at(Math.floor((shares.length - 1) / 2)) ?? 0;
+  return lowMedian(students.map(readShare));
+}
+
+export function medianFall(students: readonly Pick<StudentFacts, "standing">[]): number {
+  const trends = students.flatMap(({ standing }) => trendOf(standing) ?? []);
+  return Math.max(0, lowMedian(trends.map(({ earlier, latest }) => earlier - latest)));
+}
+
+function lowMedian(values: readonly number[]): number {
+  return values.toSorted((one, other) => one - other).at(Math.floor((values.length - 1) / 2)) ?? 0;
+}
+
+/** The means of the latest grades and of those before, in percent. Null if there are too few. */
+function trendOf(standing: GradeStanding | undefined): { earlier: number; latest: number } | null {
+  const grades = (standing?.work ?? []).toSorted(byDate).flatMap(({ percent }) => percent ?? []);
+  if (grades.length <= latestGrades) return null;
+  return {
+    earlier: Math.round(mean(grades.slice(0, -latestGrades))),
+    latest: Math.round(mean(grades.slice(-latestGrades))),
+  };
 }
 
 function readShare({ count: { read, materials } }: Pick<StudentFacts, "count">): number {
@@ -115,7 +138,7 @@ function readShare({ count: { read, materials } }: Pick<StudentFacts, "count">):
 /** What the fixed rules find, the most important first. */
 export function warningsOf(
   student: StudentFacts,
-  { now, hasContents, medianShare: median }: ClassFacts,
+  { now, hasContents, medianShare: median, medianFall: classFall }: ClassFacts,
 ): HelpReason[] {
   const { count, lastActiveAt, since, standing } = student;
   const warnings: HelpReason[] = [];
@@ -125,12 +148,9 @@ export function warningsOf(
   const idleDays = Math.floor((now - (lastActiveAt ?? since)) / dayMs);
   if (hasContents && idleDays >= inactiveDays)
     warnings.push({ kind: "inactive", count: lastActiveAt === null ? null : idleDays, of: null });
-  const grades = (standing?.work ?? []).toSorted(byDate).flatMap(({ percent }) => percent ?? []);
-  if (grades.length > latestGrades) {
-    const earlier = Math.round(mean(grades.slice(0, -latestGrades)));
-    const latest = Math.round(mean(grades.slice(-latestGrades)));
-    if (earlier - latest >= fallMin) warnings.push({ kind: "falling_grades", count: latest, of: earlier });
-  }
+  const trend = trendOf(standing);
+  if (trend !== null && trend.earlier - trend.latest >= classFall + fallMin)
+    warnings.push({ kind: "falling_grades", count: trend.latest, of: trend.earlier });
   if (median >= comparedShareMin && count.materials > 0 && readShare(student) < median / 2)
     warnings.push({ kind: "reading", count: count.read, of: Math.round(median * count.materials) });
   return warnings;

@@ -7,7 +7,7 @@ import { activeVersion } from "#slices/predictions/api.ts";
 import { withPercent } from "../counting.ts";
 import { HelpBand, type StudentProgress } from "../schema.ts";
 import { excusedIn, readingOfClass, type Sources, workOfClass } from "../sources.ts";
-import { forecast, medianShare, warningsOf, withWarnings } from "./assessment.ts";
+import { forecast, medianFall, medianShare, warningsOf, withWarnings } from "./assessment.ts";
 import { type GradedClass, loadClass } from "./class-record.ts";
 import { featuresAsOf } from "./features.ts";
 import { helpModel } from "./trainable.ts";
@@ -45,6 +45,7 @@ export async function loadClassProgress(
     now,
     hasContents: facts.some(({ count }) => count.materials + count.assignments > 0),
     medianShare: medianShare(facts),
+    medianFall: medianFall(facts),
   };
   const students = facts.map((student): AssessedStudent => {
     const { personId, count, late, missing, lastActiveAt, standing } = student;

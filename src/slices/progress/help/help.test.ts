@@ -6,6 +6,7 @@ import type { WorkRecord } from "#slices/courses/api.ts";
 import {
   forecast,
   inactiveDays,
+  medianFall,
   medianShare,
   type StudentFacts,
   warningsOf,
@@ -117,7 +118,7 @@ const counted = (read: number) => ({ read, materials: 10, handedIn: 2, assignmen
 const warnings = (facts: Partial<StudentFacts>, ofClass = {}) =>
   warningsOf(
     { count: counted(10), lastActiveAt: now - dayMs, since: 0, ...facts },
-    { now, hasContents: true, medianShare: 0.8, ...ofClass },
+    { now, hasContents: true, medianShare: 0.8, medianFall: 0, ...ofClass },
   );
 
 test("fixed rules notice students who are inactive or read little", () => {
@@ -145,4 +146,18 @@ test("a failing total is urgent even if the whole class has one, and falling gra
   assert.deepEqual(graded(75, [90, 90, 70, 50]), [{ kind: "falling_grades", count: 60, of: 90 }]);
   assert.deepEqual([graded(50, [50]), graded(75, [100, 50]), graded(75, [50, 70, 90])].flat(), []);
   assert.equal(withWarnings(assessed(student("x", usual)), graded(20, [20])).band, "high");
+});
+
+test("hard assignments don't put the whole class on the list", () => {
+  const students = [70, 70, 75, 65, 40].map((latest) => {
+    const { work } = student(
+      "x",
+      [100, 100, latest, latest].map((grade) => [1, grade] as const),
+    );
+    return { standing: { total: 80, passMark: null, work } };
+  });
+  assert.deepEqual(
+    students.flatMap((each) => warnings(each, { medianFall: medianFall(students) })),
+    [{ kind: "falling_grades", count: 40, of: 100 }],
+  );
 });

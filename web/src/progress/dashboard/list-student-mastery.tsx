@@ -13,6 +13,8 @@ import { LevelLegend, LevelMark } from "./levels.tsx";
 
 type Listed = ReadOutput<"progress.listStudentMastery">;
 
+/** With more skills, their titles only fit sideways. */
+const uprightTitlesMax = 10;
 const everyModule = "all";
 /** The general contents have an empty id, which a select can't show. */
 const general = "general";
@@ -75,7 +77,12 @@ function HeatMap({ courseId, skills, rows }: HeatMapProps) {
   return (
     <>
       <LevelLegend />
-      <section className="heat-map" aria-label={text("classSkills.table")} tabIndex={0}>
+      <section
+        className="heat-map"
+        data-few={skills.length <= uprightTitlesMax || undefined}
+        aria-label={text("classSkills.table")}
+        tabIndex={0}
+      >
         <table>
           <thead>
             <tr>
