@@ -54,6 +54,8 @@ const imperative = new RegExp(
 );
 /** The head of a table in a PDF, or a heading in bold. */
 const label = /^\*\*[^*:.]+\*\*(?:$| `)/;
+/** "3. **Draw.** A circle for …" is a step with a title, and defines nothing. */
+const titledStep = /^\d+[.)]\s+\*\*[^*]+\.\*\*/;
 const instructs = new RegExp(
   `^${anyOf(`imagine suppose consider assume let try see look visit watch click read write enter explain describe identify discuss
     explore notice think hold take add ask find create print test run use define calculate compute call divide check given make`)} (?!is|are|of)`,
@@ -99,7 +101,10 @@ export function statementsOf(passage: Prose): Statement[] {
         isRow: part.kind === "row",
         opensParagraph: position === 0 && parts[at - 1]?.block !== part.block,
         standsAlone:
-          !isAside && isWhole(markdown, part) && ![leansBack, pointsAway].some((each) => each.test(text)),
+          !isAside &&
+          !(position === 0 && titledStep.test(part.markdown)) &&
+          isWhole(markdown, part) &&
+          ![leansBack, pointsAway].some((each) => each.test(text)),
       };
     }),
   );

@@ -271,7 +271,7 @@ eachCourse("generated questions", [materialsSlice, searchSlice, modelsSlice, ite
     assert.equal(new Set(now.drafts.map(({ source }) => source.quote)).size, 3);
     built().test.clock.advance(generationRetentionMs + 1);
     await settle();
-    await assert.rejects(get(which), /no set of drafts/);
+    await assert.rejects(get(which), { code: "not_found" });
     assert.equal(await inBank(), 1);
   });
 

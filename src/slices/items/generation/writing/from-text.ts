@@ -117,12 +117,21 @@ function gapIn(fact: Fact, wrong: readonly string[], { articleOf }: Vocabulary):
     (/^(?::| [–—] |,? (?:and|or) )/.test(after) && wrong.length > 0)
   )
     return null;
+  // "Rigel: about 12,000 kelvin" is a row of figures, and doesn't say what to fill in.
+  if (
+    before === "" &&
+    after.startsWith(":") &&
+    termsOf(after.replaceAll(/\d/g, "")).size < cluesMin.definition
+  )
+    return null;
   // If "a" or "an" would rule out an option, each option brings its own.
   const article = /\b(an?) $/i.exec(before)?.[1]?.toLowerCase();
   const movesArticle = article !== undefined && wrong.some((option) => articleOf(option) !== article);
   const lead = movesArticle ? before.slice(0, -article.length - 1) : before;
   const [key = "", ...distractors] = [answer, ...wrong]
-    .map((option, at) => (movesArticle ? `${at === 0 ? article : articleOf(option)} ${option}` : option))
+    .map((option, at) =>
+      movesArticle ? `${at === 0 ? article : articleOf(option)} ${option}`.trim() : option,
+    )
     .map((option) => plainInlineText(lead === "" ? capitalized(option) : option));
   return { text: lead + gapMark + after, key, distractors };
 }

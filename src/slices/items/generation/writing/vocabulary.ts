@@ -47,15 +47,22 @@ export function vocabularyOf(sentences: readonly string[]) {
     /** Whether a sentence says that `one` is an `other`, is also called that, or includes it. */
     isKindOf: (one: string, other: string) =>
       after(one).some((rest) => kindOf.exec(rest)?.[1]?.includes(bare(other).replace(/s$/, ""))),
-    /** As the text has it ("a unit", "an hour"), or else by the first letter. */
-    articleOf(phrase: string): "a" | "an" {
-      const uses = (article: string) => count(` ${article} ${phrase}`) + count(`\n${article} ${phrase}`);
+    /** As the text has it ("a unit", "an hour", none in "Recursion is"), or else by the first letter. */
+    articleOf(phrase: string): "a" | "an" | "" {
+      const uses = (article: string) =>
+        [" ", "\n"]
+          .flatMap((space) => endsOf(`${space}${article} ${bare(phrase)}`, lower))
+          .filter((end) => !/\p{L}/u.test(lower.charAt(end))).length;
+      const opensSentence = `\n${lower}`.includes(`\n${bare(phrase)} `);
+      if (opensSentence && uses("a") + uses("an") === 0) return "";
       return (uses("an") - uses("a") || Number(/^[aeiou]/.test(bare(phrase)))) > 0 ? "an" : "a";
     },
     /** A phrase with its capital only if it's a name. */
     inSentence(phrase: string): string {
       const small = phrase.charAt(0).toLowerCase() + phrase.slice(1);
-      const asName = Number(/.\p{Lu}|['’]s /u.test(phrase)) + count(` ${phrase}`, "exact");
+      // "RecursionError" doesn't make "Recursion" a name.
+      const asWord = endsOf(` ${phrase}`, exact).filter((end) => !/\p{Lu}/u.test(exact.charAt(end)));
+      const asName = Number(/.\p{Lu}|['’]s /u.test(phrase)) + asWord.length;
       return asName > count(small, "exact") ? phrase : small;
     },
     /** The term in the same number as `like`, so that grammar gives nothing away. Null if the text has no such form. */
