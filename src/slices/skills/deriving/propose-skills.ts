@@ -1,5 +1,6 @@
 /** Proposes the skills of a course from its modules, materials and headings. */
 import { foldText } from "#base/folding.ts";
+import { isTerm } from "#engines/prose/defined-terms.ts";
 import { teachingPartsOf } from "#engines/prose/statements.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { SkillSource } from "../map/skills.ts";
@@ -105,10 +106,15 @@ function skillsOfHeadings(material: ReadMaterial, isTopic: (section: Section) =>
   return topics.map(({ title, heading, place, text }) => ({
     origin: `heading:${material.materialId}:${foldText(shortened(title))}`,
     moduleId: material.moduleId,
-    title: shortened(title),
+    title: shortened(namesTopic(title, text) ? title : `${title} (${material.title})`),
     sources: [sourceIn(material, { heading, place })],
     text,
   }));
+}
+
+/** A heading such as "Do it yourself" is no term and shares no word with its text. It means nothing on its own. */
+function namesTopic(title: string, text: string): boolean {
+  return isTerm(title.replace(/^the /i, "")) || shareIn(termsOf(title), termsOf(text)) > 0;
 }
 
 function skillOfMaterial(material: ReadMaterial): ProposedSkill {

@@ -37,15 +37,15 @@ export function MasteryMap({ studentId }: { readonly studentId: string | undefin
             </div>
             <SkillGraph skills={skills} studentId={studentId}>
               {({ skillId, level, answers, right }) => (
-                <>
-                  <div className="row row-apart">
+                <div className="row">
+                  <div className="skill-standing">
                     <LevelBadge level={level} />
                     {answers > 0 && (
                       <span className="faint">{text("skills.rightOf", { right, count: answers })}</span>
                     )}
                   </div>
                   {studentId === undefined && <SkillButtons skillId={skillId} />}
-                </>
+                </div>
               )}
             </SkillGraph>
             {studentId === undefined && (
