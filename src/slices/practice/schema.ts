@@ -23,7 +23,7 @@ export type RoundKind = z.output<typeof RoundKind>;
 export const Passage = z
   .object({
     title: z.string().describe("Of the material."),
-    quote: z.string().describe("Plain text."),
+    quote: z.string().describe("Plain text. Empty if only the place is known."),
     path: pathField,
   })
   .meta({ id: "PracticePassage", description: "A place in the course's materials." });

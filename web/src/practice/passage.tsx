@@ -18,6 +18,7 @@ export function PassageLink({ passage }: { readonly passage: Passage }) {
 }
 
 export function PassageQuote({ passage }: { readonly passage: Passage }) {
+  if (passage.quote === "") return <PassageLink passage={passage} />;
   return (
     <figure className="practice-passage">
       <blockquote dir="auto">{passage.quote}</blockquote>

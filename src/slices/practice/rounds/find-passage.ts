@@ -8,8 +8,10 @@ import { courseIdField } from "#slices/courses/api.ts";
 import { solutionOf, type Variant } from "#slices/items/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { closedBookRefusals, retrieve, type Search, stillReadable } from "#slices/search/api.ts";
+import { courseSkills } from "#slices/skills/api.ts";
 import { openExtract } from "../extracts/extracts.ts";
 import { practicesInCourse } from "../policy.ts";
+import type { Catalog, Practicing } from "../questions/catalog.ts";
 import { Passage, positionField, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadRound, loadVariant, requirePractice } from "./rounds.ts";
@@ -33,16 +35,38 @@ export const findPassage = operation({
     const { courseId, roundId, position } = context.input;
     const asked = await context.read(async (db) => {
       const practicing = await requirePractice(db, context);
-      const { rows, questions } = await loadRound(practicing, roundId);
+      const { rows, questions, catalog } = await loadRound(practicing, roundId);
       const row = rows.find((each) => each.position === position && each.answered_at !== null);
       if (row === undefined) throw new Refusal("not_found", "You haven't answered this question.");
       const extract = questions.get(row.question_id)?.extract;
-      return extract ? openExtract(db, courseId, extract) : loadVariant(practicing, row);
+      if (extract) return openExtract(db, courseId, extract);
+      return {
+        variant: await loadVariant(practicing, row),
+        section: await sectionOfSkill(practicing, catalog, row.skill_id),
+      };
     });
-    return "passage" in asked ? asked.passage : search(context, courseId, asked);
+    return "passage" in asked
+      ? asked.passage
+      : ((await search(context, courseId, asked.variant)) ?? asked.section);
   },
   handle: async ({ facts }) => ({ passage: facts }),
 });
+
+/** Where the skill is taught, for a question that no single sentence explains. Only in a material that the student can open. */
+async function sectionOfSkill(
+  { db, courseId }: Practicing,
+  { reading }: Catalog,
+  skillId: string,
+): Promise<Passage | null> {
+  const skill = (await courseSkills(db, courseId)).find((each) => each.skillId === skillId);
+  for (const { materialId, place } of skill?.sources ?? []) {
+    const material = reading.find(({ id }) => id === materialId);
+    if (material === undefined) continue;
+    const path = placeAddress(materialSubject.path({ courseId, id: materialId }), place, "");
+    return { title: material.title, quote: "", path };
+  }
+  return null;
+}
 
 async function search(engines: Search, courseId: string, variant: Variant): Promise<Passage | null> {
   const { response, feedback } = solutionOf(variant);

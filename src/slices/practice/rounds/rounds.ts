@@ -61,7 +61,7 @@ export async function loadRound(practicing: Practicing, roundId: string) {
   const catalog = await loadCatalog(practicing);
   const allowed = await catalog.questions(all.map(({ question_id }) => question_id));
   const questions = new Map(allowed.map((question) => [question.id, question]));
-  return { round, questions, rows: all.filter(({ question_id }) => questions.has(question_id)) };
+  return { round, catalog, questions, rows: all.filter(({ question_id }) => questions.has(question_id)) };
 }
 
 /** All questions of a round, in order. */

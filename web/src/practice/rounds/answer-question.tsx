@@ -139,7 +139,7 @@ function Feedback({
         {passage && <PassageQuote passage={passage} />}
       </section>
       <div className="practice-actions">
-        <AskAbout courseId={address.courseId} about={passage?.quote ?? item.text} />
+        <AskAbout courseId={address.courseId} about={passage?.quote || item.text} />
         <Button look="primary" type="submit" autoFocus aria-describedby="feedback">
           {text("practice.continue")}
         </Button>
