@@ -72,6 +72,9 @@ function Catalog() {
     { enabled: isStudent, live: false },
   );
   const chosen = search === "" ? (recommended.data?.items ?? []) : [];
+  const isOther = ({ course }: CatalogCourse) =>
+    !chosen.some((each) => each.course.courseId === course.courseId);
+  const hasOthers = list.hasNextPage || list.data?.pages.some(({ items }) => items.some(isOther));
   return (
     <>
       <div className="catalog-field">
@@ -89,22 +92,24 @@ function Catalog() {
           <CatalogCards courses={chosen} />
         </section>
       )}
-      <section className="stack" aria-labelledby="all-courses">
-        <h2 id="all-courses">{text("catalog.all")}</h2>
-        <Paged of={list}>
-          {(items: readonly CatalogCourse[]) =>
-            items.length > 0 ? (
-              <CatalogCards courses={items} />
-            ) : (
-              <EmptyState
-                icon="book"
-                title={text(search === "" ? "catalog.none" : "catalog.noneFound")}
-                hint={text(search === "" ? "catalog.noneHint" : "catalog.noneFoundHint")}
-              />
-            )
-          }
-        </Paged>
-      </section>
+      {(chosen.length === 0 || hasOthers) && (
+        <section className="stack" aria-labelledby="all-courses">
+          <h2 id="all-courses">{text(chosen.length > 0 ? "catalog.more" : "catalog.all")}</h2>
+          <Paged of={list}>
+            {(items: readonly CatalogCourse[]) =>
+              items.length > 0 ? (
+                <CatalogCards courses={items.filter(isOther)} />
+              ) : (
+                <EmptyState
+                  icon="book"
+                  title={text(search === "" ? "catalog.none" : "catalog.noneFound")}
+                  hint={text(search === "" ? "catalog.noneHint" : "catalog.noneFoundHint")}
+                />
+              )
+            }
+          </Paged>
+        </section>
+      )}
     </>
   );
 }
