@@ -13,8 +13,8 @@ test("the drafts that are counted are those that someone else's sign-in deletes"
     },
   };
   Object.assign(globalThis, { removeEventListener() {} });
-  Object.defineProperty(globalThis, "localStorage", { value: storage });
-  Object.defineProperty(globalThis, "sessionStorage", { value: {} });
+  Object.defineProperty(globalThis, "localStorage", { value: storage, configurable: true });
+  Object.defineProperty(globalThis, "sessionStorage", { value: {}, configurable: true });
   openDraftsOf("pat");
   assert.equal(countDrafts(), 2);
   openDraftsOf("sam");

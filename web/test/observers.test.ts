@@ -48,7 +48,7 @@ test("a student gives a code, a tutor reads how they are doing, and the student 
     .click();
   await student.getByText(say("observers.none")).waitFor();
   await tutor.reload();
-  await tutor.getByText("There is no").waitFor();
+  await tutor.getByText("doesn't exist, or you can't see it").waitFor();
   await tutor.goto("/");
   await tutor.getByRole("link", { name: "Mira Osei" }).waitFor();
   assert.equal(await tutor.getByRole("link", { name: "Jonas Weber" }).count(), 0);

@@ -49,7 +49,8 @@ async function lookAt(page: Page, path: string): Promise<void> {
   assert(filled.length <= 1, `Only one button on a page is filled, not these: ${filled.join(", ")}`);
   assert.deepEqual(await findings(page), []);
   const [width, scrolls] = await page.evaluate(() => [
-    document.querySelector("h1")?.getBoundingClientRect().width ?? 0,
+    // Not its box, because screens for practice only have their title for screen readers.
+    document.querySelector("h1")?.scrollWidth ?? 0,
     document.documentElement.scrollWidth > document.documentElement.clientWidth,
   ]);
   assert(Number(width) > 40, "the heading is drawn with a font");

@@ -4,8 +4,8 @@ import { type BlobStore, StorageUnavailable } from "#engines/blobs/port.ts";
 import type { SharedBus } from "#engines/bus/port.ts";
 import type { ModelHost } from "#engines/chat/host.ts";
 import type { Store } from "#engines/store/port.ts";
-import { serverName } from "#engines/store/postgres/server.ts";
 import { clockWarnings } from "#engines/store/postgres/primary-watch.ts";
+import { serverName } from "#engines/store/postgres/server.ts";
 import type { NodeReport } from "#slices/cluster/api.ts";
 import type { Config } from "../settings/config.ts";
 

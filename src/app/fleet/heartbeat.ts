@@ -77,7 +77,11 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
       clock: { aheadMs, marginMs: latencyMs / 2 },
       hears: heardNodes(),
       diskFreeBytes: (await options.diskSpace()).freeBytes,
-      engines: [{ kind: "database", product: "PostgreSQL", address, latencyMs, problem: null }, ...replicas, ...others],
+      engines: [
+        { kind: "database", product: "PostgreSQL", address, latencyMs, problem: null },
+        ...replicas,
+        ...others,
+      ],
       warnings: otherWarnings,
     };
   }

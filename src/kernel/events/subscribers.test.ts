@@ -238,7 +238,8 @@ eachEngine("followers", (engine) => {
 
   test("a local subscriber that is ahead of a restored PostgreSQL rebuilds, and misses no new event", async (t) => {
     const { store, follow } = await setUp(t, engine);
-    if (store.engine === "sqlite") return t.skip("a restore needs an empty data folder");
+    // On SQLite, a restore needs an empty data folder, so no subscriber can be ahead.
+    if (store.engine === "sqlite") return;
     await emit(store, "a");
     const { subscriber, state } = localSubscriber(500);
     const subscribers = await follow(subscriber);

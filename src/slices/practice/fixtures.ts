@@ -6,7 +6,11 @@ import { listMaterialOutline } from "#slices/materials/api.ts";
 import type { PracticeTables } from "./tables.ts";
 
 /** Gives a material a flashcard without waiting for the job that reads it. Returns the card's id. */
-export async function buildCard({ kernel }: TestKernel, courseId: string, materialId: string): Promise<string> {
+export async function buildCard(
+  { kernel }: TestKernel,
+  courseId: string,
+  materialId: string,
+): Promise<string> {
   const key = { course_id: courseId, material_id: materialId };
   const text = { prompt: "Cell", content: "The unit of life.", quote: "A cell is the unit of life." };
   await kernel.store.write(async ({ database }) => {

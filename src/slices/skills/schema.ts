@@ -29,12 +29,9 @@ export const prerequisiteIdsField = z
   .array(idField("a skill of the same course"))
   .max(prerequisitesMax)
   .meta({ description: "The skills to learn first." });
-export const materialIdsField = z
-  .array(idField("a material of the same course"))
-  .max(sourcesMax)
-  .meta({
-    description: "The materials that teach it. Students see the skill once they can open one of them.",
-  });
+export const materialIdsField = z.array(idField("a material of the same course")).max(sourcesMax).meta({
+  description: "The materials that teach it. Students see the skill once they can open one of them.",
+});
 
 export const SavedSkill = z.object({ skillId: z.string(), version: z.int() }).meta({ id: "SavedSkill" });
 

@@ -141,7 +141,10 @@ eachCourse("skills", [...used, skillsSlice], (built) => {
   test("students never learn of skills in drafts, not even from a heading that was just deleted", async () => {
     assert.deepEqual(titles(await own()), ["Tides", "Eclipses"]);
     const { skillId } = named(await map(), "Galaxies");
-    await assert.rejects(call("skills.explainMastery", { ...inCourse(), skillId }, "student"), /doesn't exist/);
+    await assert.rejects(
+      call("skills.explainMastery", { ...inCourse(), skillId }, "student"),
+      /doesn't exist/,
+    );
     const draft = {
       ...inCourse(),
       moduleId,

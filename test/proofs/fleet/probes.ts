@@ -97,7 +97,8 @@ export function startProbes(url: string, token: string) {
   async function lookAtCluster(): Promise<void> {
     const { fleet } = JSON.parse((await request("/api/v1/cluster/get-cluster")).body) as ClusterState;
     // Which nodes say so changes with each heartbeat.
-    for (const { title } of fleet?.problems ?? []) seen.problems.add(title.replace(/^.* can't use/, "… can't use"));
+    for (const { title } of fleet?.problems ?? [])
+      seen.problems.add(title.replace(/^.* can't use/, "… can't use"));
     await sleep(1_000);
   }
 

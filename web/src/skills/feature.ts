@@ -3,6 +3,12 @@ import type { Feature } from "../feature.ts";
 
 export const feature: Feature = {
   tabs: {
-    skills: { path: "/skills", place: "study", order: 40, shownTo: "participants", needs: ["materials", "quizzes"] },
+    skills: {
+      path: "/skills",
+      place: "study",
+      order: 40,
+      shownTo: "participants",
+      needs: ["materials", "quizzes"],
+    },
   },
 };

@@ -25,12 +25,10 @@ type Listed = Pick<z.output<typeof Subject>, "subjectId" | "title" | "detail">;
 
 const Input = z.strictObject({
   courseId: courseIdField,
-  list: z
-    .enum(["skills", "materials", "bank", "generated", "cards"])
-    .meta({
-      id: "PracticeList",
-      description: "`generated` are the questions that were made from materials.",
-    }),
+  list: z.enum(["skills", "materials", "bank", "generated", "cards"]).meta({
+    id: "PracticeList",
+    description: "`generated` are the questions that were made from materials.",
+  }),
   ...pageFields,
 });
 

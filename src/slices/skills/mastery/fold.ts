@@ -98,11 +98,20 @@ function afterAnswer(
     rightInARow: wasRight ? before.rightInARow + 1 : 0,
   };
   const level = levelOf(chance, counts);
-  return { ...counts, level, chance, lastAt: at, masteredAt: level === "mastered" ? (before.masteredAt ?? at) : null };
+  return {
+    ...counts,
+    level,
+    chance,
+    lastAt: at,
+    masteredAt: level === "mastered" ? (before.masteredAt ?? at) : null,
+  };
 }
 
 /** One slip never makes a skill weak. */
-function levelOf(chance: number, { answers, right, rightInARow }: Pick<SkillMastery, "answers" | "right" | "rightInARow">) {
+function levelOf(
+  chance: number,
+  { answers, right, rightInARow }: Pick<SkillMastery, "answers" | "right" | "rightInARow">,
+) {
   if (chance >= weakBelow) return rightInARow >= rightInARowToMaster ? "mastered" : "learning";
   return answers >= answersToTell && answers - right > 1 ? "needs_practice" : "learning";
 }

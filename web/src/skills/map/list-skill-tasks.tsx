@@ -26,7 +26,10 @@ const noSkill = "none";
 export function SkillTasks({ skills, skillId }: SkillTasksProps) {
   const text = useText();
   const { courseId } = useCourse();
-  const tasks = usePages("skills.listSkillTasks", skillId === undefined ? { courseId } : { courseId, skillId });
+  const tasks = usePages(
+    "skills.listSkillTasks",
+    skillId === undefined ? { courseId } : { courseId, skillId },
+  );
   const [moving, setMoving] = useState<Task | null>(null);
   if (skillId === undefined && !tasks.hasNextPage && !tasks.data?.pages[0]?.items.length) return null;
   return (
@@ -45,7 +48,11 @@ export function SkillTasks({ skills, skillId }: SkillTasksProps) {
                   {task.kind === "criterion" && <Badge>{text("skills.criterion")}</Badge>}
                   {task.isManual && <Badge>{text("skills.chosenByHand")}</Badge>}
                   <IfOpen>
-                    <Button look="quiet" aria-label={text("skills.moveOne", { title: task.title })} onPress={() => setMoving(task)}>
+                    <Button
+                      look="quiet"
+                      aria-label={text("skills.moveOne", { title: task.title })}
+                      onPress={() => setMoving(task)}
+                    >
                       {text("skills.move")}
                     </Button>
                   </IfOpen>
@@ -55,7 +62,9 @@ export function SkillTasks({ skills, skillId }: SkillTasksProps) {
           )
         }
       </Paged>
-      {moving !== null && <MoveDialog skills={skills} skillId={skillId} task={moving} onClose={() => setMoving(null)} />}
+      {moving !== null && (
+        <MoveDialog skills={skills} skillId={skillId} task={moving} onClose={() => setMoving(null)} />
+      )}
     </section>
   );
 }
@@ -77,7 +86,12 @@ function MoveDialog({
   }
 
   return (
-    <FormDialog title={text("skills.moveTitle")} draft={`skill-of:${taskId}`} onSubmit={save} onClose={onClose}>
+    <FormDialog
+      title={text("skills.moveTitle")}
+      draft={`skill-of:${taskId}`}
+      onSubmit={save}
+      onClose={onClose}
+    >
       <p>{title}</p>
       <Select
         label={text("skills.skill")}

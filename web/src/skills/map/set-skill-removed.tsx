@@ -13,7 +13,10 @@ function useRemoval() {
   const { run } = useCommand("skills.setSkillRemoved");
   return function setRemoved(skillId: string, isRemoved: boolean): void {
     run({ skillId, isRemoved }).then(
-      () => (isRemoved ? toast(text("skills.removed"), () => setRemoved(skillId, false)) : toast(text("skills.restored"))),
+      () =>
+        isRemoved
+          ? toast(text("skills.removed"), () => setRemoved(skillId, false))
+          : toast(text("skills.restored")),
       (error: unknown) => toast(reasonOf(error)),
     );
   };
@@ -29,7 +32,12 @@ export function SkillMenu({ map, skill }: { readonly map: CourseMap; readonly sk
         label={text("skills.actions", { title: skill.title })}
         actions={[
           { id: "edit", label: text("skills.edit"), run: () => setEditing(true) },
-          { id: "remove", label: text("skills.remove"), isDangerous: true, run: () => setRemoved(skill.skillId, true) },
+          {
+            id: "remove",
+            label: text("skills.remove"),
+            isDangerous: true,
+            run: () => setRemoved(skill.skillId, true),
+          },
         ]}
       />
       {isEditing && <SkillDialog map={map} skill={skill} onClose={() => setEditing(false)} />}

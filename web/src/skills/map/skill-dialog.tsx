@@ -33,8 +33,13 @@ export function SkillDialog({ map, skill, onClose }: SkillDialogProps) {
     .map(({ skillId: id, title }) => ({ id, title }));
 
   async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const checked = (choices: CourseMap["materials"]) => choices.map(({ id }) => id).filter((id) => id in fields);
-    const values = { title: fields.title ?? "", prerequisiteIds: checked(others), materialIds: checked(map.materials) };
+    const checked = (choices: CourseMap["materials"]) =>
+      choices.map(({ id }) => id).filter((id) => id in fields);
+    const values = {
+      title: fields.title ?? "",
+      prerequisiteIds: checked(others),
+      materialIds: checked(map.materials),
+    };
     if (skill === undefined)
       await create.run({ ...values, courseId, moduleId: moduleId === noModule ? null : moduleId }, key);
     else await update.run({ ...values, skillId: skill.skillId, version: skill.version }, key);
@@ -48,11 +53,20 @@ export function SkillDialog({ map, skill, onClose }: SkillDialogProps) {
       onSubmit={save}
       onClose={onClose}
     >
-      <TextField name="title" label={text("skills.title")} defaultValue={skill?.title ?? ""} maxLength={120} isRequired />
+      <TextField
+        name="title"
+        label={text("skills.title")}
+        defaultValue={skill?.title ?? ""}
+        maxLength={120}
+        isRequired
+      />
       {skill === undefined && map.modules.length > 1 && (
         <Select
           label={text("skills.module")}
-          options={map.modules.map(({ id, title }) => ({ value: id || noModule, label: title || text("skills.general") }))}
+          options={map.modules.map(({ id, title }) => ({
+            value: id || noModule,
+            label: title || text("skills.general"),
+          }))}
           value={moduleId}
           onChange={setModuleId}
         />
