@@ -23,7 +23,7 @@ export function peopleIn(data: JsonObject): string[] {
   );
 }
 
-/** The event without the ids that must stay inside. `optedOut` has those who turned personalization off. */
+/** The event without the ids that must stay inside. `optedOut` has people who turned personalization off. */
 export function disclosed(event: LoggedEvent, optedOut: ReadonlySet<string>): LoggedEvent {
   const { type, data } = event;
   const hidesPeople =
