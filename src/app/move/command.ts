@@ -73,7 +73,7 @@ async function targetOf(from: Config, flags: Flags): Promise<Config> {
     data: data ?? from.data,
     databaseUrl,
     databaseReplicaUrls: [],
-    // Nodes on PostgreSQL couldn't reach files in the data folder of anyone who runs this command.
+    // Nodes on PostgreSQL couldn't reach files in the data folder of the person who runs this command.
     blobsUrl: blobsUrl ?? (databaseUrl === null ? null : from.blobsUrl),
     logArchive: null,
   };
