@@ -44,6 +44,9 @@ export async function trimHeartbeats(database: Database): Promise<void> {
 /** The nodes that are running or crashed recently, by name. */
 export async function knownNodes(database: Database): Promise<KnownNode[]> {
   if (!(await hasMigration(database, cluster0002.name))) return [];
+  // Only nodes on PostgreSQL have rows here, and only PostgreSQL has a clock to ask.
+  const any = await tables(database).selectFrom("cluster_nodes").select("seen_at").limit(1).execute();
+  if (any.length === 0) return [];
   const now = await databaseNow(database);
   const rows = await tables(database)
     .selectFrom("cluster_nodes")
