@@ -44,7 +44,7 @@ test("a student sees today what is due, new and begun, goes on reading, and find
   await page.getByText(say("progress.why.go_on")).waitFor();
 });
 
-test("those who teach see who may need help, with the reasons, and open one student", async () => {
+test("instructors see who may need help, with the reasons, and open one student", async () => {
   const page = await demo.openAs("ines", "/");
   await page
     .getByRole("region", { name: say("today.waiting") })

@@ -41,7 +41,7 @@ eachEngine("exports of features", (engine) => {
     return { ...school, consent, start, download };
   }
 
-  test("research gets only those who consent, under new pseudonyms, without small courses", async (t) => {
+  test("research only includes students who consent, under new pseudonyms, without small courses", async (t) => {
     const { kernel, admin, optedOut, start, download } = await open(t);
     optedOut.add("student-0");
     const research = await download(await start("research"));
