@@ -14,6 +14,7 @@ import { asCaller, background as lyceumItself } from "#engines/caller.ts";
 import type { Models } from "#engines/chat/models.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
 import type { Mailer } from "#engines/mail/port.ts";
+import { createOutbound } from "#engines/outbound/outbound.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import { type Authenticator, notingUse } from "./access/authenticator.ts";
@@ -68,6 +69,8 @@ export interface KernelParts {
   readonly blobs: BlobStore;
   readonly inspector: FileInspector;
   readonly mailer: Mailer;
+  /** Default: one that only calls the public internet. */
+  readonly outbound?: Services["outbound"];
   readonly kafka?: Services["kafka"] | undefined;
   readonly mlflow?: Services["mlflow"] | undefined;
   readonly textIndex: TextIndex;
@@ -183,6 +186,7 @@ export async function openKernel(parts: KernelParts): Promise<Kernel> {
     limiter,
     inspector,
     mailer,
+    outbound: parts.outbound ?? createOutbound({ networks: [] }),
     kafka: parts.kafka ?? null,
     mlflow: parts.mlflow ?? null,
     textIndex,

@@ -17,6 +17,7 @@ import type { Bus } from "#engines/bus/port.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
+import { createOutbound } from "#engines/outbound/outbound.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { requireCitusRules } from "#engines/store/testing/citus-rules.ts";
 import { openMigratedStore } from "#engines/store/testing/migrated-store.ts";
@@ -79,6 +80,8 @@ export interface TestKernelOptions {
   readonly bus?: Bus;
   /** An embedding model, which the caller closes. Default: none. */
   readonly embedder?: KernelParts["embedder"];
+  /** Default: one that can call 127.0.0.1, and resolves no names. */
+  readonly outbound?: KernelParts["outbound"];
   readonly kafka?: KernelParts["kafka"];
   readonly mlflow?: KernelParts["mlflow"];
   /** Where models are downloaded from. Default: nowhere. */
@@ -113,6 +116,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     mailer,
     textIndex,
     embedder: options.embedder,
+    outbound: options.outbound ?? createOutbound({ networks: ["127.0.0.1"], addressesOf: async () => [] }),
     kafka: options.kafka,
     mlflow: options.mlflow,
     slices: options.slices,

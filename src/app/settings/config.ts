@@ -85,6 +85,14 @@ export const settings = {
     fallback: [],
     parse: networks,
   }),
+  outboundNetworks: setting<readonly string[]>({
+    name: "outbound-networks",
+    summary:
+      "The private networks in which Lyceum may call webhooks, LTI tools and identity providers, also without TLS. By default it only calls the public internet, over HTTPS.",
+    takes: "IP addresses or networks such as 10.20.0.0/16, separated by commas",
+    fallback: [],
+    parse: networks,
+  }),
   webRoot: setting<string | null>({
     name: "web-root",
     summary: "The folder of a built web app. Default: the one built during installation.",

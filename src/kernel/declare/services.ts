@@ -8,6 +8,7 @@ import type { FileInspector } from "#engines/inspector/port.ts";
 import type { KafkaProducer } from "#engines/kafka/producer.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import type { MlflowClient } from "#engines/mlflow/client.ts";
+import type { Outbound } from "#engines/outbound/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { LastUse } from "../access/last-use.ts";
@@ -73,6 +74,8 @@ export interface Services {
   ) => Promise<z.output<Output>>;
   readonly inspector: FileInspector;
   readonly mailer: Mailer;
+  /** For every address that doesn't come from the settings. */
+  readonly outbound: Outbound;
   /** Null unless the settings of this node name one. */
   readonly kafka: KafkaProducer | null;
   readonly mlflow: MlflowClient | null;
