@@ -98,6 +98,17 @@ export {
   closedBooks,
 } from "./contributions/open-work.ts";
 export { courseParts } from "./contributions/parts.ts";
+export {
+  emptyPortableItem,
+  type ImportStep,
+  type Inspection,
+  type PortableItem,
+  type PortableKind,
+  type PortableKindName,
+  portableContent,
+  portableKindFor,
+  portableKinds,
+} from "./contributions/portable.ts";
 export { type PracticeOffer, type PracticeWish, practiceOffers } from "./contributions/practice.ts";
 export {
   courseReading,
