@@ -262,6 +262,13 @@ test("time, chance and the outside come in through ports, so that a test or the 
   assert.deepEqual(wrong, [], "Take a Clock, Random or a service as a parameter instead.");
 });
 
+test("threads and child processes of the server are started in one place", () => {
+  const wrong = sources
+    .filter((file) => file.startsWith("src/") && !file.startsWith("src/base/workers/") && !isTest(file))
+    .filter((file) => /\bnew Worker\(|(?<!\.)\bfork\(/.test(readFileSync(join(root, file), "utf8")));
+  assert.deepEqual(wrong, [], "Use createThread or startProcess from base/workers.");
+});
+
 test("numbers are read by one function, not by the browser in its own language", () => {
   const wrong = filesUnder("web/src").filter((file) =>
     readFileSync(join(root, file), "utf8").includes('type="number"'),

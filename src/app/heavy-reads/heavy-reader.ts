@@ -4,10 +4,10 @@
  * node. They are shared through a fair queue, and one caller never has all of them.
  */
 
-import { type ChildProcess, fork } from "node:child_process";
-import { Socket } from "node:net";
+import type { ChildProcess } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { type Clock, systemClock } from "#base/clock.ts";
+import { startProcess } from "#base/workers/process.ts";
 import { background, currentCaller } from "#engines/caller.ts";
 import { FairQueue } from "#engines/fair-queue.ts";
 import { type Failure, refusalOf, Unavailable } from "#kernel/declare/errors.ts";
@@ -166,15 +166,10 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
   }
 
   function start(): Reader {
-    const child = fork(program, [], {
-      // Standard input is the lifeline: when this end closes for any reason, the process ends.
-      stdio: ["pipe", "ignore", "inherit", "ipc"],
-      execArgv: [
-        ...process.execArgv.filter((each) => each.startsWith("--import=")),
-        `--max-old-space-size=${limits.heapMebibytesMax}`,
-      ],
+    const { child, ended } = startProcess(program, {
+      flags: [`--max-old-space-size=${limits.heapMebibytesMax}`],
+      prints: true,
     });
-    if (child.stdin instanceof Socket) child.stdin.on("error", () => {}).unref();
     const gone = Promise.withResolvers<void>();
     const reader: Reader = {
       process: child,
@@ -184,18 +179,18 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
       cancelIdle: () => {},
     };
     readers.add(reader);
-    const ended = (facts: Readonly<Record<string, unknown>>) => {
-      if (!readers.delete(reader)) return;
+    void ended.then((how) => {
+      readers.delete(reader);
       reader.cancelIdle();
       if (reader.state !== "ending")
         log("error", "a process for long reads ended unexpectedly", {
-          ...facts,
+          how,
           operation: reader.job?.read.operation ?? null,
         });
       reader.job?.failed(new Unavailable("This request stopped unexpectedly. Try again."));
       gone.resolve();
       handOut();
-    };
+    });
     child.on("message", (message: FromReader) => {
       const { job } = reader;
       if (job === null || reader.state !== "busy") return;
@@ -204,12 +199,6 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
       if ("answer" in message) job.answered(message.answer);
       else job.failed(thrownAgain(message.failure, message.stack));
       handOut();
-    });
-    child.on("exit", (code, signal) => ended({ code, signal }));
-    child.on("error", (error) => {
-      // A process that never started has no id and no exit event. One that can't be reached is useless.
-      if (child.pid === undefined) ended({ error: error.message });
-      else child.kill("SIGKILL");
     });
     tell(reader, { open: { source, slicesModule } });
     return reader;

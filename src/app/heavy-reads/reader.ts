@@ -2,8 +2,7 @@
  * The process for long reads. It's told once where the store is, then answers one read after another. It has no keys,
  * changes nothing, and can be stopped at any time.
  */
-import { once } from "node:events";
-import { Worker } from "node:worker_threads";
+import { endWithParent } from "#base/workers/process.ts";
 import { type Failure, toFailure } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
@@ -55,7 +54,7 @@ async function outcomeOf(answering: Promise<CallAnswer>): Promise<FromReader> {
 }
 
 async function open({ source, slicesModule }: Opening): Promise<Answering> {
-  await once(new Worker(new URL("./lifeline.ts", import.meta.url)), "message");
+  await endWithParent();
   const { slices } = (await import(slicesModule)) as { readonly slices: readonly Slice[] };
   const registry = createRegistry(slices);
   const parts = { store: await openStoreToRead(source), authenticator: { actorOf: actorOfSession }, slices };

@@ -2,10 +2,10 @@
 
 import { flushCompileCache } from "node:module";
 import type { Server } from "node:net";
-import { Worker } from "node:worker_threads";
 import { backlog } from "#api/http/server.ts";
 import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
+import { endWithParent } from "#base/workers/process.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
 import { createTokenSealer } from "#kernel/access/tokens.ts";
@@ -36,7 +36,7 @@ if (process.argv[2] !== version)
 // A terminal signals all processes. The main process decides what happens.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => {});
 // Without this, a busy helper could outlive the main process and block its ports.
-new Worker(new URL("../heavy-reads/lifeline.ts", import.meta.url));
+void endWithParent();
 process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
 
 const main = openChannel<MainParts>(process, (): HelperParts => parts);

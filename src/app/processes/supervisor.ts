@@ -1,7 +1,8 @@
 /** Starts a node's helper processes, keeps them informed, and replaces those that die or hang. */
-import { type ChildProcess, fork } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import type { Counted } from "#api/http/request-counts.ts";
 import type { Clock } from "#base/clock.ts";
+import { startProcess } from "#base/workers/process.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import { version } from "../version.ts";
 import { type Channel, openChannel } from "./channel.ts";
@@ -63,17 +64,12 @@ export function startHelpers(options: HelpersOptions): Helpers {
 
   /** Starts a helper, and resolves with how it ended. */
   async function run(): Promise<object> {
-    const child = fork(program, [version], {
-      // Standard input is the lifeline.
-      stdio: ["pipe", "inherit", "inherit", "ipc"],
+    const { child, ended } = startProcess(program, {
+      args: [version],
+      flags: process.execArgv.filter((flag) => flag.startsWith("--max-")),
+      prints: true,
       serialization: "advanced",
-      execArgv: process.execArgv.filter((each) => /^--(import=|max-)/.test(each)),
     });
-    const ended = new Promise((resolve) => {
-      child.on("exit", (status, signal) => resolve(signal ?? status));
-      child.on("error", ({ message }) => resolve(message));
-    });
-    child.stdin?.on("error", () => {});
     const channel = openChannel<HelperParts>(child, (): object => parts);
     const helper: Helper = {
       child,

@@ -1,6 +1,6 @@
 /** Starts the model's process, and explains to an admin why it failed. */
 import type { Clock } from "#base/clock.ts";
-import { type Crash, startProcess } from "../llama/start-process.ts";
+import { type Crash, startModelProcess } from "../llama/start-process.ts";
 import type { ModelAnswer, ModelCall } from "./model-process.ts";
 import type { ModelFile } from "./source.ts";
 
@@ -21,7 +21,7 @@ export function startModel(
   { path, tokensMax }: ModelFile,
   { threads, clock }: { readonly threads: number; readonly clock: Clock },
 ): RunningModel {
-  const { child, ended, end } = startProcess(program, [path, String(threads), String(tokensMax)]);
+  const { child, ended, end } = startModelProcess(program, [path, String(threads), String(tokensMax)]);
   let last: Outcome | null = null;
   let settle = (_outcome: Outcome) => {};
   void ended.then((crash) => {

@@ -4,9 +4,10 @@
  */
 import { createReadStream, fstatSync } from "node:fs";
 import { buffer } from "node:stream/consumers";
+import { givenFileDescriptor } from "#base/workers/process.ts";
 import { type DocumentFormat, documentFormatOf } from "./documents/formats.ts";
 import { TooMuchInside } from "./documents/parts.ts";
-import { endInTime, fileDescriptor, type Read, sendPassages } from "./far-side.ts";
+import { endInTime, type Read, sendPassages } from "./far-side.ts";
 import { type ReadDocument, textBytesMax } from "./port.ts";
 import type { Seen } from "./visible/seen.ts";
 
@@ -19,10 +20,10 @@ export type DocumentFinding =
 
 const [, , , does, type = ""] = process.argv;
 const firstBytes = (count: number) =>
-  buffer(createReadStream("", { fd: fileDescriptor, start: 0, end: count - 1 }));
+  buffer(createReadStream("", { fd: givenFileDescriptor, start: 0, end: count - 1 }));
 
 async function inspect(): Promise<DocumentFinding> {
-  const { size } = fstatSync(fileDescriptor);
+  const { size } = fstatSync(givenFileDescriptor);
   if (size === 0) return { kind: "empty" };
   try {
     const format = documentFormatOf(type);

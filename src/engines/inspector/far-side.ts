@@ -2,22 +2,18 @@
 
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { Worker } from "node:worker_threads";
+import { endAfter, givenFileDescriptor } from "#base/workers/process.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import type { Block } from "./passages/blocks.ts";
 import { deliverPassages } from "./passages/passages.ts";
 import type { ReadOutcome } from "./port.ts";
-
-/** The descriptor after the standard three and the channel to the parent. */
-export const fileDescriptor = 4;
 
 /**
  * The parent stops its process in time. In case the parent has died, a separate thread does, whatever the library is
  * doing.
  */
 export function endInTime(): void {
-  const deadline = `setTimeout(() => process.kill(process.pid, "SIGKILL"), ${Number(process.argv[2])} + 1000)`;
-  new Worker(deadline, { eval: true });
+  endAfter(Number(process.argv[2]) + 1_000);
   process.once("disconnect", () => process.exit());
 }
 
@@ -57,7 +53,8 @@ export interface OnePiece {
 export async function serveReader(read: (bytes: Buffer) => AsyncIterable<unknown>): Promise<void> {
   endInTime();
   try {
-    for await (const piece of read(readFileSync(fileDescriptor))) await sendAndWait({ kind: "piece", piece });
+    for await (const piece of read(readFileSync(givenFileDescriptor)))
+      await sendAndWait({ kind: "piece", piece });
     process.send?.({ kind: "read", hasScans: false, isCut: false } satisfies Read);
   } catch (error) {
     process.send?.({ kind: "broken", reason: String(error) });

@@ -45,7 +45,7 @@ test("a PDF over a limit is refused, and its process is gone", async (t) => {
   await assert.rejects(inspect(t, samplePdf(3), { pagesMax: 2 }), /has 3 pages\. The limit is 2/);
   await assert.rejects(inspect(t, samplePdf(3), { durationMsMax: 0 }), /took too long/);
   await assert.rejects(inspect(t, samplePdf(3), { residentBytesMax: 1_000_000 }), /too much memory/);
-  assert.deepEqual(await childrenOf(process.pid), []);
+  assert.deepEqual(await inspectorsOf(process.pid), []);
 });
 
 test("a small file that unpacks to gigabytes is stopped", async (t) => {
@@ -77,7 +77,7 @@ test("the text of a PDF comes in passages with page and heading, and stops when 
   await writeFile(locked, lockedPdf());
   await assert.rejects(read(locked), isUnreadable("file_locked"));
   assert.equal((await read(real, false)).isCut, true);
-  assert.deepEqual(await childrenOf(process.pid), []);
+  assert.deepEqual(await inspectorsOf(process.pid), []);
 });
 
 test("files wait for their turn, and beyond the limit whoever sent one is told", async (t) => {
@@ -97,9 +97,12 @@ test("files wait for their turn, and beyond the limit whoever sent one is told",
 });
 
 /** The child processes of `pid`, if the system tells us. */
-async function childrenOf(pid: number): Promise<string[]> {
+/** Other test files in this process can have children of their own. */
+async function inspectorsOf(pid: number): Promise<string[]> {
   if (process.platform !== "linux") return [];
   const tasks = await readdir(`/proc/${pid}/task`);
   const lists = tasks.map((task) => readFile(`/proc/${pid}/task/${task}/children`, "utf8"));
-  return (await Promise.all(lists)).join(" ").split(" ").filter(Boolean);
+  const children = (await Promise.all(lists)).join(" ").split(" ").filter(Boolean);
+  const commands = children.map((child) => readFile(`/proc/${child}/cmdline`, "utf8").catch(() => ""));
+  return (await Promise.all(commands)).filter((command) => command.includes("pdf-process"));
 }

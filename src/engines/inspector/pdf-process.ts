@@ -6,7 +6,8 @@
 import { fstatSync, read } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { getDocument, PDFDataRangeTransport, type PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { endInTime, fileDescriptor, type Read } from "./far-side.ts";
+import { givenFileDescriptor } from "#base/workers/process.ts";
+import { endInTime, type Read } from "./far-side.ts";
 import type { Seen } from "./visible/seen.ts";
 
 /** What the process found. */
@@ -27,7 +28,7 @@ const pagesSkimmedMax = 3;
 const picturePixelsMax = 40_000_000;
 
 async function inspect(): Promise<Finding> {
-  const bytes = fstatSync(fileDescriptor).size;
+  const bytes = fstatSync(givenFileDescriptor).size;
   if (bytes === 0) return { kind: "empty" };
   try {
     const loading = getDocument({
@@ -88,7 +89,7 @@ class FileRange extends PDFDataRangeTransport {
 function bytesAt(begin: number, end: number): Promise<Uint8Array> {
   return new Promise((resolve, reject) => {
     const buffer = new Uint8Array(end - begin);
-    read(fileDescriptor, buffer, 0, buffer.byteLength, begin, (error, count) => {
+    read(givenFileDescriptor, buffer, 0, buffer.byteLength, begin, (error, count) => {
       if (error === null) resolve(buffer.subarray(0, count));
       else reject(error);
     });

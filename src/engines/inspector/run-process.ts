@@ -2,11 +2,11 @@
  * Starts a process for each file, and stops it if it takes too long or too much memory. The process
  * can only read its own program and that one file.
  */
-import { type ChildProcess, fork } from "node:child_process";
 import { open, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Clock } from "#base/clock.ts";
+import { type StartedProcess, startProcess } from "#base/workers/process.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { DocumentFinding } from "./document-process.ts";
 import type { OnePiece, SomePassages } from "./far-side.ts";
@@ -66,27 +66,32 @@ export async function runProcess(
   const file = await open(localPath, "r");
   try {
     const program = task.type === "application/pdf" ? programOf.pdf : programOf.document;
-    const child = fork(task.reader?.program ?? program, [String(task.durationMsMax), task.does, task.type], {
+    const started = startProcess(task.reader?.program ?? program, {
+      args: [String(task.durationMsMax), task.does, task.type],
       // The process gets the open file, so it needs no right to open it.
-      stdio: ["ignore", "ignore", "ignore", "ipc", file.fd],
+      fileDescriptor: file.fd,
       env: {},
       // Pieces can contain bytes.
       serialization: task.reader ? "advanced" : "json",
-      execArgv: [
-        ...process.execArgv.filter((each) => each.startsWith("--import=")),
+      flags: [
         `--max-old-space-size=${limits.heapMebibytesMax}`,
         "--permission",
         "--allow-worker",
         ...[...readable, ...(task.reader ? [sourceFolder] : [])].map((path) => `--allow-fs-read=${path}`),
       ],
     });
-    return await outcomeOf(child, task, limits, clock);
+    return await outcomeOf(started, task, limits, clock);
   } finally {
     await file.close();
   }
 }
 
-function outcomeOf(child: ChildProcess, task: Task, limits: InspectorLimits, clock: Clock): Promise<Outcome> {
+function outcomeOf(
+  { child, ended }: StartedProcess,
+  task: Task,
+  limits: InspectorLimits,
+  clock: Clock,
+): Promise<Outcome> {
   const stop = (because: string, found: (outcome: Outcome) => void) => {
     found({ kind: "stopped", because });
     child.kill("SIGKILL");
@@ -131,15 +136,13 @@ function outcomeOf(child: ChildProcess, task: Task, limits: InspectorLimits, clo
     const { signal } = task;
     if (signal?.aborted) onAbort();
     signal?.addEventListener("abort", onAbort, { once: true });
-    child.on("error", (cause) => {
-      unwatch();
-      reject(new Unavailable("Files can't be checked right now. Try again in a moment.", { cause }));
-    });
     // Its place is free only when the process has ended.
-    child.on("exit", () => {
+    void ended.then((cause) => {
       unwatch();
       signal?.removeEventListener("abort", onAbort);
-      resolve(outcome ?? { kind: "stopped", because: "the program that opened it stopped" });
+      if (child.pid === undefined)
+        reject(new Unavailable("Files can't be checked right now. Try again in a moment.", { cause }));
+      else resolve(outcome ?? { kind: "stopped", because: "the program that opened it stopped" });
     });
   });
 }

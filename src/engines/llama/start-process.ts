@@ -1,5 +1,5 @@
 /** Each GGUF model runs in its own process, where a crash does no harm and all its memory can be given back. */
-import { type ChildProcess, fork } from "node:child_process";
+import { type StartedProcess, startProcess } from "#base/workers/process.ts";
 
 export interface Crash {
   /** What happened and what to do, for an admin. */
@@ -8,35 +8,21 @@ export interface Crash {
   readonly isCrash: boolean;
 }
 
-export interface ModelProcess {
-  readonly child: ChildProcess;
+export interface ModelProcess extends Omit<StartedProcess, "ended"> {
   readonly ended: Promise<Crash>;
-  end(): Promise<void>;
 }
 
 /** Starts a program that uses `runtime.ts`. */
-export function startProcess(program: URL, args: readonly string[]): ModelProcess {
-  const child = fork(program, args, {
-    stdio: ["ignore", "ignore", "ignore", "ipc"],
+export function startModelProcess(program: URL, args: readonly string[]): ModelProcess {
+  const started = startProcess(program, {
+    args,
+    flags: ["--max-semi-space-size=2"],
     serialization: "advanced",
     // The node's environment contains secrets.
     env: { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE },
-    execArgv: ["--max-semi-space-size=2"],
   });
-  child.channel?.unref();
-  const ended = new Promise<string>((resolve) => {
-    child.on("exit", (code, signal) => resolve(signal ?? `exit code ${code}`));
-    child.on("error", ({ message }) => resolve(message));
-  }).then(crashOf);
-  return {
-    child,
-    ended,
-    async end() {
-      child.ref();
-      child.kill("SIGKILL");
-      await ended;
-    },
-  };
+  started.child.channel?.unref();
+  return { ...started, ended: started.ended.then(crashOf) };
 }
 
 /** On Linux and macOS, and on Windows. */

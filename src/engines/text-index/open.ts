@@ -6,8 +6,8 @@
  */
 
 import { join } from "node:path";
-import { Worker } from "node:worker_threads";
 import { type Clock, systemClock } from "#base/clock.ts";
+import { createThread, ThreadEnded } from "#base/workers/thread.ts";
 import { currentCaller } from "../caller.ts";
 import { Unavailable } from "../errors.ts";
 import { createLimiter } from "../limiter.ts";
@@ -15,7 +15,7 @@ import { indexFileName, isIndexFileWhole, removeIndexFile } from "./index-file.t
 import type { IndexReader } from "./index-reader.ts";
 import type { IndexWriter } from "./index-writer.ts";
 import type { TextIndex } from "./port.ts";
-import type { FarError, ThreadAnswer, ThreadCall, ThreadTask } from "./thread.ts";
+import type { IndexError, IndexFunctions, ThreadTask } from "./thread.ts";
 
 export interface TextIndexOptions {
   readonly folder: string;
@@ -47,8 +47,8 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
   let timesThrownAway = 0;
   let closed = false;
 
-  const writer = createThread<IndexWriter>({ file, does: "writes" });
-  const reader = createThread<IndexReader>({ file, does: "reads" });
+  const writer = indexThread<IndexWriter>({ file, does: "writes" });
+  const reader = indexThread<IndexReader>({ file, does: "reads" });
   const write: Far<IndexWriter> = async (name, ...values) => guarded(() => writer.call(name, values));
 
   /**
@@ -202,64 +202,26 @@ function beingBuiltAgain(cause?: BrokenFile): Unavailable {
   return new Unavailable("The search index was damaged and is being rebuilt.", { cause });
 }
 
-function failed({ message, failure }: FarError): Error {
-  if (failure === "broken") return new BrokenFile(message);
-  const cause = new Error(`the search index failed: ${message}`);
-  if (failure === null) return cause;
+function failed(error: IndexError | ThreadEnded): Error {
+  if (error instanceof ThreadEnded)
+    return error.cause ? error : new Unavailable("The search was stopped. Try again.", { retryAfterMs: 500 });
+  if (error.failure === "broken") return new BrokenFile(error.message);
+  const cause = new Error(`the search index failed: ${error.message}`);
+  if (!error.failure) return cause;
   return new Unavailable("Search isn't available right now. Try again in a moment.", {
-    ...{ retryAfterMs: 5_000, cause },
+    retryAfterMs: 5_000,
+    cause,
   });
 }
 
-/** Calls into a thread that starts when it is needed. */
-function createThread<Side extends Calls>(task: ThreadTask) {
-  let thread: Worker | null = null;
-  let hasAnswered = false;
-  let calls = 0;
-  const asked = new Map<number, { resolve: (value: never) => void; reject: (error: unknown) => void }>();
-
-  const giveUp = (error: unknown) => {
-    thread = null;
-    hasAnswered = false;
-    for (const { reject } of asked.values()) reject(error);
-    asked.clear();
-  };
-  const start = () => {
-    const worker = new Worker(new URL("./thread.ts", import.meta.url), { workerData: task });
-    worker.unref();
-    worker.on("message", (answer: ThreadAnswer) => {
-      const one = asked.get(answer.id);
-      asked.delete(answer.id);
-      if (asked.size === 0) worker.unref();
-      if ("error" in answer) one?.reject(failed(answer.error));
-      else {
-        if (thread === worker) hasAnswered = true;
-        one?.resolve(answer.value as never);
-      }
-    });
-    worker.on("error", (error) => {
-      if (thread === worker) giveUp(error);
-    });
-    return worker;
-  };
+/** A thread that has answered has opened its file. */
+function indexThread<Side extends Calls>(task: ThreadTask) {
+  const thread = createThread<IndexFunctions>(new URL("./thread.ts", import.meta.url), { data: task });
   return {
-    isRunning: () => thread !== null,
-    /** Whether the current thread has answered a call, which means that it has opened its file. */
-    hasAnswered: () => hasAnswered,
-    call<Name extends keyof Side & string>(name: Name, values: Parameters<Side[Name]>) {
-      thread ??= start();
-      // Keeps the process alive while someone waits for an answer.
-      thread.ref();
-      const { promise, resolve, reject } = Promise.withResolvers<ReturnType<Side[Name]>>();
-      const id = ++calls;
-      asked.set(id, { resolve, reject });
-      thread.postMessage({ id, name, values } satisfies ThreadCall);
-      return promise;
-    },
-    async end() {
-      const ending = thread;
-      giveUp(new Unavailable("The search was stopped. Try again.", { retryAfterMs: 500 }));
-      await ending?.terminate();
-    },
+    ...thread,
+    call: <Name extends keyof Side & string>(name: Name, values: Parameters<Side[Name]>) =>
+      thread.call("run", name, values).catch((error) => {
+        throw failed(error);
+      }) as Promise<ReturnType<Side[Name]>>,
   };
 }

@@ -2,8 +2,9 @@
 import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { parentPort, workerData } from "node:worker_threads";
+import { workerData } from "node:worker_threads";
 import { present } from "#base/assert.ts";
+import { serveThread } from "#base/workers/thread.ts";
 import { type FileFailure, fileFailureOf } from "./file-failures.ts";
 import { removeIndexFile } from "./index-file.ts";
 import { createIndexReader } from "./index-reader.ts";
@@ -15,18 +16,8 @@ export interface ThreadTask {
   readonly does: "writes" | "reads";
 }
 
-export interface ThreadCall {
-  readonly id: number;
-  readonly name: string;
-  readonly values: readonly unknown[];
-}
-
-export type ThreadAnswer =
-  | { readonly id: number; readonly value: unknown }
-  | { readonly id: number; readonly error: FarError };
-
-export interface FarError {
-  readonly message: string;
+/** What a call throws. */
+export interface IndexError extends Error {
   /** Null if the file did not cause the error. */
   readonly failure: FileFailure | null;
 }
@@ -34,21 +25,23 @@ export interface FarError {
 type Calls = Readonly<Record<string, (...values: readonly unknown[]) => unknown>>;
 
 const { file, does } = workerData as ThreadTask;
-const port = present(parentPort, "this file runs as a worker");
 let calls: Calls | null = null;
 
-port.on("message", ({ id, name, values }: ThreadCall) => {
-  let answer: ThreadAnswer;
+function run(name: string, values: readonly unknown[]): unknown {
   try {
     // Opened in a call, so that errors are reported like all others. The next call tries again.
     calls ??= (does === "writes" ? openWriter() : openReader()) as unknown as Calls;
-    answer = { id, value: present(calls[name], `the index has a call ${name}`)(...values) };
+    return present(calls[name], `the index has a call ${name}`)(...values);
   } catch (error) {
     const failure = error instanceof NotAnIndex ? "broken" : fileFailureOf(error);
-    answer = { id, error: { message: String(error), failure } };
+    throw Object.assign(new Error(String(error)), { failure }) satisfies IndexError;
   }
-  port.postMessage(answer);
-});
+}
+
+const functions = { run };
+export type IndexFunctions = typeof functions;
+
+serveThread(functions);
 
 /** SQLite can read the file, but it doesn't have the tables of an index. */
 class NotAnIndex extends Error {}

@@ -2,7 +2,7 @@
 import { availableParallelism } from "node:os";
 import { isDeepStrictEqual } from "node:util";
 import type { Clock } from "#base/clock.ts";
-import { startProcess } from "../../llama/start-process.ts";
+import { startModelProcess } from "../../llama/start-process.ts";
 import { type Complete, ModelFailure } from "../port.ts";
 import { Inbox } from "../relay.ts";
 import type { ChatAnswer, ChatCall } from "./chat-process.ts";
@@ -32,7 +32,7 @@ export function ggufRunner(clock: Clock): GgufRunner {
 
   function start(paths: GgufPaths) {
     const args = [paths.model, String(threads), paths.adapter ?? ""];
-    const { child, ended, end } = startProcess(new URL("./chat-process.ts", import.meta.url), args);
+    const { child, ended, end } = startModelProcess(new URL("./chat-process.ts", import.meta.url), args);
     const inbox = new Inbox();
     let isResponsive = true;
     const endWhenIdle = () => {

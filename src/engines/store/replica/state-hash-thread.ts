@@ -1,37 +1,28 @@
 /** Hashes a state in a thread of this process. */
-import { once } from "node:events";
-import { Worker } from "node:worker_threads";
+import { createThread } from "#base/workers/thread.ts";
 import { Unavailable } from "../../errors.ts";
-import { fromSent } from "../sqlite/connection.ts";
 import type { StateHasher } from "./state-hash.ts";
-import type { HashMessage } from "./state-hash-worker.ts";
+import type { HashFunctions } from "./state-hash-worker.ts";
 
 export const stateHashThread: StateHasher = {
   async hold(databaseFile) {
-    const worker = new Worker(new URL("./state-hash-worker.ts", import.meta.url), {
-      workerData: { databaseFile },
+    const thread = createThread<HashFunctions>(new URL("./state-hash-worker.ts", import.meta.url));
+    const index = await thread.call("hold", databaseFile).catch(async (error: unknown) => {
+      await thread.end();
+      throw error;
     });
-    worker.unref();
-    const held = Promise.withResolvers<number>();
-    const hash = Promise.withResolvers<string>();
-    const fail = (error: unknown) => {
-      held.reject(error);
-      hash.reject(error);
-    };
-    // A caller that does not wait for the hash need not learn that it failed.
-    hash.promise.catch(() => undefined);
-    worker.on("message", (message: HashMessage) => {
-      if ("index" in message) held.resolve(message.index);
-      else if ("hash" in message) hash.resolve(message.hash);
-      else fail(fromSent(message.error));
+    const hash = thread.call("hash").then((found) => {
+      if (found === null) throw new Unavailable("the state was released");
+      return found;
     });
-    worker.on("error", fail);
-    const ended = once(worker, "exit").then(() => fail(new Unavailable("the state was released")));
+    // A caller that doesn't wait for the hash need not learn that it failed.
+    const ended = hash.catch(() => undefined).then(thread.end);
     return {
-      index: await held.promise,
-      hash: hash.promise,
+      index,
+      hash,
       async release() {
-        worker.postMessage("release");
+        // The thread can finish and end before it gets this call.
+        if (thread.isRunning()) thread.call("stop").catch(() => undefined);
         await ended;
       },
     };

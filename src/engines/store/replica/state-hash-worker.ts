@@ -1,47 +1,42 @@
-/**
- * The thread that hashes a state. It reports the state's entry, then reads with pauses, so that the disk and the other
- * threads hardly notice. Any message stops it early.
- */
+/** The thread that hashes a state. It reads with pauses, so that the disk and the other threads hardly notice. */
 import { setTimeout as pause } from "node:timers/promises";
-import { parentPort, workerData } from "node:worker_threads";
 import { present } from "#base/assert.ts";
-import { type SentError, toSent } from "../sqlite/connection.ts";
-import { holdState } from "./state-hash.ts";
-
-export type HashMessage =
-  | { readonly index: number }
-  | { readonly hash: string }
-  | { readonly error: SentError };
+import { serveThread } from "#base/workers/thread.ts";
+import { type HashSteps, holdState } from "./state-hash.ts";
 
 /** Works this long, then rests as long. */
 const workMs = 10;
 
-const port = present(parentPort, "this file runs as a worker");
-const { databaseFile } = workerData as { databaseFile: string };
-const say = (message: HashMessage) => port.postMessage(message);
-let released = false;
-port.once("message", () => {
-  released = true;
-});
+let held: HashSteps | undefined;
+let isStopped = false;
 
-try {
-  const { index, steps } = holdState(databaseFile);
-  try {
-    say({ index });
-    let restAt = performance.now() + workMs;
-    for (let next = steps.next(); !released; next = steps.next()) {
-      if (next.done === true) {
-        say({ hash: next.value });
-        break;
+const functions = {
+  /** Returns the state's entry in the log. */
+  hold(databaseFile: string): number {
+    const { index, steps } = holdState(databaseFile);
+    held = steps;
+    return index;
+  },
+  /** Null if it was stopped. Either way, the database is closed afterward. */
+  async hash(): Promise<string | null> {
+    const steps = present(held, "a state is held");
+    try {
+      let restAt = performance.now() + workMs;
+      for (let next = steps.next(); !isStopped; next = steps.next()) {
+        if (next.done === true) return next.value;
+        if (performance.now() < restAt) continue;
+        await pause(workMs);
+        restAt = performance.now() + workMs;
       }
-      if (performance.now() < restAt) continue;
-      await pause(workMs);
-      restAt = performance.now() + workMs;
+      return null;
+    } finally {
+      steps.return("");
     }
-  } finally {
-    steps.return("");
-  }
-} catch (error) {
-  say({ error: toSent(error) });
-}
-port.close();
+  },
+  stop(): void {
+    isStopped = true;
+  },
+};
+export type HashFunctions = typeof functions;
+
+serveThread(functions);

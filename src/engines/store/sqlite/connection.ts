@@ -103,20 +103,3 @@ function objectOf(columns: readonly string[], row: readonly unknown[]): Record<s
   for (let place = 0; place < columns.length; place++) object[columns[place] as string] = row[place];
   return object;
 }
-
-/** Makes an error safe to send from a worker thread. A plain clone would lose its codes. */
-export interface SentError {
-  readonly message: string;
-  readonly code?: unknown;
-  readonly errcode?: unknown;
-}
-
-export function toSent(error: unknown): SentError {
-  if (!(error instanceof Error)) return { message: String(error) };
-  const { code, errcode } = error as { code?: unknown; errcode?: unknown };
-  return { message: error.message, code, errcode };
-}
-
-export function fromSent(sent: SentError): Error {
-  return Object.assign(new Error(sent.message), { code: sent.code, errcode: sent.errcode });
-}

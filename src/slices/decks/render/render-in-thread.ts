@@ -1,25 +1,17 @@
 /** Renders in a new thread, so that the node keeps answering and gets the memory back afterward. */
-import { on } from "node:events";
-import { Worker } from "node:worker_threads";
+import { addAbortListener } from "node:events";
+import { createThread } from "#base/workers/thread.ts";
 import type { Rendered, RenderTask } from "./render.ts";
+import type { RenderFunctions } from "./render-worker.ts";
 
 export async function renderInThread(
   task: RenderTask,
   signal: AbortSignal,
   onProgress: (slidesDone: number) => void,
 ): Promise<Rendered> {
-  const worker = new Worker(new URL("./render-worker.ts", import.meta.url), {
-    workerData: task,
-    resourceLimits: { maxOldGenerationSizeMb: 1024 },
-  });
-  try {
-    for await (const [message] of on(worker, "message", { signal, close: ["exit"] })) {
-      if (typeof message !== "number") return message as Rendered;
-      onProgress(message);
-    }
-    throw new Error("The thread ended without a file.");
-  } finally {
-    // An error without a listener would end the node.
-    await worker.on("error", () => {}).terminate();
-  }
+  const program = new URL("./render-worker.ts", import.meta.url);
+  await using thread = createThread<RenderFunctions>(program, { heapMebibytesMax: 1024, onProgress });
+  const aborted = Promise.withResolvers<never>();
+  using _listening = addAbortListener(signal, () => aborted.reject(signal.reason));
+  return await Promise.race([thread.call("render", task), aborted.promise]);
 }

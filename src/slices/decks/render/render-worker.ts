@@ -1,5 +1,8 @@
-/** The thread that renders one file. It sends the number of finished slides, and then the file. */
-import { parentPort, workerData } from "node:worker_threads";
-import { render } from "./render.ts";
+/** The thread that renders one file. Its progress is the number of finished slides. */
+import { reportProgress, serveThread } from "#base/workers/thread.ts";
+import { type RenderTask, render } from "./render.ts";
 
-parentPort?.postMessage(await render(workerData, (slidesDone) => parentPort?.postMessage(slidesDone)));
+const functions = { render: (task: RenderTask) => render(task, reportProgress) };
+export type RenderFunctions = typeof functions;
+
+serveThread(functions);

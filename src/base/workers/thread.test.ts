@@ -1,0 +1,23 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import type { SampleFunctions } from "./testing/sample-worker.ts";
+import { createThread, ThreadEnded } from "./thread.ts";
+
+const program = new URL("./testing/sample-worker.ts", import.meta.url);
+
+test("a call returns its result after its progress, and an error keeps its code", async () => {
+  const progress: number[] = [];
+  await using thread = createThread<SampleFunctions>(program, { onProgress: (done) => progress.push(done) });
+  assert.equal(thread.isRunning(), false);
+  assert.equal(await thread.call("double", 21), 42);
+  assert.deepEqual(progress, [1]);
+  await assert.rejects(thread.call("fail"), { message: "The disk is full.", code: "ENOSPC" });
+});
+
+test("calls fail when their thread is stopped or crashes, and the next call starts a new one", async () => {
+  await using thread = createThread<SampleFunctions>(program);
+  await Promise.all([assert.rejects(thread.call("spin"), ThreadEnded), thread.end()]);
+  await assert.rejects(thread.call("crash"), /out of nowhere/);
+  assert.equal(thread.hasAnswered(), false);
+  assert.equal(await thread.call("double", 1), 2);
+});
