@@ -113,6 +113,17 @@ test("a file of members: preview, brake, report; an admin has the unknown invite
   await page.getByText(/1 removed/).waitFor();
 });
 
+test("leaving a page during an upload says that the file hasn't arrived", async () => {
+  const page = await demo.openAs("rowan", `${at}/people/imports`);
+  await page.route("**/api/v1/uploads", () => {});
+  const sending = page.waitForRequest("**/api/v1/uploads");
+  const file = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from("email\n") };
+  await page.locator("input[type=file]").setInputFiles(file);
+  await sending;
+  await page.getByRole("link", { name: say("place.content"), exact: true }).click();
+  await page.getByText(say("upload.abandoned", { name: "class.csv", count: 1 })).waitFor();
+});
+
 test("groups: a set is made, students are moved, one chooses and leaves; what hangs on a set is named", async () => {
   const page = await demo.openAs("ines", `${at}/groups`);
   await page.getByRole("button", { name: say("groups.createSet") }).click();

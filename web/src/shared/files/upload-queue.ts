@@ -7,7 +7,10 @@ import { DetailedError, defaultOptions, type HttpRequest, type HttpResponse, Upl
 import { CallError, sessionHeaders } from "../../client.ts";
 import { atNode, findNode, hasMoved, originInUse } from "../../nodes.ts";
 import { callPausesMs, spread } from "../../patience.ts";
+import { text } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
 import { isAtNode } from "./upload-address.ts";
+import "../messages.ts";
 
 export type UploadState = "waiting" | "sending" | "paused" | "checking" | "done" | "failed";
 
@@ -245,7 +248,7 @@ export function useUploads(finish: Finish): Uploads {
   useEffect(() => {
     queue.finish = finish;
   });
-  useEffect(() => () => queue.stop(), [queue]);
+  useEffect(() => () => abandon(queue), [queue]);
   const items = useSyncExternalStore(queue.subscribe, queue.items);
   const isUploading = items.some(isBusy);
   useEffect(() => {
@@ -256,6 +259,17 @@ export function useUploads(finish: Finish): Uploads {
   }, [isUploading]);
   const pending = items.filter(({ state }) => state !== "done" && state !== "failed").length;
   return { queue, items, pending };
+}
+
+/** Says so, or a student could go on believing that the file has arrived. */
+function abandon(queue: UploadQueue): void {
+  queue.stop();
+  const stopped = queue.items().filter(({ state }) => ["waiting", "sending", "paused"].includes(state));
+  const [first] = stopped;
+  if (first === undefined) return;
+  toast(text("upload.abandoned", { name: first.file.name, count: stopped.length }), undefined, {
+    stays: true,
+  });
 }
 
 /**
