@@ -96,8 +96,7 @@ test("files wait for their turn, and beyond the limit whoever sent one is told",
   assert.deepEqual(await inspector.inspectPdf(path, "ada"), { pages: 1 });
 });
 
-/** The child processes of `pid`, if the system tells us. */
-/** Other test files in this process can have children of their own. */
+/** The inspectors that `pid` runs, if the system tells us. Other test files can have children of their own. */
 async function inspectorsOf(pid: number): Promise<string[]> {
   if (process.platform !== "linux") return [];
   const tasks = await readdir(`/proc/${pid}/task`);

@@ -1,5 +1,6 @@
 /** What search can find of materials: titles, descriptions, and the text of pages and files. */
 
+import { setImmediate } from "node:timers/promises";
 import { passagesOf } from "#engines/inspector/passages/markdown.ts";
 import { readingTypeOf } from "#engines/inspector/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -42,12 +43,15 @@ export const indexedMaterials = searchable({
       rows.filter((row) => isRecording(row.media_type)).map(({ id }) => id),
     );
     const found = new Map(rows.map((row) => [row.id, row]));
-    return sourceIds.flatMap((sourceId): SourceChange[] => {
+    const changes: SourceChange[] = [];
+    for (const sourceId of sourceIds) {
       const row = found.get(sourceId);
-      return row === undefined
-        ? [{ kind, sourceId, change: "remove" }]
-        : changesOf(row, captions.get(sourceId));
-    });
+      // Splitting the largest page into passages takes 30 ms, and a batch can have many.
+      if (row?.page_text) await setImmediate();
+      if (row === undefined) changes.push({ kind, sourceId, change: "remove" });
+      else changes.push(...changesOf(row, captions.get(sourceId)));
+    }
+    return changes;
   },
   idsAfter: idsOf<MaterialsTables>()("materials", { kept: true }),
   async readable({ database, actor, now }, sourceIds) {
