@@ -1,5 +1,6 @@
 /** The log of a node: one JSON line per event, on standard output. */
 import { pino } from "pino";
+import { currentIds } from "#engines/telemetry/spans.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { LogLevel } from "./settings/config.ts";
 
@@ -9,5 +10,9 @@ export function createLog(level: LogLevel): Log {
     { level, base: null, formatters: { level: (label) => ({ level: label }) } },
     pino.destination({ fd: 1, sync: true }),
   );
-  return (weight, message, facts = {}) => logger[weight](facts, message);
+  return (weight, message, facts = {}) => {
+    const ids = currentIds();
+    // These are OpenTelemetry's names for the ids in JSON logs.
+    logger[weight](ids === null ? facts : { trace_id: ids.traceId, span_id: ids.spanId, ...facts }, message);
+  };
 }

@@ -59,6 +59,7 @@ import type { HeavyReader } from "./run/read.ts";
 import type { GivenFile, StillGiven, TicketedRead } from "./run/read-tickets.ts";
 import { createRegistry, type RegisteredOperation, type Registry } from "./run/registry.ts";
 import { createKnownCallers, screenBody } from "./run/screening.ts";
+import { tracedStore } from "./run/traced.ts";
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
@@ -170,7 +171,8 @@ export interface Kernel {
 }
 
 /** Updates the schema and returns the kernel. Nothing runs yet. */
-export async function openKernel(parts: KernelParts): Promise<Kernel> {
+export async function openKernel(given: KernelParts): Promise<Kernel> {
+  const parts = { ...given, store: tracedStore(given.store) };
   const { store, blobs, tokens, limiter, inspector, mailer, textIndex, publicUrl, clock, random } = parts;
   const registry = createRegistry(parts.slices);
   const migrations = migrationsOf(parts.slices);

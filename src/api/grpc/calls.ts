@@ -13,6 +13,7 @@ import { parseTimeout } from "@connectrpc/connect/protocol-grpc";
 import { connectNodeAdapter } from "@connectrpc/connect-node";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
+import { isTracing, startTrace } from "#engines/telemetry/spans.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { smallBodyBytesMax } from "#kernel/run/screening.ts";
@@ -139,16 +140,28 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
     return new ScreenedRequest(stream, headers, rawHeaders, checks);
   }
 
+  function answer(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, rawHeaders: string[]): void {
+    slowCalls(stream, { sendsMany: sendingMany.has(headers[":path"] ?? "") });
+    const timeoutMs = timeoutOf(headers);
+    if (timeoutMs !== "unreadable" && unaryCalls(stream, headers, timeoutMs)) return;
+    // The library reads the header itself, and would set a timer for any deadline.
+    if (timeoutMs === null) delete headers["grpc-timeout"];
+    handler(requestOf(stream, headers, rawHeaders), new GrpcResponse(stream));
+    // After the response, the client's remaining data isn't read. Without a reset, the stream would stay open.
+    stream.once("wantTrailers", () => setImmediate(() => stream.close(constants.NGHTTP2_NO_ERROR)));
+  }
+
   return {
     answer(stream, headers, rawHeaders) {
-      slowCalls(stream, { sendsMany: sendingMany.has(headers[":path"] ?? "") });
-      const timeoutMs = timeoutOf(headers);
-      if (timeoutMs !== "unreadable" && unaryCalls(stream, headers, timeoutMs)) return;
-      // The library reads the header itself, and would set a timer for any deadline.
-      if (timeoutMs === null) delete headers["grpc-timeout"];
-      handler(requestOf(stream, headers, rawHeaders), new GrpcResponse(stream));
-      // After the response, the client's remaining data isn't read. Without a reset, the stream would stay open.
-      stream.once("wantTrailers", () => setImmediate(() => stream.close(constants.NGHTTP2_NO_ERROR)));
+      const path = headers[":path"] ?? "";
+      if (!isTracing() || !methodsByPath.has(path)) return answer(stream, headers, rawHeaders);
+      const span = startTrace(path.slice(1), {
+        kind: "server",
+        traceparent: headers.traceparent?.toString(),
+        attributes: { "rpc.system.name": "grpc" },
+      });
+      stream.once("close", () => span.end());
+      span.run(() => answer(span.bind(stream), headers, rawHeaders));
     },
     drain: () => health.drain(),
   };

@@ -1,5 +1,17 @@
 /** What the metrics of a node mean. Prometheus and its dashboards show these texts. */
 const helpTexts: Readonly<Record<string, string>> = {
+  process_resident_memory_bytes: "Memory of the main process.",
+  process_heap_bytes: "JavaScript heap in use in the main process.",
+  process_uptime_seconds: "Seconds since the start.",
+  process_cpu_seconds_total: "CPU time of the main process, with its threads.",
+  process_event_loop_busy_seconds_total:
+    "Time in which the main thread was working. A rate near 1 means overload.",
+  calls_waiting: "Calls that wait because the main process is busy.",
+  calls_shed_total: "Calls that the main process refused because it was overloaded.",
+  overloaded: "1 while calls keep arriving faster than the main process answers them.",
+  store_position: "Position of the last commit.",
+  store_queued_commands: "Commands waiting to be run.",
+  store_read_only: "1 while commands are refused.",
   sockets:
     "Open connections for live updates and rooms, in all processes of this node. Scale live nodes by it.",
   sockets_max: "How many connections for live updates and rooms this node accepts.",
@@ -28,6 +40,8 @@ const helpTexts: Readonly<Record<string, string>> = {
   prediction_calibration_error: "The mean gap between a model's forecasts and the outcomes.",
   prediction_drift_psi: "The largest population stability index of a model's features in the last 30 days.",
   prediction_drift_calibration_error: "The mean gap between forecasts and outcomes in the last 30 days.",
+  prediction_drifting:
+    "1 while the last 30 days differ from a model's training data, in features or outcomes.",
   prediction_awaiting_approval: "1 while a version of the model runs in shadow.",
   delivery_waiting: "Events or training runs that Kafka or MLflow doesn't have yet.",
   delivery_failing: "1 if the last attempt to send to Kafka or MLflow failed.",

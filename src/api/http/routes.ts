@@ -4,6 +4,7 @@ import { hash } from "node:crypto";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import { counter, histogram } from "#engines/telemetry/measurements.ts";
 import { idempotencyKeyLengthMax } from "#kernel/audit/idempotency-records.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
@@ -20,18 +21,22 @@ import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { wantsStrong } from "./consistency.ts";
 import { archiveUrl } from "./files/archives.ts";
 import { contentDisposition } from "./files/content-disposition.ts";
-import type { Metrics } from "./metrics.ts";
 import type { PositionCookies } from "./position.ts";
 import { queryReader } from "./query-input.ts";
 import { clientLeft, sendStream } from "./send-stream.ts";
 import type { Credentials, SessionCookies, SessionOperations } from "./session-cookie.ts";
+
+const countRequest = counter<"operation" | "status">("http_requests_total", "Requests answered.");
+const recordRequest = histogram<"operation">(
+  "http_request_duration_seconds",
+  "From the request's arrival to the end of the answer.",
+);
 
 export interface RouteParts {
   readonly kernel: Kernel;
   readonly cookies: SessionCookies;
   readonly positions: PositionCookies;
   readonly sessions: SessionOperations;
-  readonly metrics: Metrics;
   readonly clock: Clock;
   readonly log: Log;
   /** Creates a short-lived signed address for a file from a read. */
@@ -50,7 +55,6 @@ export function addOperationRoutes(app: FastifyInstance, parts: RouteParts): voi
       parts,
       operation,
     );
-    const observe = parts.metrics.observerOf(operation.name);
     app.route({
       method: operation.method,
       url: operation.path,
@@ -64,7 +68,8 @@ export function addOperationRoutes(app: FastifyInstance, parts: RouteParts): voi
       },
       handler: answer,
       onResponse: (_request, reply, done) => {
-        observe(reply.statusCode, reply.elapsedTime);
+        countRequest({ operation: operation.name, status: reply.statusCode });
+        recordRequest({ operation: operation.name }, reply.elapsedTime);
         done();
       },
     });

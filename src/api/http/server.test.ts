@@ -217,7 +217,7 @@ describe("the HTTP door", () => {
     assert.match(text, /lyceum_http_requests_total\{operation="notes.echo",status="200"\} \d+/);
     assert.match(
       text,
-      /lyceum_http_request_duration_seconds_bucket\{operation="notes.echo",le="\+Inf"\} \d+/,
+      /lyceum_http_request_duration_seconds_bucket\{le="\+Inf",operation="notes.echo"\} \d+/,
     );
     assert.match(text, /# EOF\n$/);
   });

@@ -24,7 +24,7 @@ import { addFiles, signedAddressMax } from "./files/files.ts";
 import { addUploads, uploadsPath } from "./files/uploads.ts";
 import { addLive } from "./live/routes.ts";
 import { addMcp, mcpPath } from "./mcp.ts";
-import { createMetrics, type Metrics } from "./metrics.ts";
+import type { Figures, MetricsPage } from "./metrics.ts";
 import { takeRequestsInTurn } from "./pipelining.ts";
 import { positionCookies } from "./position.ts";
 import { HttpRefusal, sendProblem } from "./problem.ts";
@@ -32,6 +32,7 @@ import { addRateLimits, defaultRateLimits, type RateLimits } from "./rate-limits
 import { addDocs } from "./reference/docs-page.ts";
 import { openApiDocument } from "./reference/openapi.ts";
 import { createRequestCounts, type RequestCounts } from "./request-counts.ts";
+import { addRequestSpans } from "./request-spans.ts";
 import { addOperationRoutes, publicOperations, type RouteParts } from "./routes.ts";
 import { type Headers, securityHeaders } from "./security-headers.ts";
 import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
@@ -90,7 +91,7 @@ export interface HttpDoorOptions {
   /** Set if the rate limits apply to all nodes together. */
   readonly limitsBus?: Bus | null;
   /** More metrics for /metrics, by name. */
-  readonly figures?: () => Promise<Readonly<Record<string, number>>>;
+  readonly figures?: () => Promise<Figures>;
   /** The whole metrics page, if another process makes it. */
   readonly metricsText?: () => Promise<string>;
 }
@@ -99,7 +100,6 @@ export interface HttpDoor {
   /** For sharing its port, its rate limits and its metrics with other processes. */
   readonly server: Server;
   readonly requests: RequestCounts;
-  readonly metrics: Metrics;
   readonly metricsText: () => Promise<string>;
   /** Starts listening. Returns the address with the actual port. */
   listen(): Promise<HttpAddress>;
@@ -136,18 +136,11 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
     ownOrigin: () => originOf(publicUrl()),
     isSister: (origin) => sisters.has(origin),
   });
-  const metrics = createMetrics();
+  const metrics = await metricsPageOf(options);
   const requests = createRequestCounts(clock, options.limitsBus);
-  const metricsText =
-    options.metricsText ??
-    (async () =>
-      metrics.render(kernel.store, {
-        ...kernel.live.figures(),
-        ...kernel.rooms.figures(),
-        ...kernel.callQueue.figures(),
-        ...(await options.figures?.()),
-      }));
+  const metricsText = metrics.text;
 
+  addRequestSpans(app);
   takeRequestsInTurn(app);
   const dataHeaders = Object.entries(headers.data);
   app.addHook("onRequest", (request, reply, done) => {
@@ -181,7 +174,7 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
       ? null
       : addLive(app, { kernel, cookies, positions, clock, sisters, requests, limits, trustedProxies });
   if (serves === "everything")
-    await addApiAndPages(app, options, { cookies, positions, metrics, headers, webApp, publicUrl });
+    await addApiAndPages(app, options, { cookies, positions, headers, webApp, publicUrl });
   else
     app.setNotFoundHandler(() => {
       const message =
@@ -194,7 +187,6 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
   return {
     server: app.server,
     requests,
-    metrics,
     metricsText,
     async listen() {
       await app.listen({ host: settings.host, port: settings.port, backlog });
@@ -220,12 +212,24 @@ export async function createHttpDoor(options: HttpDoorOptions): Promise<HttpDoor
       } finally {
         stop();
         stopSilent();
+        metrics.close();
       }
     },
   };
 }
 
-interface ApiParts extends Pick<RouteParts, "cookies" | "positions" | "metrics"> {
+/** Only the process that makes the page loads the metrics library. */
+async function metricsPageOf({ kernel, figures, metricsText }: HttpDoorOptions): Promise<MetricsPage> {
+  if (metricsText !== undefined) return { text: metricsText, close() {} };
+  return (await import("./metrics.ts")).openMetricsPage(kernel.store, async () => ({
+    ...kernel.live.figures(),
+    ...kernel.rooms.figures(),
+    ...kernel.callQueue.figures(),
+    ...(await figures?.()),
+  }));
+}
+
+interface ApiParts extends Pick<RouteParts, "cookies" | "positions"> {
   readonly headers: { readonly page: Headers };
   readonly webApp: Awaited<ReturnType<typeof addWebApp>>;
   readonly publicUrl: () => string;
@@ -238,14 +242,13 @@ async function addApiAndPages(
   parts: ApiParts,
 ): Promise<void> {
   const { kernel, log, clock } = options;
-  const { cookies, positions, metrics, headers, webApp, publicUrl } = parts;
+  const { cookies, positions, headers, webApp, publicUrl } = parts;
   addOperationRoutes(app, {
     kernel,
     cookies,
     positions,
     sessions: options.sessions,
     log,
-    metrics,
     clock,
     fileUrl: cachedFileUrls(kernel, clock),
   });

@@ -3,7 +3,8 @@ import { BlockList, isIPv6 } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import { openMetricsMediaType } from "./metrics.ts";
+
+const openMetricsMediaType = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 export interface WellKnownParts {
   readonly kernel: Kernel;

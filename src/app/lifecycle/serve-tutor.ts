@@ -7,6 +7,7 @@ import { modelFilesIn } from "../open-models.ts";
 import { openServedCertificate } from "../served-certificate.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { refuseClearText } from "../settings/exposure.ts";
+import { openTracing } from "../telemetry/open-tracing.ts";
 import { untilStopped } from "./run-node.ts";
 
 /** A node that is behind the others must not delete the model that they use. */
@@ -21,6 +22,7 @@ export async function serveTutor(config: Config): Promise<number> {
     );
   refuseClearText(config);
   const log = createLog(config.logLevel);
+  const tracing = await openTracing(config, log);
   const certificate =
     cert === null || key === null ? null : await openServedCertificate({ files: { cert, key }, clock, log });
   const files = modelFilesIn(config, clock, graceMs);
@@ -35,5 +37,5 @@ export async function serveTutor(config: Config): Promise<number> {
   };
   const stopped = untilStopped({ close, reload: async () => certificate?.reload() }, log);
   log("info", "listening", { grpc: { host, port: server.port }, pid: process.pid });
-  return stopped;
+  return stopped.finally(tracing.close);
 }

@@ -9,6 +9,7 @@ import { defaultProcessCount } from "../processes/process-count.ts";
 import type { Config } from "../settings/config.ts";
 import { refuseClearText, refuseLonelyRoles } from "../settings/exposure.ts";
 import { needsOfRoles } from "../settings/roles.ts";
+import { openTracing } from "../telemetry/open-tracing.ts";
 import { installedWeb } from "../web-build.ts";
 import { isSetUp } from "./is-set-up.ts";
 import { goLive } from "./run-node.ts";
@@ -23,6 +24,7 @@ export async function serve(config: Config): Promise<number> {
   // In a container, root often serves a folder that belongs to someone else.
   requireReadable(config, ownUser());
   const log = createLog(config.logLevel);
+  const tracing = await openTracing(config, log);
   const webRoot = config.webRoot ?? (await installedWeb((line) => log("warn", line)));
   const processes = config.processes ?? defaultProcessCount();
   const node = await openNode({ config: { ...config, processes }, log, webRoot });
@@ -35,7 +37,7 @@ export async function serve(config: Config): Promise<number> {
       error: error instanceof Error ? error.message : String(error),
     }),
   );
-  return stopped;
+  return stopped.finally(tracing.close);
 }
 
 type OpenNode = Awaited<ReturnType<typeof openNode>>;

@@ -7,6 +7,7 @@ import { createLog } from "../log.ts";
 import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { refuseLonelyRoles, refuseOpenDemo } from "../settings/exposure.ts";
+import { openTracing } from "../telemetry/open-tracing.ts";
 import { builtWeb } from "../web-build.ts";
 import { goLive } from "./run-node.ts";
 
@@ -19,6 +20,7 @@ export async function start(config: Config): Promise<number> {
   const log = createLog(isTerminal && config.logLevel === "info" ? "warn" : config.logLevel);
   const say = (line: string) => process.stderr.write(`${line}\n`);
 
+  const tracing = await openTracing(config, log);
   const webRoot = config.webRoot ?? (await builtWeb(say));
   await clearUnfinishedDemo(config);
   const node = await openNode({ config, log, webRoot });
@@ -29,7 +31,7 @@ export async function start(config: Config): Promise<number> {
   await ensureDemo(node.kernel, config, say).catch(closing);
   const { addresses, stopped } = await goLive(node, log).catch(closing);
   if (addresses !== null) say(await banner(config, node.publicUrl(), addresses.grpc));
-  return stopped;
+  return stopped.finally(tracing.close);
 }
 
 async function banner(

@@ -4,7 +4,9 @@ import type { EventEmitter } from "node:events";
 import { BlobError, StorageUnavailable } from "#engines/blobs/port.ts";
 import { asCaller, currentCaller } from "#engines/caller.ts";
 import { NotLeader, Unavailable } from "#engines/errors.ts";
+import { continueTrace, currentTraceparent } from "#engines/telemetry/spans.ts";
 import { type Failure, refusalOf, toFailure } from "#kernel/declare/errors.ts";
+import { inSpan } from "#kernel/run/traced.ts";
 
 /** A child process, or `process` in the child. Needs `serialization: "advanced"`. */
 interface Endpoint extends Pick<EventEmitter, "on"> {
@@ -22,6 +24,8 @@ interface Call {
   readonly signalAt: number;
   /** Whose share of the other process's pools it uses. */
   readonly caller: string;
+  /** Set if the caller is being traced. */
+  readonly traceparent?: string | undefined;
 }
 
 type Message =
@@ -55,7 +59,7 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
   // If this fails, "disconnect" follows.
   const send = (message: Message) => endpoint.send?.(message, () => {});
 
-  async function answer({ id, part, method, args, signalAt }: Call): Promise<void> {
+  async function answer({ id, part, method, args, signalAt, traceparent }: Call): Promise<void> {
     const run = () => {
       const target = (ours() as Parts)[part];
       if (target?.[method] === undefined) throw new Error(`${part}.${method} doesn't exist`);
@@ -68,7 +72,8 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
       args[signalAt] = controller.signal;
     }
     try {
-      send({ type: "result", id, value: await run() });
+      const span = continueTrace(`${part}.${method}`, { kind: "internal", traceparent });
+      send({ type: "result", id, value: await inSpan(span, async () => run()) });
     } catch (error) {
       send({ type: "error", id, error: encodeError(error) });
     } finally {
@@ -82,7 +87,8 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
     const signalAt = given.findIndex((each) => each instanceof AbortSignal);
     const signal = given[signalAt] as AbortSignal | undefined;
     const args = signal ? given.with(signalAt, null) : given;
-    send({ type: "call", id, part, method, args, signalAt, caller: currentCaller() });
+    const traceparent = currentTraceparent();
+    send({ type: "call", id, part, method, args, signalAt, caller: currentCaller(), traceparent });
     const result = Promise.withResolvers<unknown>();
     waiting.set(id, result);
     const abort = () => send({ type: "abort", id });

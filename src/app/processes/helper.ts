@@ -7,6 +7,7 @@ import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { endWithParent } from "#base/workers/process.ts";
 import { createFileInspector } from "#engines/inspector/inspector.ts";
+import { type Measurement, onMeasurement } from "#engines/telemetry/measurements.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
 import { createTokenSealer } from "#kernel/access/tokens.ts";
 import { openKernel } from "#kernel/kernel.ts";
@@ -20,6 +21,7 @@ import { modelFilesIn, modelsOn } from "../open-models.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { needsOfRoles } from "../settings/roles.ts";
 import { slices } from "../slices.ts";
+import { openTracing } from "../telemetry/open-tracing.ts";
 import { version } from "../version.ts";
 import { openChannel } from "./channel.ts";
 import { helperBlobs } from "./helper-blobs.ts";
@@ -43,6 +45,9 @@ const main = openChannel<MainParts>(process, (): HelperParts => parts);
 const node = main.remote("node");
 const { config, masterKey, webRoot, limits, busNode, storage, state: first } = await node.setup();
 const log = createLog(config.logLevel);
+const measurements: Measurement[] = [];
+onMeasurement((measurement) => measurements.push(measurement));
+const tracing = await openTracing(config, log);
 const reader = await openStoreToRead(
   config.databaseUrl === null
     ? { engine: "sqlite", folder: dataPathsOf(config).store }
@@ -108,7 +113,7 @@ const parts: HelperParts = {
       for (const counted of requests) doors.http.requests.add(counted);
       return {
         requests: doors.http.requests.take(),
-        series: doors.http.metrics.take(),
+        measurements: measurements.splice(0),
         sessions: (await kernel.services.lastUse.collect()).used,
         figures: {
           processes: 1,
@@ -123,6 +128,7 @@ const parts: HelperParts = {
       await doors.close();
       await kernel.close();
       await store.close();
+      await tracing.close();
     },
   },
 };

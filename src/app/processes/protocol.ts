@@ -1,5 +1,5 @@
 /** What the main process of a node and its helpers offer each other. */
-import type { RequestSeries } from "#api/http/metrics.ts";
+
 import type { RateLimits } from "#api/http/rate-limits.ts";
 import type { Counted } from "#api/http/request-counts.ts";
 import type { BlobStat, BlobStore, Upload } from "#engines/blobs/port.ts";
@@ -11,6 +11,7 @@ import type { Embedder } from "#engines/embedder/port.ts";
 import type { Changes } from "#engines/store/changes.ts";
 import type { ReadOptions, Store, StoreStatus } from "#engines/store/port.ts";
 import type { Cluster, ClusterView } from "#engines/store/replica/cluster.ts";
+import type { Measurement } from "#engines/telemetry/measurements.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { ForwardedCall } from "#kernel/cluster/forwarded-call.ts";
 import type { NodeReport } from "#kernel/cluster/node-reports.ts";
@@ -45,7 +46,7 @@ export interface NodeState extends Pick<Store, "history" | "origin"> {
 /** What a helper has counted since it was last asked. */
 export interface Usage {
   readonly requests: Counted;
-  readonly series: RequestSeries;
+  readonly measurements: readonly Measurement[];
   /** When each session was last used. */
   readonly sessions: ReadonlyMap<string, number>;
   /** Current values for the metrics page. */

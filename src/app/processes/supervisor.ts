@@ -3,6 +3,7 @@ import type { ChildProcess } from "node:child_process";
 import type { Counted } from "#api/http/request-counts.ts";
 import type { Clock } from "#base/clock.ts";
 import { startProcess } from "#base/workers/process.ts";
+import { record } from "#engines/telemetry/measurements.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import { version } from "../version.ts";
 import { type Channel, openChannel } from "./channel.ts";
@@ -115,7 +116,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
     if (usage === null) return;
     helper.silentRounds = 0;
     helper.figures = usage.figures;
-    doors.http.metrics.add(usage.series);
+    for (const measurement of usage.measurements) record(measurement);
     doors.http.requests.add(usage.requests);
     for (const other of ready()) if (other !== helper) other.requests.push(usage.requests);
     for (const [sessionId, at] of usage.sessions) kernel.services.lastUse.note(sessionId, at);

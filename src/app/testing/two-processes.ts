@@ -33,6 +33,7 @@ export async function serveTwo(
   t: { after(cleanUp: () => Promise<void>): void },
   settings: Record<string, string> = {},
   token = "",
+  environment: NodeJS.ProcessEnv = {},
 ) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-processes-"));
   const files = { "tls-cert": join(folder, "cert.pem"), "tls-key": join(folder, "key.pem") };
@@ -56,7 +57,7 @@ export async function serveTwo(
   };
   const words = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]);
   const child = spawn(process.execPath, [join(import.meta.dirname, "../main.ts"), "serve", ...words], {
-    env: bareEnvironment,
+    env: { ...bareEnvironment, ...environment },
   });
   // Helpers share the output, so this waits for them too.
   const ended = once(child, "close");

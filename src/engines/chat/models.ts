@@ -8,6 +8,7 @@ import { Breaker } from "./breaker.ts";
 import { guarded } from "./guard.ts";
 import type { ChatTarget, ModelHost } from "./host.ts";
 import { listChatModels } from "./model-list.ts";
+import { observed } from "./observed.ts";
 import type { Complete } from "./port.ts";
 
 export interface Models extends Pick<ModelHost, "find"> {
@@ -55,11 +56,15 @@ export function createModels(
     listChatModels,
     find: (signal) => host.find(signal),
     chat: (server, firstPieceMs) =>
-      guarded((completion, signal) => host.complete(server, completion, signal), {
+      observed(
+        guarded((completion, signal) => host.complete(server, completion, signal), {
+          clock,
+          breaker: breakerOf(server),
+          firstPieceMs,
+        }),
         clock,
-        breaker: breakerOf(server),
-        firstPieceMs,
-      }),
+        server === null ? (defaultName ?? "default") : "url" in server ? server.model : "downloaded",
+      ),
     search: (server) => async (query, signal) => {
       const breaker = breakerOf(server);
       const leave = breaker.enter();

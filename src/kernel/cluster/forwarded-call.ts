@@ -5,6 +5,7 @@
 import { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { NotLeader, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import { isTracing, noSpan, type Span, startTrace } from "#engines/telemetry/spans.ts";
 import { type Failure, failureTable, refusalOf, toFailure } from "../declare/errors.ts";
 import type { UploadFacts } from "../files/upload-facts.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
@@ -58,8 +59,8 @@ const Call = z.object({
     .nullable(),
 });
 
-/** Encodes a command for the leader. */
-export function encodeCall({ request, system, upload }: ForwardedCall): JsonValue {
+/** Encodes a command for the leader, with the span that the leader continues. */
+export function encodeCall({ request, system, upload }: ForwardedCall, traceparent?: string): JsonValue {
   const { operation, input, token, idempotencyKey, requestId, origin } = request;
   return {
     operation,
@@ -70,12 +71,22 @@ export function encodeCall({ request, system, upload }: ForwardedCall): JsonValu
     requestId,
     origin,
     upload,
+    ...(traceparent !== undefined && { traceparent }),
   } as unknown as JsonObject;
 }
 
 export function decodeCall(body: JsonValue): ForwardedCall {
   const { system, upload, input, ...rest } = Call.parse(body);
   return { request: { ...rest, input: input as JsonValue, atLeast: null }, system, upload };
+}
+
+const Traced = z.object({ operation: z.string(), traceparent: z.string() });
+
+/** The leader's span for an encoded command, if the sending node traces it. */
+export function spanOfCall(body: JsonValue): Span {
+  const traced = isTracing() ? Traced.safeParse(body).data : undefined;
+  if (traced === undefined) return noSpan;
+  return startTrace(`forwarded ${traced.operation}`, { kind: "server", traceparent: traced.traceparent });
 }
 
 const Outcome = z.union([

@@ -7,6 +7,7 @@ import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { NotLeader, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import type { Peers } from "#engines/peer/port.ts";
+import { currentTraceparent } from "#engines/telemetry/spans.ts";
 import type { Log } from "../declare/log.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
 import { passes, throughFailover } from "./failover.ts";
@@ -17,6 +18,7 @@ import {
   encodeOutcome,
   type ForwardedCall,
   forwardedKind,
+  spanOfCall,
 } from "./forwarded-call.ts";
 import type { Leadership } from "./leadership.ts";
 
@@ -55,20 +57,22 @@ export function createRouter(parts: RouterParts): CommandRouter {
     }
   }
 
-  peers.answer(forwardedKind, (body: JsonValue, from) =>
-    encodeOutcome(
-      async () => {
-        // A connection can outlive the node's membership.
-        if (!parts.isMember(from))
-          throw new Unavailable("This node was removed from the cluster. Use another one.");
-        return here(decodeCall(body));
-      },
-      (err) => {
-        const { requestId = null, operation = null } = body as JsonObject;
-        log("error", "a command from another node failed", { requestId, operation, from, err });
-      },
-    ),
-  );
+  peers.answer(forwardedKind, (body: JsonValue, from) => {
+    const span = spanOfCall(body);
+    let errorType: string | undefined;
+    const run = async () => {
+      // A connection can outlive the node's membership.
+      if (!parts.isMember(from))
+        throw new Unavailable("This node was removed from the cluster. Use another one.");
+      return here(decodeCall(body));
+    };
+    const onBug = (err: unknown) => {
+      errorType = "bug";
+      const { requestId = null, operation = null } = body as JsonObject;
+      log("error", "a command from another node failed", { requestId, operation, from, err });
+    };
+    return span.run(() => encodeOutcome(run, onBug)).finally(() => span.end(errorType));
+  });
 
   return {
     async run(call) {
@@ -110,7 +114,7 @@ async function askLeader(
   const { signal } = call.request;
   let body: JsonValue;
   try {
-    body = await peers.ask(leader, forwardedKind, encodeCall(call), {
+    body = await peers.ask(leader, forwardedKind, encodeCall(call, currentTraceparent()), {
       timeoutMs,
       signal: signal === undefined ? replaced.signal : AbortSignal.any([replaced.signal, signal]),
     });

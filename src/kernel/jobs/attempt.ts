@@ -3,6 +3,8 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { JsonObject } from "#base/json.ts";
 import { NoDiskSpace, Unavailable } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { bucketsFor, histogram } from "#engines/telemetry/measurements.ts";
+import { startTrace } from "#engines/telemetry/spans.ts";
 import { passes } from "../cluster/failover.ts";
 import { type AnyNodeRun, FinalFailure, type Job, type JobRun } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
@@ -15,6 +17,12 @@ import type { Claim, Dispatch, JobAnswer, JobRequest, Lease, Progress } from "./
 const heartbeatMs = 500;
 const renewEveryMs = leaseMs / 4;
 const sentenceLengthMax = 200;
+
+const recordAttempt = histogram<"name" | "outcome">(
+  "job_duration_seconds",
+  "Attempts at jobs on this node. The outcome is ok, failed or interrupted.",
+  bucketsFor.longWork,
+);
 
 /** The attempt ended through no fault of the job. */
 class Interrupted extends Error {
@@ -46,6 +54,7 @@ export class Attempt {
   #aliveAt: number;
   #renewedAt: number;
   #isRenewing = false;
+  #outcome: "ok" | "failed" | "interrupted" = "interrupted";
   #unsentProgress: Progress | null = null;
   #cancelHeartbeat: () => void;
 
@@ -56,7 +65,7 @@ export class Attempt {
     this.#aliveAt = options.clock.monotonic();
     this.#renewedAt = this.#aliveAt;
     this.#cancelHeartbeat = options.clock.after(heartbeatMs, () => this.#heartbeat());
-    this.ended = this.#work(claim).finally(() => this.#cancelHeartbeat());
+    this.ended = this.#observed(claim).finally(() => this.#cancelHeartbeat());
   }
 
   /** Stops the job. If it's still ours, it goes back to the queue and the attempt doesn't count. */
@@ -69,6 +78,17 @@ export class Attempt {
     this.#abort.abort(error);
   }
 
+  async #observed(claim: Claim): Promise<void> {
+    const { clock } = this.#options;
+    const { name } = this.job;
+    const began = clock.monotonic();
+    const attributes = { "lyceum.job.id": claim.jobId, "lyceum.job.attempt": claim.attempt };
+    const span = startTrace(`job ${name}`, { kind: "consumer", attributes });
+    await span.run(() => this.#work(claim));
+    recordAttempt({ name, outcome: this.#outcome }, clock.monotonic() - began);
+    span.end(this.#outcome === "failed" ? "failed" : undefined);
+  }
+
   async #work(claim: Claim): Promise<void> {
     try {
       const result = await Promise.race([this.#run(claim), this.#aborted.promise]);
@@ -76,6 +96,7 @@ export class Attempt {
       this.isFinishing = true;
       this.#options.onFinishing();
       await delivered;
+      this.#outcome = "ok";
     } catch (error) {
       await this.#failed(claim, error).catch((err: unknown) => {
         // The row still says "running". The next claim finds it abandoned.
@@ -95,6 +116,7 @@ export class Attempt {
       this.#options.pause(job, err.retryAfterMs);
       return this.#deliver({ kind: "giveBack", lease });
     }
+    this.#outcome = "failed";
     const isFinal = attempt >= job.attemptsMax || err instanceof FinalFailure;
     this.#options.log(isFinal ? "error" : "warn", "a job failed", { jobId, job: job.name, attempt, err });
     return this.#deliver({

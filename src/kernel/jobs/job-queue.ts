@@ -1,6 +1,7 @@
 /** The queue for commands. A job is a row, written in the command's transaction. */
 import type { JsonObject } from "#base/json.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { startSpan } from "#engines/telemetry/spans.ts";
 import type { EnqueueOptions, JobType } from "../declare/job.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import { type EventLogTables, hasJobQueues } from "../events/event-log-tables.ts";
@@ -44,6 +45,8 @@ export async function enqueueJob<Input extends JsonObject>(
     now,
     queue: job.batchId ?? (typeof courseId === "string" ? courseId : type.name),
   });
+  // The job gets a trace of its own, because it can start days later. Its id leads from one to the other.
+  startSpan(`enqueue ${type.name}`, { "lyceum.job.id": id }).end();
   return id;
 }
 

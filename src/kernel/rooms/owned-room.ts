@@ -6,10 +6,13 @@
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
 import { type Store, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
+import { histogram } from "#engines/telemetry/measurements.ts";
+import { startTrace } from "#engines/telemetry/spans.ts";
 import { toFailure, Unavailable } from "../declare/errors.ts";
 import type { Log } from "../declare/log.ts";
 import type { Room } from "../declare/room.ts";
 import { takeStep } from "../declare/step.ts";
+import { inSpan } from "../run/traced.ts";
 import type { Gateway, Seat } from "./audience.ts";
 import {
   addReceipt,
@@ -35,6 +38,11 @@ export const idleMsMax = 30_000;
 /** A step that never moves its timer can't keep the node busy. */
 const timerMsMin = 5;
 const timerMsMax = 3_600_000;
+
+const recordBatch = histogram<"room">(
+  "room_commit_duration_seconds",
+  "How long rooms take to save a batch, by kind of room. Their members wait for this.",
+);
 
 /** What the rooms of one owner share. */
 export interface OwnerParts {
@@ -204,7 +212,16 @@ export class OwnedRoom {
       events: batch.events,
     });
     if (batch.changes.length > 0) {
-      await store.write((transaction) => this.#save(transaction, lease, batch));
+      const { name } = this.#room;
+      const began = clock.monotonic();
+      const attributes = {
+        "lyceum.room.changes": batch.changes.length,
+        "lyceum.room.members": machine.audience.size,
+      };
+      await inSpan(startTrace(`room ${name}`, { kind: "internal", attributes }), () =>
+        store.write((transaction) => this.#save(transaction, lease, batch)),
+      );
+      recordBatch({ room: name }, clock.monotonic() - began);
       committed();
     }
     this.#suspects = [];

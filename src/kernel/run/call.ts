@@ -10,6 +10,7 @@ import type { JsonObject, JsonValue } from "#base/json.ts";
 import { asCaller } from "#engines/caller.ts";
 import { OutcomeUnknown } from "#engines/errors.ts";
 import type { Database, ReadOptions } from "#engines/store/port.ts";
+import { startSpan } from "#engines/telemetry/spans.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { tokenLimited } from "../access/token-limits.ts";
 import { isView, readOnly } from "../access/view.ts";
@@ -41,6 +42,7 @@ import {
 import type { RegisteredOperation } from "./registry.ts";
 import { isWritten, partsOfUpload, runCommand } from "./run-command.ts";
 import { asSeen, authenticate, callerOf, type KnownCallers, screen } from "./screening.ts";
+import { inSpan } from "./traced.ts";
 
 export interface CallRequest {
   /** The operation's name: `courses.createCourse`. */
@@ -104,9 +106,13 @@ export interface Call extends Asker {
 /** Answers a request. Throws `Refusal`, `Unavailable`, or anything else for a bug. */
 export async function call(kernel: Kernel, parts: CallParts, request: CallRequest): Promise<CallAnswer> {
   const operation = operationOf(kernel, request);
-  if (operation.kind === "command") return command(kernel, parts, { request, system: null, upload: null });
-  const screened = await screen(parts, operation, request);
-  return asCaller(screened.caller, () => answer(parts, { operation, request, ...screened }));
+  return inSpan(startSpan(operation.name), () =>
+    operation.kind === "command"
+      ? command(kernel, parts, { request, system: null, upload: null })
+      : screen(parts, operation, request).then((screened) =>
+          asCaller(screened.caller, () => answer(parts, { operation, request, ...screened })),
+        ),
+  );
 }
 
 /** The same for Lyceum itself: no token, but an actor that the caller vouches for. Doors never call it. */
@@ -117,11 +123,13 @@ export async function callAs(
   request: CallRequest,
 ): Promise<CallAnswer> {
   const operation = operationOf(kernel, request);
-  if (operation.kind === "command")
-    return command(kernel, parts, { request, system: actor.name, upload: null });
-  const input = inputOf(operation, request);
-  const now = parts.clock.now();
-  return answer(parts, { operation, request, input, claims: null, internalActor: actor, now });
+  return inSpan(startSpan(operation.name), () => {
+    if (operation.kind === "command")
+      return command(kernel, parts, { request, system: actor.name, upload: null });
+    const input = inputOf(operation, request);
+    const now = parts.clock.now();
+    return answer(parts, { operation, request, input, claims: null, internalActor: actor, now });
+  });
 }
 
 /** A read that can be repeated later without the token, as answered at `position`. */

@@ -8,6 +8,7 @@
 import type { Clock } from "#base/clock.ts";
 import { background, currentCaller } from "#engines/caller.ts";
 import type { Store } from "#engines/store/port.ts";
+import { withAccess } from "#engines/store/with-access.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { CallQueue } from "./call-queue.ts";
 
@@ -117,13 +118,7 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
     write: (work) => shared((each: typeof work) => queue.track("write", () => store.write(each)), work),
   };
   return {
-    store: new Proxy(store, {
-      get(target, name) {
-        if (name === "read" || name === "write") return own[name];
-        const member: unknown = Reflect.get(target, name);
-        return typeof member === "function" ? member.bind(target) : member;
-      },
-    }),
+    store: withAccess(store, own),
     wait: () => wait(currentCaller()),
     charge: (usedMs) => charge(currentCaller(), usedMs),
     charged(work) {

@@ -5,6 +5,7 @@
 
 import type { Clock } from "#base/clock.ts";
 import { asCaller, background } from "#engines/caller.ts";
+import { untraced } from "#engines/telemetry/spans.ts";
 
 export interface WorkLoopOptions {
   readonly clock: Clock;
@@ -60,7 +61,7 @@ export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLo
     woken = true;
     if (closed || running !== null) return;
     // Someone's command may have woken the loop, but the work isn't theirs.
-    running = asCaller(background, work).finally(() => {
+    running = untraced(() => asCaller(background, work)).finally(() => {
       running = null;
     });
   }

@@ -7,6 +7,8 @@ import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { asCaller } from "#engines/caller.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { bucketsFor, histogram } from "#engines/telemetry/measurements.ts";
+import { startSpan } from "#engines/telemetry/spans.ts";
 import { callerKey } from "../declare/actor.ts";
 import { toFailure } from "../declare/errors.ts";
 import type { StreamContext } from "../declare/stream.ts";
@@ -14,10 +16,17 @@ import type { Kernel } from "../kernel.ts";
 import { admitted, type CallParts, type CallRequest, callAs, operationOf } from "../run/call.ts";
 import { admit } from "../run/read.ts";
 import { screen } from "../run/screening.ts";
+import { endWith, type Outcome } from "../run/traced.ts";
 import type { OpenStreams } from "./open-streams.ts";
 
 /** No piece is sent on a decision that is older than this. */
 export const decisionMsMax = 1_000;
+
+const recordStream = histogram<"operation" | "outcome">(
+  "stream_duration_seconds",
+  "Streamed answers. The outcome is ok, canceled, or the kind of failure, which their HTTP status can't show.",
+  bucketsFor.longWork,
+);
 
 export interface StreamAnswer {
   /** The handler only runs while someone asks for the next piece. Throws like `call`. */
@@ -43,8 +52,9 @@ export async function runStream(
   const { deadlineMs, commands } = present(operation.stream, `${operation.name} is a stream`);
   parts.membership?.readiness.demandReadable();
   const asked = await screen(parts, operation, request);
-  const forCaller = <T>(work: () => T) => asCaller(asked.caller, work);
-  const { actor, found } = await forCaller(() => admitted(parts, { operation, request, ...asked }));
+  const { actor, found } = await asCaller(asked.caller, () =>
+    admitted(parts, { operation, request, ...asked }),
+  );
   const caller = callerKey(actor, origin.address);
   let decidedAt = clock.monotonic();
   let position = Math.max(request.atLeast ?? 0, store.status().position);
@@ -86,11 +96,23 @@ export async function runStream(
     return answer.output as never;
   };
 
+  const began = clock.monotonic();
+  const span = startSpan(operation.name);
+  const forCaller = <T>(work: () => T) => span.run(() => asCaller(asked.caller, work));
+  let outcome: Outcome = "canceled";
+  function noteEnd(): void {
+    recordStream({ operation: operation.name, outcome }, clock.monotonic() - began);
+    endWith(span, outcome);
+  }
+
   const life = streams.add({
     caller,
     deadlineMs,
     signal: request.signal,
-    cleanUp: () => forCaller(() => handler.return()).catch(logIfBug),
+    cleanUp: () =>
+      forCaller(() => handler.return())
+        .catch(logIfBug)
+        .finally(noteEnd),
   });
   const { signal } = life;
   const { input, now } = asked;
@@ -137,6 +159,10 @@ export async function runStream(
         if (clock.monotonic() - decidedAt >= decisionMsMax) await forCaller(decideAgain);
         yield operation.output.parse(step.value) as JsonObject;
       }
+      outcome = "ok";
+    } catch (error) {
+      if (request.signal?.aborted !== true) outcome = toFailure(error).kind;
+      throw error;
     } finally {
       life.abort();
     }

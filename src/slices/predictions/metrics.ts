@@ -7,6 +7,7 @@ import { predictions } from "./migrations/0001-predictions.ts";
 import { modelStatus } from "./registry/model-status.ts";
 import type { PredictionsTables } from "./tables.ts";
 import { trainableModels } from "./trainable-model.ts";
+import { hasDrifted } from "./training/drift.ts";
 
 /** Values by name and labels. What hasn't been measured is left out. */
 export async function predictionMetrics(
@@ -26,6 +27,7 @@ export async function predictionMetrics(
     add("prediction_calibration_error", labels, quality?.calibrationError);
     add("prediction_drift_psi", labels, drift?.psi);
     add("prediction_drift_calibration_error", labels, drift?.calibrationError);
+    add("prediction_drifting", labels, drift && hasDrifted(drift));
     add("prediction_awaiting_approval", labels, comparison !== null);
   }
   for (const { destination, waitingCount, problem } of await deliveryStates(db)) {

@@ -2,6 +2,7 @@
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
 import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.ts";
+import { currentTraceparent } from "../../telemetry/spans.ts";
 import type { ModelHost } from "../host.ts";
 import { ModelFailure } from "../port.ts";
 import { decodePiece, encodeRequest, messageBytesMax } from "./codec.ts";
@@ -31,8 +32,10 @@ export function remoteHost({ url, token }: { readonly url: string; readonly toke
   const headers = { authorization: `Bearer ${token}` };
   return {
     async *complete(target, completion, signal) {
+      const traceparent = currentTraceparent();
+      const options = { headers: { ...headers, ...(traceparent !== undefined && { traceparent }) }, signal };
       try {
-        for await (const piece of client.complete(encodeRequest(target, completion), { headers, signal }))
+        for await (const piece of client.complete(encodeRequest(target, completion), options))
           yield decodePiece(piece);
       } catch (error) {
         if (error instanceof ModelFailure) throw error;

@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { Code } from "@connectrpc/connect";
 import { connectNodeAdapter } from "@connectrpc/connect-node";
 import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.ts";
+import { continueTrace } from "../../telemetry/spans.ts";
 import type { ModelHost } from "../host.ts";
 import { relayed } from "../relay.ts";
 import { decodeRequest, encodePiece, messageBytesMax } from "./codec.ts";
@@ -34,9 +35,15 @@ export async function startTutoringServer(
     readMaxBytes: messageBytesMax,
     routes: (router) =>
       router.service(ModelFilesService, modelFilesService(models.files)).service(TutoringService, {
-        async *complete(request, { signal }) {
-          for await (const piece of relayed(models.complete(...decodeRequest(request), signal)))
-            yield encodePiece(piece);
+        async *complete(request, { signal, requestHeader }) {
+          const traceparent = requestHeader.get("traceparent") ?? undefined;
+          const span = continueTrace("TutoringService/Complete", { kind: "server", traceparent });
+          try {
+            for await (const piece of relayed(models.complete(...decodeRequest(request), signal)))
+              yield encodePiece(piece);
+          } finally {
+            span.end();
+          }
         },
         findServers: async (_request, { signal }) => ({ servers: (await models.find(signal)) ?? [] }),
         getFingerprint: async () => ({ fingerprint: (await models.fingerprint()) ?? undefined }),

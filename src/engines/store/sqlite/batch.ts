@@ -6,6 +6,7 @@ import type { StatementSync } from "node:sqlite";
 import { AssertionError, present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { EntryId } from "#raft/entry.ts";
+import { currentSpan, type Span } from "../../telemetry/spans.ts";
 import type { Answer, WriteTransaction } from "../port.ts";
 import type { PlacedConfiguration } from "../replica/configurations.ts";
 import { type Outcome, runCommand, Savepoints } from "./command.ts";
@@ -24,6 +25,8 @@ export interface CommandTask {
   readonly work: (tx: WriteTransaction) => Promise<unknown>;
   readonly resolve: (answer: Answer<unknown>) => void;
   readonly reject: (error: unknown) => void;
+  /** The span of whoever waits for it. */
+  readonly span: Span;
   /** Must run in its own batch, because an earlier batch with it had to be undone. */
   alone: boolean;
   outcome: Outcome<unknown> | null;
@@ -40,6 +43,7 @@ export function commandTask<T>(work: (tx: WriteTransaction) => Promise<T>): {
     // The answer has the result of `work`, so it is a T again.
     resolve: resolve as (answer: Answer<unknown>) => void,
     reject,
+    span: currentSpan(),
     alone: false,
     outcome: null,
   };

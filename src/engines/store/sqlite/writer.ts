@@ -6,6 +6,7 @@
 import { assert, present } from "#base/assert.ts";
 import type { Entry, EntryId, Proposal } from "#raft/entry.ts";
 import { NotLeader, Unavailable } from "../../errors.ts";
+import { untraced } from "../../telemetry/spans.ts";
 import type { Answer, WriteTransaction } from "../port.ts";
 import type { PlacedConfiguration } from "../replica/configurations.ts";
 import type { Group } from "../replica/group.ts";
@@ -14,6 +15,7 @@ import { type AppliedEntry, type CommandTask, commandTask } from "./batch.ts";
 import type { Generation } from "./generation.ts";
 import type { SqliteLimits } from "./limits.ts";
 import { readConfiguration, readMeta } from "./meta.ts";
+import { replicating } from "./replicating.ts";
 import { Replies } from "./replies.ts";
 import type { Report } from "./report.ts";
 import type { Schema } from "./schema/schema.ts";
@@ -116,14 +118,14 @@ export class Writer {
       task.reject(refusal);
     } else {
       this.#queue.push(task);
-      this.#draining ??= this.#drain();
+      this.#draining ??= untraced(() => this.#drain());
     }
     return answer;
   }
 
   /** There may be something to do. */
   wake(): void {
-    if (this.#draining === null && this.#next() !== null) this.#draining = this.#drain();
+    if (this.#draining === null && this.#next() !== null) this.#draining = untraced(() => this.#drain());
   }
 
   /** Runs `act` while no transaction is open, and keeps new ones from starting. */
@@ -289,7 +291,9 @@ export class Writer {
         schemaVersion: this.#schemaVersion,
         payload: changeset,
       };
-      const place = this.#placeOf(await this.#here.propose(proposal, term));
+      const place = this.#placeOf(
+        await replicating(batches.executed, () => this.#here.propose(proposal, term)),
+      );
       step = "commit";
       batches.commit(place);
       this.#arrivedAt(place);

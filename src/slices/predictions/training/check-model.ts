@@ -17,7 +17,7 @@ import {
 } from "../schema.ts";
 import type { Distribution } from "../statistics/stability.ts";
 import type { Example, TrainableModel } from "../trainable-model.ts";
-import { featureDistributions, measureDrift } from "./drift.ts";
+import { featureDistributions, hasDrifted, measureDrift } from "./drift.ts";
 import { dataHash, studentCount } from "./examples.ts";
 import { type Split, splitExamples } from "./hold-out.ts";
 import { compareOn, forecastAll, qualityOf } from "./quality.ts";
@@ -125,9 +125,10 @@ function reasonToTrain(
   if (isRequested) return "requested";
   const age = now - (registry.latest?.trainedAt ?? -Infinity);
   if (age >= trainingIntervalMs) return "monthly";
-  const hasDrifted = drift !== null && (drift.haveInputsShifted || drift.isMiscalibrated);
   // A version in shadow is left to collect its figures.
-  return hasDrifted && registry.candidate === null && age >= driftTrainingIntervalMs ? "drift" : null;
+  return drift !== null && hasDrifted(drift) && registry.candidate === null && age >= driftTrainingIntervalMs
+    ? "drift"
+    : null;
 }
 
 async function trainIfDue(

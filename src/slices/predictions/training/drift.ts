@@ -13,6 +13,11 @@ const psiMax = 0.25;
 /** Even a perfect model misses by about 1.25 / √n in ten groups, so small schools get more room. */
 const calibrationErrorMax = (count: number) => 0.05 + 1.5 / Math.sqrt(count);
 
+/** Decides both whether the model is trained early and whether operators get an alert. */
+export function hasDrifted({ haveInputsShifted, isMiscalibrated }: ModelDrift): boolean {
+  return haveInputsShifted || isMiscalibrated;
+}
+
 const valuesOfFeature = (examples: readonly Example[], feature: number) =>
   examples.map(({ features }) => features[feature] ?? 0);
 

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { histogram } from "#engines/telemetry/measurements.ts";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { studies } from "#slices/courses/api.ts";
@@ -17,6 +18,11 @@ import { conversationRefusals, piecesToKeep, storeTurn } from "./store-turn.ts";
 
 /** Faster than anyone types. Each process counts for itself. */
 export const questionLimit = { attemptsMax: 30, windowMs: 60_000 };
+
+const recordFirstText = histogram(
+  "tutor_first_text_seconds",
+  "From a question to the first text of the tutor's answer, which usually is a quotation.",
+);
 
 /** For people who expect an explanation. Where quoting is the rule or their own choice, it needs no excuse. */
 const whyQuoted: Partial<Record<NoModelReason, string>> = {
@@ -80,6 +86,8 @@ export const askLlm = operation({
       for await (const piece of answer(input.question, tools, { ...options, ...attached })) {
         const note = reason !== null && piece.verdict?.outcome === "quoted" ? whyQuoted[reason] : undefined;
         if (note !== undefined) yield { note };
+        if (piece.text !== undefined && pieces.every(({ text }) => text === undefined))
+          recordFirstText({}, clock.monotonic() - began);
         pieces.push(piece);
         // From here on, the student can rate the answer or follow up without waiting for the model.
         if (piece.provisional !== undefined) saved = await store().then(() => true, notSaved);

@@ -1,4 +1,5 @@
 import { ModelFailure } from "#engines/chat/port.ts";
+import { startSpan, stepsIn } from "#engines/telemetry/spans.ts";
 import type { Pieces } from "./pieces.ts";
 import type { StageName } from "./stage-names.ts";
 import type { Tools } from "./tools.ts";
@@ -18,12 +19,25 @@ export async function* traced<Result>(
   const began = clock.monotonic();
   const elapsed = () => Math.round(clock.monotonic() - began);
   try {
-    const result = typeof work === "function" ? await work() : yield* work;
+    const result = yield* inStageSpan(name, work);
     yield { stage: { name, state: "done", durationMs: elapsed(), detail: describe(result) } };
     return result;
   } catch (error) {
     const detail = error instanceof ModelFailure ? error.message : "";
     yield { stage: { name, state: "failed", durationMs: elapsed(), detail } };
     throw error;
+  }
+}
+
+/** Operators see the name and the duration. What a stage found stays out, because it can quote the student. */
+async function* inStageSpan<Result>(
+  name: StageName,
+  work: (() => Result | Promise<Result>) | Pieces<Result>,
+): Pieces<Result> {
+  const span = startSpan(`stage ${name}`);
+  try {
+    return typeof work === "function" ? await span.run(work) : yield* stepsIn(span, work);
+  } finally {
+    span.end();
   }
 }
