@@ -53,6 +53,7 @@ import {
   whoIs,
   whoUploads,
 } from "./run/call.ts";
+import { callForEndpoint, type EndpointCall } from "./run/endpoint-call.ts";
 import { CallQueue } from "./run/call-queue.ts";
 import { createFairShare } from "./run/fair-share.ts";
 import type { HeavyReader } from "./run/read.ts";
@@ -157,6 +158,8 @@ export interface Kernel {
   readInstants(operation: RegisteredOperation, input: JsonValue): Promise<JsonValue>;
   /** Runs an operation as Lyceum itself, for startup, schedules and the node's command line. */
   callAs(actor: Extract<Actor, { kind: "system" }>, operation: string, input: JsonValue): Promise<CallAnswer>;
+  /** Runs an operation for an endpoint. */
+  callForEndpoint(asked: EndpointCall): Promise<CallAnswer>;
   readonly forHelpers: MainProcess;
   /** Why requests should go to another node right now, or null. */
   unready(): string | null;
@@ -283,6 +286,7 @@ export async function openKernel(given: KernelParts): Promise<Kernel> {
           origin: { door: "internal", address: null, agent: null },
         }),
       ),
+    callForEndpoint: (asked) => callForEndpoint(kernel, callParts, asked),
     forHelpers: { command: (asked) => command(kernel, callParts, asked), nodeReports },
     unready() {
       if (parts.isDraining?.() === true) return "This node is stopping. Use another one.";

@@ -32,6 +32,8 @@ export interface Feature {
   readonly coursePaths?: ByName<Place>;
   /** Pages outside courses that the command palette offers. Label: `page.<name>`. */
   readonly pages?: ByName<{ readonly path: string; readonly shownTo: "everyone" | "instructors" | "admins" }>;
+  /** Tabs of the admin page "Integrations", with routes below `integrations`. Label: `integration.<name>`. */
+  readonly integrations?: ByName<{ readonly path: string; readonly order: number }>;
   /** Its kinds of things. Label: `kind.<name>`. */
   readonly things?: ByName<{
     readonly icon?: IconName;

@@ -22,6 +22,7 @@ function inOrder<Value extends { readonly order: number }>(entries: readonly [st
 export const courseTabs = inOrder(all(({ tabs }) => tabs));
 export const coursePaths = all((feature) => feature.coursePaths);
 export const schoolPages = all(({ pages }) => pages).map(([name, page]) => ({ ...page, name }));
+export const integrationPages = inOrder(all((feature) => feature.integrations));
 export const copyChoices = inOrder(all((feature) => feature.copyChoices));
 export const things = new Map(all((feature) => feature.things));
 export const notificationKinds = new Map(all(({ notifications }) => notifications));

@@ -18,6 +18,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import { largestInput, requireModest } from "#kernel/run/input-limits.ts";
 import { smallBodyBytesMax } from "#kernel/run/screening.ts";
 import { silenceMsMax, silentConnections } from "../silent-connections.ts";
+import { addEndpoints } from "./endpoints.ts";
 import { addArchives } from "./files/archives.ts";
 import { cachedFileUrls } from "./files/file-urls.ts";
 import { addFiles, signedAddressMax } from "./files/files.ts";
@@ -252,6 +253,7 @@ async function addApiAndPages(
     clock,
     fileUrl: cachedFileUrls(kernel, clock),
   });
+  await addEndpoints(app, { kernel, cookies, positions, clock, publicUrl });
   addMcp(app, {
     kernel,
     cookies,

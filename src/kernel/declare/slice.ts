@@ -3,6 +3,7 @@
 import type { Database, Migration } from "#engines/store/port.ts";
 import type { Contribution } from "../contributions/point.ts";
 import type { CourseLife } from "./course-life.ts";
+import type { Endpoint } from "./endpoint.ts";
 import type { Job } from "./job.ts";
 import type { NodeSchedule } from "./node-schedule.ts";
 import type { Operation } from "./operation.ts";
@@ -31,6 +32,8 @@ export interface Slice {
   /** One sentence for the API reference. */
   readonly summary: string;
   readonly operations: readonly Operation[];
+  /** The fixed addresses of protocols that others have defined. */
+  readonly endpoints?: readonly Endpoint[];
   /** Events that clients can listen to. */
   readonly topics?: readonly Topic[];
   /** What people share in real time. */

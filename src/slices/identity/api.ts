@@ -14,6 +14,23 @@ import { beginPreview, beginView } from "./sessions/views.ts";
 import type { IdentityTables } from "./tables.ts";
 
 export { personMerged } from "./events.ts";
+export {
+  addExternalPerson,
+  type ExternalIdentity,
+  followExternalRoles,
+  linkExternal,
+  linkRefusals,
+  personOfExternal,
+  subjectOfExternal,
+} from "./external/external-identities.ts";
+export {
+  beginExternalAttempt,
+  type ExternalFacts,
+  externalRefusals,
+  prepareExternalSignIn,
+  signInExternal,
+} from "./external/external-sign-in.ts";
+export { requiredProvider } from "./external/required-provider.ts";
 export { personColumns, roleColumn } from "./imports/column-names.ts";
 export { settle } from "./imports/decisions.ts";
 export { erasedLineReason } from "./imports/erase-line.ts";
@@ -27,8 +44,10 @@ export { type FoundPerson, peopleByEmails, peoplePageOf } from "./people/found-p
 export { foldEmail, inOrderOfName } from "./people/names.ts";
 export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
-export { emailField, nameField } from "./schema.ts";
+export { credentialFields, emailField, nameField, roleField, SignedIn, tokenField } from "./schema.ts";
 export { actorOfPerson, actorOfSession, createAuthenticator } from "./sessions/authenticator.ts";
+export { signInSecrets } from "./sessions/finish-sign-in.ts";
+export { recentSignInRefusals, requireRecentSignIn } from "./sessions/recent-sign-in.ts";
 export { BegunView, viewRefusals } from "./sessions/views.ts";
 
 /** Ids per query. */

@@ -25,3 +25,9 @@ export const twoStepTurnedOff = eventType<{ personId: string }>("two_step.turned
 export const personErasureBegun = eventType<{ erasureId: string }>("person.erasure_begun");
 /** Only ids in the audit trail are left of the person. */
 export const personErased = eventType<{ erasureId: string }>("person.erased");
+export const externalIdentityLinked = eventType<{ externalIdentityId: string; personId: string }>(
+  "external_identity.linked",
+);
+export const externalIdentityUnlinked = eventType<{ externalIdentityId: string; personId: string }>(
+  "external_identity.unlinked",
+);

@@ -121,7 +121,7 @@ export const Person = z
     email: z.string(),
     roles: z.array(roleField),
     active: z.boolean(),
-    hasJoined: z.boolean().meta({ description: "False until the person has set a password." }),
+    hasJoined: z.boolean().meta({ description: "False until the person has set a password or linked an account." }),
     addedAt: instant,
     mergedIntoId: z
       .string()
@@ -174,7 +174,7 @@ export const Session = z
       .boolean()
       .meta({ description: "Whether this was the account's first sign-in on this device." }),
     signedInBy: z
-      .enum(["password", "totp", "recovery_code", "passkey", "invitation"])
+      .enum(["password", "totp", "recovery_code", "passkey", "invitation", "external"])
       .meta({ id: "SignedInBy", description: "The last method used to sign in." }),
   })
   .meta({ id: "Session" });

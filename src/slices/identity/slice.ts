@@ -5,6 +5,8 @@ import { createAccessToken } from "./access-tokens/create-access-token.ts";
 import { listAccessTokens } from "./access-tokens/list-access-tokens.ts";
 import { revokeAccessToken } from "./access-tokens/revoke-access-token.ts";
 import type { CoursesTaughtBy } from "./courses-taught.ts";
+import { listExternalIdentities } from "./external/list-external-identities.ts";
+import { unlinkExternalIdentity } from "./external/unlink-external-identity.ts";
 import { applyPeopleImport } from "./imports/apply-people-import.ts";
 import { cancelPeopleImport } from "./imports/cancel-people-import.ts";
 import { getPeopleImport } from "./imports/get-people-import.ts";
@@ -35,6 +37,7 @@ import { erasureRemains } from "./migrations/0012-erasure-remains.ts";
 import { limitedTokens } from "./migrations/0013-limited-tokens.ts";
 import { storageLimits } from "./migrations/0014-storage-limits.ts";
 import { branding } from "./migrations/0015-branding.ts";
+import { externalIdentities } from "./migrations/0016-external-identities.ts";
 import { addPasskey } from "./passkeys/add-passkey.ts";
 import { beginPasskey } from "./passkeys/begin-passkey.ts";
 import { beginPasskeySignIn } from "./passkeys/begin-passkey-sign-in.ts";
@@ -175,6 +178,8 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       erasePerson,
       getErasure,
       listErasures,
+      listExternalIdentities,
+      unlinkExternalIdentity,
     ],
     migrations: [
       identity0001,
@@ -193,6 +198,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       limitedTokens,
       storageLimits,
       branding,
+      externalIdentities,
     ],
     tables: identityTables,
     things: identityThings,

@@ -39,7 +39,7 @@ export interface PeopleTable {
   /** Normalized and unique. */
   email: string;
   active: number;
-  /** A PHC string. Null until the invitation is accepted. */
+  /** A PHC string. Null until the person has joined, and `noPassword` if they only sign in elsewhere. */
   password_hash: string | null;
   /** Increases with every new password, so that a check before a transaction can be trusted inside it. */
   password_version: number;
@@ -81,8 +81,22 @@ export interface SessionsTable {
   view_until: number | null;
 }
 
-/** How someone proved who they are. */
-export type SignedInBy = "password" | "totp" | "recovery_code" | "passkey" | "invitation";
+/** How someone proved who they are. `external`: through an identity provider or another platform. */
+export type SignedInBy = "password" | "totp" | "recovery_code" | "passkey" | "invitation" | "external";
+
+/** An account elsewhere that a person signs in with. Protocol, issuer and subject are unique together. */
+export interface ExternalIdentitiesTable {
+  id: string;
+  protocol: "oidc" | "github" | "saml" | "ldap" | "lti";
+  issuer: string;
+  /** The issuer's lasting id of the account. */
+  subject: string;
+  person_id: string;
+  /** The provider's name when it was linked. */
+  label: string;
+  linked_at: number;
+  used_at: number | null;
+}
 
 /** An authenticator app. The secret is derived from the id and the master key, so it isn't stored. */
 export interface TotpEnrolmentsTable {
@@ -341,6 +355,7 @@ export interface IdentityTables {
   recovery_codes: RecoveryCodesTable;
   passkeys: PasskeysTable;
   sign_in_challenges: SignInChallengesTable;
+  external_identities: ExternalIdentitiesTable;
 }
 
 /** All tables, with the columns that contain personal data. */
@@ -366,6 +381,7 @@ export const identityTables: Readonly<Record<keyof IdentityTables, TableFacts>> 
   recovery_codes: { personal: ["code_hash"] },
   passkeys: { personal: ["credential_id", "public_key", "name"] },
   sign_in_challenges: { personal: [] },
+  external_identities: { personal: ["subject"] },
 };
 
 /** Declares an operation with these tables. */

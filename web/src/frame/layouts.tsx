@@ -26,6 +26,13 @@ export const course = createRoute({
   component: lazyRouteComponent(() => import("../courses/course/get-course.tsx"), "CoursePage"),
 });
 
+/** The admin pages that connect the school to other systems. "Integrations" is their heading. */
+export const integrations = createRoute({
+  getParentRoute: () => column,
+  path: "integrations",
+  component: lazyRouteComponent(() => import("./integrations.tsx"), "IntegrationsPage"),
+});
+
 function Desk() {
   return (
     <>

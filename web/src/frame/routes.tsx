@@ -31,7 +31,7 @@ import { ErrorNotice } from "../ui/notice.tsx";
 import { PageHead, Skeleton } from "../ui/pieces.tsx";
 import { useText } from "../ui/text.ts";
 import { Home } from "./home.tsx";
-import { column, course, desk, frame, root } from "./layouts.tsx";
+import { column, course, desk, frame, integrations, root } from "./layouts.tsx";
 
 const home = createRoute({ getParentRoute: () => column, path: "/", component: Home });
 
@@ -40,6 +40,7 @@ const routes = [
   desk,
   column,
   course,
+  integrations,
   home,
   ...accessRoutes,
   ...assignmentsRoutes,

@@ -4,6 +4,7 @@ import { anyone } from "#kernel/declare/policy.ts";
 import { revokeAccessTokensOf } from "../access-tokens/access-tokens.ts";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
 import { passwordChanged, personJoined } from "../events.ts";
+import { requiredProviderRefusals } from "../external/required-provider.ts";
 import { relyingPartyOf } from "../passkeys/relying-party.ts";
 import { closeResets } from "../passwords/password-resets.ts";
 import { hashPassword, requireStrong } from "../passwords/passwords.ts";
@@ -30,7 +31,7 @@ export function acceptInvitationWith(coursesTaughtBy: CoursesTaughtBy) {
     }),
     output: SignedIn,
     policy: anyone,
-    refusals: { ...invitationRefusals, weak_password: "invalid_input" },
+    refusals: { ...invitationRefusals, ...requiredProviderRefusals, weak_password: "invalid_input" },
     async prepare(context) {
       const { input, services, read, now, random } = context;
       const invitationId = await openInvitation(services.tokens, input.invitationToken, now);

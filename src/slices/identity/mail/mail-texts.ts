@@ -61,6 +61,13 @@ export function passwordChangedMail(reader: Reader): Text {
   ]);
 }
 
+export function accountLinkedMail(reader: Reader, provider: string): Text {
+  return letter(reader, `${provider} was linked to your account`, [
+    `You can now sign in to ${reader.schoolName} with ${provider}.`,
+    "If this wasn't you, unlink it in the settings of your account, and contact your school right away.",
+  ]);
+}
+
 export function newDeviceMail(reader: Reader, { device, place, at }: NewDevice): Text {
   return letter(reader, "New sign-in to your account", [
     `Your account at ${reader.schoolName} was just used on a new device:`,

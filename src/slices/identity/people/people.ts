@@ -5,6 +5,7 @@ import { cleanLine } from "#base/folding.ts";
 import type { SchoolRole } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { erasedPersonId } from "#kernel/declare/person-life.ts";
+import { noPassword } from "../passwords/passwords.ts";
 import { leavesNoAdmin } from "../policy.ts";
 import type { Person } from "../schema.ts";
 import type { IdentityTables, PeopleTable } from "../tables.ts";
@@ -87,9 +88,21 @@ export async function isAdmin(db: Db, personId: string): Promise<boolean> {
   return row !== undefined;
 }
 
+/** Whether the person can sign in with a password. */
+export async function hasPassword(db: Db, personId: string): Promise<boolean> {
+  const row = await db.selectFrom("people").select("password_hash").where("id", "=", personId).executeTakeFirst();
+  return (row?.password_hash ?? noPassword) !== noPassword;
+}
+
 /** Refuses with `last_admin` if the school would have no admin without this person. */
 export async function requireAnotherAdmin(db: Db, person: Pick<Person, "id" | "roles">): Promise<void> {
-  if (!person.roles.includes("admin")) return;
+  if (await isLastAdmin(db, person))
+    throw new Refusal("last_admin", "This is the only admin with a password. Make someone else an admin first.");
+}
+
+/** Only admins with a password count, so that one can get in while the identity provider is down. */
+export async function isLastAdmin(db: Db, person: Pick<Person, "id" | "roles">): Promise<boolean> {
+  if (!person.roles.includes("admin")) return false;
   const admins = await db
     .selectFrom("person_roles")
     .innerJoin("people", "people.id", "person_roles.person_id")
@@ -97,14 +110,10 @@ export async function requireAnotherAdmin(db: Db, person: Pick<Person, "id" | "r
     .where("person_roles.role", "=", "admin")
     .where("people.active", "=", 1)
     .where("people.password_hash", "is not", null)
+    .where("people.password_hash", "!=", noPassword)
     .execute();
-  if (
-    leavesNoAdmin(
-      person.id,
-      admins.map(({ id }) => id),
-    )
-  )
-    throw new Refusal("last_admin", "This is the only admin. Make someone else an admin first.");
+  const ids = admins.map(({ id }) => id);
+  return leavesNoAdmin(person.id, ids);
 }
 
 export function emailTaken(): Refusal {

@@ -82,6 +82,7 @@ export const identityPerson = personLifeFor<IdentityTables>()({
       whenMerged: "ended",
     },
     sign_in_challenges: { key: ["id"], theirs: ["person_id"], shown: secret, whenMerged: "ended" },
+    external_identities: { key: ["id"], theirs: ["person_id"], shown: "Linked accounts" },
     person_exports: {
       key: ["id"],
       theirs: ["person_id"],

@@ -3,6 +3,7 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
+import { refuseIfProviderRequired, requiredProviderRefusals } from "../external/required-provider.ts";
 import { PasskeyAnswer } from "../passkeys/passkeys.ts";
 import { passkeyRefusals } from "../passkeys/relying-party.ts";
 import { findPerson } from "../people/people.ts";
@@ -47,6 +48,7 @@ export function completeSignInWith(coursesTaughtBy: CoursesTaughtBy) {
       ...codeRefusals,
       ...passkeyRefusals,
       ...enrolmentRefusals,
+      ...requiredProviderRefusals,
       two_step_is_on: "failed_precondition",
       not_faculty: "forbidden",
       rate_limited: "rate_limited",
@@ -80,6 +82,7 @@ export function completeSignInWith(coursesTaughtBy: CoursesTaughtBy) {
             kind: "unauthenticated",
           },
         );
+      if (challenge.purpose === "passkey_sign_in") await refuseIfProviderRequired(context, person);
       const scope = challenge.scope ?? "full";
       const courses = scope === "faculty" ? await coursesTaughtBy(tx, person.id) : [];
       if (scope === "faculty" && !mayOpen("faculty", { roles: person.roles, teaches: courses.length > 0 }))

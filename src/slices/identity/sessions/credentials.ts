@@ -2,6 +2,7 @@
 import type { Kysely } from "kysely";
 import { Refusal, Unavailable } from "#kernel/declare/errors.ts";
 import type { PrepareContext } from "#kernel/declare/operation.ts";
+import { requiredProviderRefusals } from "../external/required-provider.ts";
 import { type RelyingParty, relyingPartyOf } from "../passkeys/relying-party.ts";
 import { hashPassword, isOutdated, verifyPassword } from "../passwords/passwords.ts";
 import { foldEmail } from "../people/names.ts";
@@ -15,6 +16,7 @@ export const credentialRefusals = {
   wrong_credentials: "unauthenticated",
   rate_limited: "rate_limited",
   account_merged: "unauthenticated",
+  ...requiredProviderRefusals,
 } as const;
 
 export interface Credentials {

@@ -3,11 +3,13 @@
  * second step.
  */
 import type { Kysely } from "kysely";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { SessionScope } from "#kernel/declare/actor.ts";
 import type { Identified, Origin } from "#kernel/declare/operation.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
+import { refuseIfProviderRequired } from "../external/required-provider.ts";
 import type { RelyingParty } from "../passkeys/relying-party.ts";
 import type { Person, SecondStep, Session } from "../schema.ts";
 import { findSchool } from "../school/school.ts";
@@ -16,8 +18,9 @@ import { isTwoStep, mustTwoStep, type SecondSteps, secondStepsOf } from "../two-
 import { insertChallenge, sealChallenge } from "./challenges.ts";
 import { openSession, sealDevice, sealSession } from "./sessions.ts";
 
-type SignInStep = Pick<Step<IdentityTables>, "tx" | "now" | "newId" | "random" | "enqueue"> & {
+export type SignInStep = Pick<Step<IdentityTables>, "tx" | "now" | "newId" | "random" | "enqueue"> & {
   readonly origin: Origin;
+  readonly slices: Contributors;
   readonly identified: (who: Identified) => void;
 };
 
@@ -42,6 +45,7 @@ export async function finishSignIn(
   coursesTaughtBy: CoursesTaughtBy,
 ): Promise<Finished> {
   const { person } = proved;
+  if (proved.by !== "external") await refuseIfProviderRequired(context, person);
   const steps = await secondStepsOf(context.tx, person.id);
   const mustEnrol = !isTwoStep(steps) && (await mustHave(context.tx, person, coursesTaughtBy));
   if (isTwoStep(steps) || mustEnrol) {

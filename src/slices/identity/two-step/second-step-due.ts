@@ -17,7 +17,7 @@ export async function secondStepDue(
   session: Pick<SessionsTable, "person_id" | "signed_in_by">,
   coursesTaughtBy: CoursesTaughtBy,
 ): Promise<SecondStepDue | null> {
-  if (session.signed_in_by !== "password" && session.signed_in_by !== "invitation") return null;
+  if (!["password", "invitation", "external"].includes(session.signed_in_by)) return null;
   const person = present(await findPerson(db, session.person_id), "a session is a person's");
   if (!(await mustHave(db, person, coursesTaughtBy))) return null;
   return isTwoStep(await secondStepsOf(db, person.id)) ? "sign_in" : "set_up";

@@ -25,6 +25,7 @@ import { KeysSection } from "./rotate-keys.tsx";
 
 /** The other admin pages. */
 const machinery = [
+  { to: "/integrations", title: "nav.integrations", hint: "school.integrationsHint" },
   { to: "/models", title: "school.models", hint: "school.modelsHint" },
   { to: "/predictions", title: "school.predictions", hint: "school.predictionsHint" },
   { to: "/tutor-rules", title: "school.tutor", hint: "school.tutorHint" },

@@ -1,0 +1,23 @@
+/** A proof that works for every account, with or without a password: its owner has just signed in. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import type { IdentityTables } from "../tables.ts";
+
+const recentMs = 10 * 60_000;
+
+export const recentSignInRefusals = { sign_in_again: "forbidden" } as const;
+
+/** Refuses older sessions. For changes to sign-in, which must take more than an unlocked screen. */
+export async function requireRecentSignIn(database: Database, actor: Actor, now: number): Promise<void> {
+  const session = await tablesOf<IdentityTables>(database)
+    .selectFrom("sessions")
+    .select("opened_at")
+    .where("id", "=", personOf(actor).sessionId)
+    .executeTakeFirst();
+  if (session === undefined || session.opened_at + recentMs <= now)
+    throw new Refusal("sign_in_again", "To confirm that it's you, sign in again first.", {
+      kind: "forbidden",
+    });
+}
