@@ -11,6 +11,7 @@ export const sessionOperations = {
     "identity.completeSignIn",
     "identity.renewSession",
     "identity.changePassword",
+    "sso.finishSignIn",
   ],
   ends: ["identity.logout"],
   /** Completes sign-in after a challenge. */
@@ -26,5 +27,8 @@ export const sessionOperations = {
     "identity.beginRequiredTotp",
     "identity.getInvitation",
     "identity.acceptInvitation",
+    "sso.listSignInOptions",
+    "sso.beginSignIn",
+    "sso.finishSignIn",
   ],
 } as const;

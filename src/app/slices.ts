@@ -25,6 +25,7 @@ import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { recommendationsSlice } from "#slices/recommendations/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
 import { skillsSlice } from "#slices/skills/slice.ts";
+import { ssoSlice } from "#slices/sso/slice.ts";
 import { systemSlice } from "#slices/system/slice.ts";
 import { tutorSlice } from "#slices/tutor/slice.ts";
 
@@ -34,6 +35,7 @@ const owners = [
   systemSlice,
   clusterSlice,
   coursesSlice,
+  ssoSlice,
   observersSlice,
   materialsSlice,
   assignmentsSlice,

@@ -25,6 +25,7 @@ import { predictionInputs } from "./matrix-predictions.ts";
 import { proposalsInputs } from "./matrix-proposals.ts";
 import { quizInputs } from "./matrix-quizzes.ts";
 import { skillInputs } from "./matrix-skills.ts";
+import { ssoInputs } from "./matrix-sso.ts";
 
 export interface MatrixSchool {
   /** By the name of the column. */
@@ -654,6 +655,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       ...(await itemFileInputs(kernel, instructor, courseId)),
       ...(await bankInputs(kernel, instructor.token, courseId)),
     },
+    sso: await ssoInputs(kernel, school.admin.token),
     quizzes: await quizInputs(kernel, school, courseId),
     games: await gameInputs(kernel, school, courseId),
     practice: await practiceInputs(kernel, school, { courseId, materialId }),

@@ -82,7 +82,7 @@ export function helpOf(flag: Flag): string {
 }
 
 function kindOf(field: string, schema: z.ZodType): FlagKind {
-  if (/(password|apiKey)$/i.test(field)) return "secret";
+  if (/(password|apiKey|^secret)$/i.test(field)) return "secret";
   switch (schema.type) {
     case "number":
       if (!(schema as z.ZodNumber).isInt) return "number";

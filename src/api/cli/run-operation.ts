@@ -436,7 +436,7 @@ async function withSecondStep(
 }
 
 /** Saves the new token and position. Returns the output without the token. */
-async function keepSession(
+export async function keepSession(
   parts: RunParts,
   run: Run,
   operation: RegisteredOperation,

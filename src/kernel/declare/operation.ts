@@ -69,6 +69,8 @@ export interface ReadPrepareContext<Tables, Input, Found = unknown> extends Comm
   readonly uploads: Pick<BlobStore, "unfinishedUploads">;
   /** The name of the chat model in this node's settings, or null. */
   readonly defaultModel: string | null;
+  /** See `Services.publicUrl`. */
+  readonly publicUrl: () => string;
   /** When this node was last backed up, in milliseconds UTC. Null if never. */
   readonly lastBackupAt: () => Promise<number | null>;
   /** For looking at the machines that run models. */

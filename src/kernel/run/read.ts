@@ -55,6 +55,8 @@ export interface ReadParts {
   readonly embedder?: Embedder | undefined;
   readonly blobs?: Pick<BlobStore, "unfinishedUploads" | "open"> | null;
   readonly slices: readonly Slice[];
+  /** Missing in a separate process. */
+  readonly publicUrl?: () => string;
   readonly lastBackupAt?: () => Promise<number | null>;
   readonly languageModels?: Pick<Models, "defaultName" | "host" | "nodeFiles">;
   /** Missing in a separate process, which sends nothing. */
@@ -117,6 +119,7 @@ async function factsOf(
     embedder: parts.embedder ?? noEmbedder,
     files: present(blobs ?? null, `${operation.name} runs where there are files`),
     uploads: present(blobs ?? null, `${operation.name} runs where there are files`),
+    publicUrl: present(parts.publicUrl, `${operation.name} runs where there is a door`),
     lastBackupAt: parts.lastBackupAt ?? (async () => null),
     defaultModel: parts.languageModels?.defaultName ?? null,
     modelFiles() {

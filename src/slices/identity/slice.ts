@@ -38,6 +38,10 @@ import { limitedTokens } from "./migrations/0013-limited-tokens.ts";
 import { storageLimits } from "./migrations/0014-storage-limits.ts";
 import { branding } from "./migrations/0015-branding.ts";
 import { externalIdentities } from "./migrations/0016-external-identities.ts";
+import { authorizeCli } from "./oauth/authorize-cli.ts";
+import { oauthEndpoints } from "./oauth/endpoints.ts";
+import { issueClientToken } from "./oauth/issue-client-token.ts";
+import { redeemCliCode } from "./oauth/redeem-cli-code.ts";
 import { addPasskey } from "./passkeys/add-passkey.ts";
 import { beginPasskey } from "./passkeys/begin-passkey.ts";
 import { beginPasskeySignIn } from "./passkeys/begin-passkey-sign-in.ts";
@@ -180,7 +184,11 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       listErasures,
       listExternalIdentities,
       unlinkExternalIdentity,
+      issueClientToken,
+      authorizeCli,
+      redeemCliCode,
     ],
+    endpoints: oauthEndpoints,
     migrations: [
       identity0001,
       timeZone,

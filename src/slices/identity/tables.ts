@@ -140,7 +140,7 @@ export interface PasskeysTable {
 /** An open challenge for someone who is signing in or adding a passkey. Deleted when answered or expired. */
 export interface SignInChallengesTable {
   id: string;
-  purpose: "second_step" | "passkey_sign_in" | "add_passkey";
+  purpose: "second_step" | "passkey_sign_in" | "add_passkey" | "cli_code";
   person_id: string | null;
   scope: SessionScope | null;
   password_version: number | null;

@@ -26,8 +26,19 @@ export function lastFourOf(id: string): string {
 }
 
 /** The token's text. */
-export async function sealAccessToken(tokens: TokenSealer, { id, expiresAt }: AccessToken): Promise<string> {
+export async function sealAccessToken(tokens: TokenSealer, { id, expiresAt }: Pick<AccessToken, "id" | "expiresAt">): Promise<string> {
   return `${prefix}${await tokens.seal("access-token", { sid: id, until: expiresAt }, expiresAt)}~${lastFourOf(id)}`;
+}
+
+/** The secret of an OAuth client. It isn't a token: it only gets tokens that last an hour. */
+export async function sealClientSecret(tokens: TokenSealer, { id, expiresAt }: AccessToken): Promise<string> {
+  return `${prefix}${await tokens.seal("client-secret", { sid: id }, expiresAt)}~${lastFourOf(id)}`;
+}
+
+/** The id of the client that has this secret, or null. */
+export async function clientIdOfSecret(tokens: TokenSealer, secret: string, now: number): Promise<string | null> {
+  const claims = await tokens.open("client-secret", splitAccessToken(secret).sealed, now);
+  return claims === null ? null : String(claims.sid);
 }
 
 /** Whether `text` looks like an access token. */

@@ -13,7 +13,7 @@ import {
   tokenLimitFields,
 } from "../schema.ts";
 import { type AccessTokensTable, operation } from "../tables.ts";
-import { accessTokenOfRow, lastFourOf, limitsColumn, sealAccessToken } from "./access-tokens.ts";
+import { accessTokenOfRow, lastFourOf, limitsColumn, sealAccessToken, sealClientSecret } from "./access-tokens.ts";
 import { requireKnownLimits } from "./requested-limits.ts";
 
 /** Creates an access token with the rights of your session. The secret is only shown once. */
@@ -33,11 +33,15 @@ export const createAccessToken = operation({
     readOnly: tokenLimitFields.readOnly.default(false),
     areas: tokenLimitFields.areas.default([]),
     courseIds: tokenLimitFields.courseIds.default([]),
+    oauthClient: z.boolean().default(false).meta({
+      description: "Creates OAuth 2.0 client credentials instead, which get tokens for an hour from /oauth/token.",
+    }),
   }),
   output: z
     .object({
       accessToken: AccessToken,
-      secret: z.string().meta({ description: "The token. Shown only once." }),
+      secret: z.string().meta({ description: "The token, or the client secret. Shown only once." }),
+      clientId: z.string().nullable().meta({ description: "Null unless it's an OAuth client." }),
     })
     .meta({ id: "CreatedAccessToken" }),
   policy: signedInThemselves,
@@ -84,7 +88,10 @@ export const createAccessToken = operation({
       limits: limitsColumn(input),
     };
     await tx.insertInto("access_tokens").values(row).execute();
-    return { accessToken: accessTokenOfRow(row) };
+    return { accessToken: accessTokenOfRow(row), clientId: input.oauthClient ? id : null };
   },
-  secrets: { secret: ({ output, services }) => sealAccessToken(services.tokens, output.accessToken) },
+  secrets: {
+    secret: ({ output: { clientId, accessToken }, services }) =>
+      (clientId === null ? sealAccessToken : sealClientSecret)(services.tokens, accessToken),
+  },
 });

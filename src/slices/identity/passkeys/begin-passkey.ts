@@ -2,10 +2,10 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { confirmPassword, confirmPasswordRefusals } from "../passwords/confirm-password.ts";
+import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
 import { findPerson } from "../people/people.ts";
 import { signedInThemselves } from "../policy.ts";
-import { passkeysPerPersonMax, passwordField } from "../schema.ts";
+import { passkeysPerPersonMax } from "../schema.ts";
 import { findSchool } from "../school/school.ts";
 import { insertChallenge } from "../sessions/challenges.ts";
 import { operation } from "../tables.ts";
@@ -17,7 +17,7 @@ export const beginPasskey = operation({
   name: "identity.beginPasskey",
   summary: "Starts adding a passkey to your account.",
   kind: "command",
-  input: z.strictObject({ currentPassword: passwordField }),
+  input: z.strictObject({ currentPassword: currentPasswordField }),
   output: z
     .object({
       challengeId: z.string(),

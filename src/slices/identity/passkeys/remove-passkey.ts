@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
-import { confirmPassword, confirmPasswordRefusals } from "../passwords/confirm-password.ts";
+import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
 import { takeOff } from "../people/take-off.ts";
 import { signedInThemselves } from "../policy.ts";
-import { idField, passwordField } from "../schema.ts";
+import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 /** Removes one of your passkeys. Refuses if it is the last second step of an account that must have one. */
@@ -13,7 +13,7 @@ export function removePasskeyWith(coursesTaughtBy: CoursesTaughtBy) {
     name: "identity.removePasskey",
     summary: "Removes a passkey from your account.",
     kind: "command",
-    input: z.strictObject({ passkeyId: idField, currentPassword: passwordField }),
+    input: z.strictObject({ passkeyId: idField, currentPassword: currentPasswordField }),
     output: z.object({}),
     policy: signedInThemselves,
     refusals: { ...confirmPasswordRefusals, two_step_required: "failed_precondition" },

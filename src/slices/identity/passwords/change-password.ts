@@ -4,10 +4,10 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { revokeAccessTokensOf } from "../access-tokens/access-tokens.ts";
 import { passwordChanged } from "../events.ts";
 import { signedInThemselves } from "../policy.ts";
-import { newPasswordField, passwordField } from "../schema.ts";
+import { newPasswordField } from "../schema.ts";
 import { revokeSessionsOf } from "../sessions/sessions.ts";
 import { operation } from "../tables.ts";
-import { confirmPassword, confirmPasswordRefusals } from "./confirm-password.ts";
+import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "./confirm-password.ts";
 import { closeResets } from "./password-resets.ts";
 import { hashPassword, requireStrong } from "./passwords.ts";
 
@@ -20,7 +20,7 @@ export const changePassword = operation({
   summary: "Changes your password and signs you out everywhere else.",
   kind: "command",
   input: z.strictObject({
-    currentPassword: passwordField,
+    currentPassword: currentPasswordField,
     newPassword: newPasswordField,
     endAccessTokens: z.boolean().optional().meta({
       description: "Whether to revoke your access tokens too. Default: no.",

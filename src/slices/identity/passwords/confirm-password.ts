@@ -1,18 +1,27 @@
 /**
  * Asks people who are signed in for their password, because changes to sign-in must take more than an unlocked screen.
  */
+import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { PrepareContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { passwordLengthMax } from "../schema.ts";
 import { beginAttempt } from "../sessions/guessing.ts";
+import { recentSignInRefusals, requireRecentSignIn } from "../sessions/recent-sign-in.ts";
 import type { IdentityTables } from "../tables.ts";
-import { verifyPassword } from "./passwords.ts";
+import { noPassword, verifyPassword } from "./passwords.ts";
 
 export const confirmPasswordRefusals = {
+  ...recentSignInRefusals,
   wrong_password: "forbidden",
   rate_limited: "rate_limited",
 } as const;
+
+export const currentPasswordField = z
+  .string()
+  .max(passwordLengthMax)
+  .meta({ description: "Your password. Empty if you have none: then you must have just signed in." });
 
 /** Refuses a wrong password, with limits against guessing. Returns its account. */
 export async function confirmPassword(
@@ -29,6 +38,11 @@ export async function confirmPassword(
       .executeTakeFirst(),
   );
   const account = present(row, "the actor is a person with a row");
+  const confirmed = { email: account.email, passwordVersion: account.password_version };
+  if (account.password_hash === noPassword) {
+    await read((db) => requireRecentSignIn(db, actor, now));
+    return confirmed;
+  }
   // Counted by session: someone with a stolen one can't keep guessing, and the owner's other sessions aren't slowed
   // down.
   const attempt = { account: account.email, place: "change", deviceId: sessionId, placeIsKnown: true };
@@ -36,5 +50,5 @@ export async function confirmPassword(
   if (!(await verifyPassword(password, account.password_hash)))
     throw new Refusal("wrong_password", "Your current password is incorrect.", { kind: "forbidden" });
   succeeded();
-  return { email: account.email, passwordVersion: account.password_version };
+  return confirmed;
 }

@@ -1,10 +1,9 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { confirmPassword, confirmPasswordRefusals } from "../passwords/confirm-password.ts";
+import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
 import { findPerson } from "../people/people.ts";
 import { signedInThemselves } from "../policy.ts";
-import { passwordField } from "../schema.ts";
 import { findSchool } from "../school/school.ts";
 import { operation } from "../tables.ts";
 import { insertTotpEnrolment, TotpEnrolment, totpSecrets } from "./totp-enrolments.ts";
@@ -17,7 +16,7 @@ export const beginTotp = operation({
   name: "identity.beginTotp",
   summary: "Starts setting up an authenticator app.",
   kind: "command",
-  input: z.strictObject({ currentPassword: passwordField }),
+  input: z.strictObject({ currentPassword: currentPasswordField }),
   output: TotpEnrolment,
   policy: signedInThemselves,
   refusals: confirmPasswordRefusals,

@@ -1,9 +1,8 @@
 import { z } from "zod";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
-import { confirmPassword, confirmPasswordRefusals } from "../passwords/confirm-password.ts";
+import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
 import { takeOff } from "../people/take-off.ts";
 import { signedInThemselves } from "../policy.ts";
-import { passwordField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 /**
@@ -15,7 +14,7 @@ export function removeTotpWith(coursesTaughtBy: CoursesTaughtBy) {
     name: "identity.removeTotp",
     summary: "Removes the authenticator app from your account.",
     kind: "command",
-    input: z.strictObject({ currentPassword: passwordField }),
+    input: z.strictObject({ currentPassword: currentPasswordField }),
     output: z.object({}),
     policy: signedInThemselves,
     refusals: { ...confirmPasswordRefusals, two_step_required: "failed_precondition" },

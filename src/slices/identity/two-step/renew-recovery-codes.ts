@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { confirmPassword, confirmPasswordRefusals } from "../passwords/confirm-password.ts";
+import { confirmPassword, confirmPasswordRefusals, currentPasswordField } from "../passwords/confirm-password.ts";
 import { signedInThemselves } from "../policy.ts";
-import { passwordField, RecoveryCodes } from "../schema.ts";
+import { RecoveryCodes } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { keepRecoveryCodes, newRecoveryCodes, recoveryCodes } from "./recovery-codes.ts";
 import { isTwoStep, secondStepsOf } from "./two-step.ts";
@@ -13,7 +13,7 @@ export const renewRecoveryCodes = operation({
   name: "identity.renewRecoveryCodes",
   summary: "Creates ten new recovery codes. The old ones stop working.",
   kind: "command",
-  input: z.strictObject({ currentPassword: passwordField }),
+  input: z.strictObject({ currentPassword: currentPasswordField }),
   output: RecoveryCodes,
   policy: signedInThemselves,
   refusals: { ...confirmPasswordRefusals, two_step_is_off: "failed_precondition" },

@@ -1,5 +1,5 @@
-/** API keys are encrypted with a key from the master key and the server's address, so they only open for that address. */
-import { ivBytes, jweOpen, jweParse, jweSeal } from "#kernel/access/tokens-jwe.ts";
+/** API keys only open for the address of their server. */
+import { openSecret, sealSecret } from "#kernel/access/stored-secrets.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 
 const purpose = "model-key";
@@ -10,12 +10,10 @@ export function sealKey(
   { url, key }: { url: string; key: string },
   random: (count: number) => Uint8Array,
 ): string {
-  return jweSeal(tokens.secretFor(purpose, url), { kid: "master", typ: purpose }, { key }, random(ivBytes));
+  return sealSecret(tokens, { purpose, address: url, secret: key }, random);
 }
 
 /** Null if there is no key, or if it was sealed for another address or with another master key. */
 export function openKey(tokens: TokenSealer, url: string, sealed: string | null): string | null {
-  const parts = sealed === null ? null : jweParse(sealed);
-  const key = parts && jweOpen(tokens.secretFor(purpose, url), parts)?.key;
-  return typeof key === "string" ? key : null;
+  return openSecret(tokens, { purpose, address: url }, sealed);
 }

@@ -1,0 +1,138 @@
+/** OpenID Connect: the authorization code flow with PKCE, `state` and `nonce`, as RFC 9700 asks. */
+import { LRUCache } from "lru-cache";
+import type { Configuration, CustomFetch, ServerMetadata } from "openid-client";
+import { minuteMs } from "#base/time-units.ts";
+import type { Outbound } from "../outbound/port.ts";
+import { claimsOf, firstValue, type Profile, ProviderFailure } from "./port.ts";
+
+/** How Lyceum is registered at a provider. */
+export interface OauthClient {
+  readonly outbound: Outbound;
+  readonly issuer: string;
+  readonly clientId: string;
+  readonly clientSecret: string;
+  /** Separated by spaces. */
+  readonly scopes: string;
+  /** Each provider has its own, so that one can't pass for another (RFC 9700 §4.4.2.2). */
+  readonly redirectUri: string;
+}
+
+/** The secrets of one attempt. */
+export interface Handshake {
+  readonly state: string;
+  readonly nonce: string;
+  readonly codeVerifier: string;
+}
+
+/** Each also remembers its provider's keys, so most sign-ins don't ask for those or the metadata. */
+const configurations = new LRUCache<string, Configuration>({ max: 50, ttl: 10 * minuteMs });
+
+/** The provider's metadata. The library refuses it if it names another issuer. */
+export async function discover(outbound: Outbound, issuer: string): Promise<ServerMetadata> {
+  const library = await import("openid-client");
+  const found = await library.discovery(new URL(issuer), "discovery", undefined, undefined, {
+    [library.customFetch]: guardedFetch(outbound),
+    execute: [library.allowInsecureRequests],
+  });
+  const metadata = found.serverMetadata();
+  if (metadata.issuer.includes("{tenantid}"))
+    throw new ProviderFailure("invalid", "This address is for all of Microsoft. Use your tenant's ID.");
+  return metadata;
+}
+
+/** Where to send the browser. */
+export async function oidcSignInUrl(client: OauthClient, handshake: Handshake): Promise<string> {
+  return authorizationUrl(await configurationOf(client), client, handshake, { nonce: handshake.nonce });
+}
+
+/** Exchanges the code in `query`, and checks the ID token's signature, issuer, audience, times and nonce. */
+export async function acceptOidc(client: OauthClient, handshake: Handshake, query: string): Promise<Profile> {
+  const library = await import("openid-client");
+  const configuration = await configurationOf(client);
+  const tokens = await exchangeCode(configuration, client, { ...handshake, query, isOidc: true });
+  const idToken = tokens.claims();
+  if (idToken === undefined) throw new ProviderFailure("invalid", "The provider sent no ID token.");
+  // Many providers keep ID tokens small, and only send the email address or the groups here.
+  const userInfo =
+    configuration.serverMetadata().userinfo_endpoint === undefined
+      ? {}
+      : await library.fetchUserInfo(configuration, tokens.access_token, idToken.sub);
+  const claims = claimsOf({ ...userInfo, ...idToken });
+  // Both from the same source, or the mark of one address would vouch for another.
+  const source = claimsOf(idToken.email === undefined ? userInfo : idToken);
+  const verified = firstValue(source, "email_verified");
+  return {
+    subject: idToken.sub,
+    name: firstValue(claims, "name", "preferred_username"),
+    email: firstValue(source, "email"),
+    isEmailVerified: verified === null ? null : verified === "true",
+    claims,
+  };
+}
+
+/** The library's own rule for HTTPS is turned off, because `outbound` has one that the operator can set. */
+export async function configure(client: OauthClient, metadata: ServerMetadata): Promise<Configuration> {
+  const library = await import("openid-client");
+  const authenticate = metadata.token_endpoint_auth_methods_supported?.includes("client_secret_post")
+    ? library.ClientSecretPost(client.clientSecret)
+    : library.ClientSecretBasic(client.clientSecret);
+  const configuration = new library.Configuration(metadata, client.clientId, undefined, authenticate);
+  configuration[library.customFetch] = guardedFetch(client.outbound);
+  library.allowInsecureRequests(configuration);
+  library.enableNonRepudiationChecks(configuration);
+  return configuration;
+}
+
+/** The authorization request of RFC 6749 §4.1.1. */
+export async function authorizationUrl(
+  configuration: Configuration,
+  client: OauthClient,
+  { state, codeVerifier }: Handshake,
+  parameters: Readonly<Record<string, string>> = {},
+): Promise<string> {
+  const library = await import("openid-client");
+  return library.buildAuthorizationUrl(configuration, {
+    redirect_uri: client.redirectUri,
+    scope: client.scopes,
+    state,
+    code_challenge: await library.calculatePKCECodeChallenge(codeVerifier),
+    code_challenge_method: "S256",
+    ...parameters,
+  }).href;
+}
+
+/** The token request of RFC 6749 §4.1.3. */
+export async function exchangeCode(
+  configuration: Configuration,
+  { redirectUri }: OauthClient,
+  callback: Handshake & { readonly query: string; readonly isOidc: boolean },
+) {
+  const library = await import("openid-client");
+  try {
+    return await library.authorizationCodeGrant(configuration, new URL(`${redirectUri}?${callback.query}`), {
+      expectedState: callback.state,
+      pkceCodeVerifier: callback.codeVerifier,
+      ...(callback.isOidc && { expectedNonce: callback.nonce }),
+    });
+  } catch (error) {
+    if (error instanceof library.WWWAuthenticateChallengeError)
+      throw new ProviderFailure("invalid", "The provider refused the client ID or the client secret.");
+    if (!(error instanceof library.AuthorizationResponseError || error instanceof library.ResponseBodyError))
+      throw error;
+    const message = `The provider answered: ${error.error_description ?? error.error}`;
+    throw new ProviderFailure(error.error === "access_denied" ? "denied" : "invalid", message);
+  }
+}
+
+async function configurationOf(client: OauthClient): Promise<Configuration> {
+  const key = JSON.stringify([client.redirectUri, client.issuer, client.clientId, client.clientSecret]);
+  const known = configurations.get(key);
+  if (known !== undefined) return known;
+  const configuration = await configure(client, await discover(client.outbound, client.issuer));
+  configurations.set(key, configuration);
+  return configuration;
+}
+
+function guardedFetch(outbound: Outbound): CustomFetch {
+  return (url, options) => outbound.request(url, options as RequestInit);
+}

@@ -1,0 +1,127 @@
+/** The Web Browser SSO profile of SAML 2.0: we send a request by redirect, and the provider posts its response. */
+import type { Element } from "@xmldom/xmldom";
+import { minuteMs } from "#base/time-units.ts";
+import { type Claim, claimsOf, firstValue, type Profile, ProviderFailure } from "./port.ts";
+import type { IdpMetadata } from "./saml-metadata.ts";
+import { contentOf, elementsAt, namespaces, parseXml } from "./saml-xml.ts";
+
+export interface SamlClient {
+  readonly idp: IdpMetadata;
+  /** Ours. Each provider gets its own, so that an assertion for one is useless for another. */
+  readonly entityId: string;
+  readonly acsUrl: string;
+  readonly privateKey: string;
+}
+
+const bearer = "urn:oasis:names:tc:SAML:2.0:cm:bearer";
+const transient = "urn:oasis:names:tc:SAML:2.0:nameid-format:transient";
+const microsoft = "http://schemas.microsoft.com/identity/claims";
+const soap = "http://schemas.xmlsoap.org/ws/2005/05/identity/claims";
+/** Ids that never change. They come before the NameID, which is often an email address. */
+const subjectAttributes = [
+  "urn:oasis:names:tc:SAML:attribute:subject-id",
+  "urn:oasis:names:tc:SAML:attribute:pairwise-id",
+  `${microsoft}/objectidentifier`,
+];
+/** eduPersonUniqueId and eduPersonPrincipalName, for providers whose NameID is new each time. */
+const federationAttributes = ["urn:oid:1.3.6.1.4.1.5923.1.1.1.13", "urn:oid:1.3.6.1.4.1.5923.1.1.1.6"];
+const emailAttributes = ["urn:oid:0.9.2342.19200300.100.1.3", `${soap}/emailaddress`, "email", "mail"];
+const nameAttributes = ["urn:oid:2.16.840.1.113730.3.1.241", `${microsoft}/displayname`, "displayName", "name"];
+const givenNameAttributes = ["urn:oid:2.5.4.42", `${soap}/givenname`, "givenName", "firstName"];
+const surnameAttributes = ["urn:oid:2.5.4.4", `${soap}/surname`, "sn", "lastName"];
+
+/** Where to send the browser. `state` comes back as the RelayState, and is the request's id too. */
+export async function samlSignInUrl(client: SamlClient, state: string): Promise<string> {
+  return (await libraryFor(client, state)).getAuthorizeUrlAsync(state, {});
+}
+
+/**
+ * Checks a response in base64. The library checks its signature, times and audience, and returns only the bytes that
+ * were signed. Nothing else is read, which defeats signature wrapping.
+ */
+export async function acceptSaml(client: SamlClient, state: string, response: string): Promise<Profile> {
+  const root = await parseXml(Buffer.from(response, "base64").toString());
+  const library = await libraryFor(client, state);
+  const count = (name: string) => root.getElementsByTagNameNS("*", name).length;
+  if (count("Assertion") + count("EncryptedAssertion") > 1 || count("Signature") > 2)
+    throw new ProviderFailure("invalid", "The response must have exactly one assertion.");
+  const { profile } = await library.validatePostResponseAsync({ SAMLResponse: response });
+  const signed = profile?.getAssertionXml?.();
+  if (signed === undefined) throw new ProviderFailure("denied", "The response has no assertion.");
+  const assertion = await parseXml(signed);
+  requireOurs(assertion, client, state);
+  return profileOf(assertion);
+}
+
+async function libraryFor({ idp, entityId, acsUrl, privateKey }: SamlClient, state: string) {
+  const { SAML, ValidateInResponseTo } = await import("@node-saml/node-saml");
+  return new SAML({
+    issuer: entityId,
+    audience: entityId,
+    callbackUrl: acsUrl,
+    entryPoint: idp.signInUrl,
+    idpIssuer: idp.entityId,
+    idpCert: [...idp.certificates],
+    privateKey,
+    decryptionPvk: privateKey,
+    signatureAlgorithm: "sha256",
+    generateUniqueId: () => requestId(state),
+    // The library then wants one of the two. Providers differ in which they sign.
+    wantAssertionsSigned: false,
+    wantAuthnResponseSigned: false,
+    // It would remember requests on this node only. `requireOurs` does this instead.
+    validateInResponseTo: ValidateInResponseTo.never,
+    acceptedClockSkewMs: 2 * minuteMs,
+    // The provider chooses the kind of id and how people sign in.
+    identifierFormat: null,
+    disableRequestedAuthnContext: true,
+  });
+}
+
+/** An XML id can't start with a digit. */
+function requestId(state: string): string {
+  return `_${state}`;
+}
+
+/** SAML Profiles §4.1.4.3: the assertion is from this provider, for this address, and answers this very request. */
+function requireOurs(assertion: Element, { idp, acsUrl }: SamlClient, state: string): void {
+  const [issuer] = elementsAt(assertion, namespaces.assertion, "Issuer");
+  if (contentOf(issuer) !== idp.entityId)
+    throw new ProviderFailure("invalid", `The assertion isn't from ${idp.entityId}.`);
+  const isOurs = elementsAt(assertion, namespaces.assertion, "Subject", "SubjectConfirmation")
+    .filter((confirmation) => confirmation.getAttribute("Method") === bearer)
+    .flatMap((confirmation) => elementsAt(confirmation, namespaces.assertion, "SubjectConfirmationData"))
+    .some(
+      (data) =>
+        data.getAttribute("Recipient") === acsUrl &&
+        data.getAttribute("InResponseTo") === requestId(state) &&
+        data.hasAttribute("NotOnOrAfter"),
+    );
+  if (!isOurs) throw new ProviderFailure("invalid", `The assertion doesn't answer our request at ${acsUrl}.`);
+}
+
+function profileOf(assertion: Element): Profile {
+  const [nameId] = elementsAt(assertion, namespaces.assertion, "Subject", "NameID");
+  const attributes = Map.groupBy(
+    elementsAt(assertion, namespaces.assertion, "AttributeStatement", "Attribute"),
+    (attribute) => attribute.getAttribute("Name") ?? "",
+  );
+  const values = [...attributes].map(([name, elements]) => [
+    name,
+    elements.flatMap((element) => elementsAt(element, namespaces.assertion, "AttributeValue")).map(contentOf),
+  ]);
+  const claims = claimsOf({ ...Object.fromEntries(values), NameID: contentOf(nameId) });
+  const format = nameId?.getAttribute("Format") ?? "";
+  const lasting = format === transient ? [] : ["NameID"];
+  const subject = firstValue(claims, ...subjectAttributes, ...lasting, ...federationAttributes);
+  if (subject === null)
+    throw new ProviderFailure("invalid", "The provider sent no lasting id. Set its NameID format to persistent.");
+  const email = firstValue(claims, ...emailAttributes, ...(format.endsWith(":emailAddress") ? ["NameID"] : []));
+  // Like a directory, the provider is the school's own record of addresses.
+  return { subject, name: fullNameIn(claims), email, isEmailVerified: true, claims };
+}
+
+function fullNameIn(claims: readonly Claim[]): string | null {
+  const names = [firstValue(claims, ...givenNameAttributes), firstValue(claims, ...surnameAttributes)];
+  return firstValue(claims, ...nameAttributes) ?? (names.filter((name) => name !== null).join(" ") || null);
+}

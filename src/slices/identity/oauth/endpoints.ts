@@ -1,0 +1,63 @@
+/** Lyceum as an OAuth 2.0 authorization server: client credentials for programs, and a code for the command line. */
+import { unescape as percentDecode } from "node:querystring";
+import { type Endpoint, type EndpointRequest, jsonReply } from "#kernel/declare/endpoint.ts";
+import { type IssuedToken, oauthRefusal, tokenEndpoint } from "#kernel/declare/token-endpoint.ts";
+import { cliClientId } from "./authorize-cli.ts";
+import { issueClientToken } from "./issue-client-token.ts";
+import { redeemCliCode } from "./redeem-cli-code.ts";
+
+export const oauthEndpoints: readonly Endpoint[] = [
+  tokenEndpoint("/oauth/token", { client_credentials: forProgram, authorization_code: forCommandLine }),
+  {
+    // RFC 8414, so that OAuth libraries only need the school's address.
+    path: "/.well-known/oauth-authorization-server",
+    methods: ["GET"],
+    handle: async ({ services }) =>
+      jsonReply({
+        issuer: services.publicUrl(),
+        authorization_endpoint: `${services.publicUrl()}/oauth/authorize`,
+        token_endpoint: `${services.publicUrl()}/oauth/token`,
+        response_types_supported: ["code"],
+        grant_types_supported: ["client_credentials", "authorization_code"],
+        code_challenge_methods_supported: ["S256"],
+        token_endpoint_auth_methods_supported: ["client_secret_basic", "client_secret_post", "none"],
+      }),
+  },
+];
+
+async function forProgram(request: EndpointRequest): Promise<IssuedToken> {
+  const scopes = (request.form.get("scope") ?? "").split(" ").filter((scope) => scope !== "");
+  const issued = await request.call(issueClientToken, { ...clientOf(request), scopes });
+  return {
+    access_token: issued.token,
+    expires_in: secondsUntil(issued.expiresAt, request),
+    ...(issued.areas.length > 0 && { scope: issued.areas.join(" ") }),
+  };
+}
+
+async function forCommandLine(request: EndpointRequest): Promise<IssuedToken> {
+  const { form } = request;
+  if (form.get("client_id") !== cliClientId) throw oauthRefusal("invalid_client", "This client is unknown.");
+  const { token, session } = await request.call(redeemCliCode, {
+    code: form.get("code") ?? "",
+    codeVerifier: form.get("code_verifier") ?? "",
+    redirectUri: form.get("redirect_uri") ?? "",
+  });
+  return { access_token: token, expires_in: secondsUntil(session.expiresAt, request) };
+}
+
+/** From the Authorization header, where both parts are form-encoded, or from the form (RFC 6749 §2.3.1). */
+function clientOf({ header, form }: EndpointRequest): { clientId: string; clientSecret: string } {
+  const basic = /^Basic +(\S+)$/i.exec(header("authorization") ?? "")?.[1];
+  if (basic === undefined)
+    return { clientId: form.get("client_id") ?? "", clientSecret: form.get("client_secret") ?? "" };
+  const [clientId = "", clientSecret = ""] = Buffer.from(basic, "base64")
+    .toString()
+    .split(":")
+    .map((part) => percentDecode(part));
+  return { clientId, clientSecret };
+}
+
+function secondsUntil(at: number, { now }: EndpointRequest): number {
+  return Math.floor((at - now) / 1_000);
+}

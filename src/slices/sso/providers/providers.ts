@@ -1,0 +1,94 @@
+/** Reads the rows of providers for the operations of this slice. */
+import type { Kysely } from "kysely";
+import type { IdpMetadata } from "#engines/sign-in/saml-metadata.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { SecretPlace } from "#kernel/access/stored-secrets.ts";
+import { denyNotFound, hasRole, notByToken, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { requiredProvider } from "#slices/identity/api.ts";
+import { isInDomains } from "../attempts/decision.ts";
+import type { Connection, Preset, Rules } from "../schema.ts";
+import type { IdentityProvidersTable, SsoTables } from "../tables.ts";
+import { type Protocol, presets } from "./presets.ts";
+
+/** Whoever sets up a provider decides who gets in, so a stolen access token must not be enough. */
+export const managesProviders = notByToken(hasRole("admin"));
+
+export interface StoredProvider {
+  readonly id: string;
+  readonly version: number;
+  readonly name: string;
+  readonly preset: Preset;
+  readonly protocol: Protocol;
+  readonly isEnabled: boolean;
+  readonly issuer: string | null;
+  readonly testedAt: number | null;
+  readonly connection: Connection;
+  readonly sealedSecret: string | null;
+  readonly idp: IdpMetadata | null;
+  readonly certificate: string | null;
+  readonly rules: Rules;
+}
+
+/** All providers, oldest first. There are only a few. */
+export async function allProviders(database: Database): Promise<StoredProvider[]> {
+  const rows = await tablesOf<SsoTables>(database)
+    .selectFrom("identity_providers")
+    .selectAll()
+    .orderBy("id")
+    .execute();
+  return rows.map(providerOfRow);
+}
+
+/** Null if there is none with this id. */
+export async function findProvider(db: Kysely<SsoTables>, id: string): Promise<StoredProvider | null> {
+  const row = await db.selectFrom("identity_providers").selectAll().where("id", "=", id).executeTakeFirst();
+  return row === undefined ? null : providerOfRow(row);
+}
+
+/** Refuses with `not_found`. */
+export async function requireProvider(db: Kysely<SsoTables>, id: string): Promise<StoredProvider> {
+  const provider = await findProvider(db, id);
+  if (provider === null) throw refusalOfDecision(denyNotFound("identity provider"));
+  return provider;
+}
+
+/** The addresses that the provider needs to know. */
+export function addressesOf(publicUrl: string, providerId: string) {
+  const base = `${publicUrl}/sso/${providerId}`;
+  return { callbackUrl: `${base}/callback`, metadataUrl: `${base}/metadata` };
+}
+
+/** A secret that we send only opens for its address. */
+export function secretPlace(url: string): SecretPlace {
+  return { purpose: "identity-provider", address: url };
+}
+
+/** Our SAML key is never sent, so it needs no address. */
+export const samlKeyPlace: SecretPlace = { purpose: "saml-key", address: "" };
+
+/** Only while the provider is turned on, so that turning it off lets passwords work again. */
+export const requiredByDomain = requiredProvider(async (database, email) => {
+  const providers = await allProviders(database);
+  const required = providers.find(
+    ({ isEnabled, rules }) => isEnabled && rules.isRequired && isInDomains(rules, email),
+  );
+  return required?.name ?? null;
+});
+
+function providerOfRow(row: IdentityProvidersTable): StoredProvider {
+  return {
+    id: row.id,
+    version: row.version,
+    name: row.name,
+    preset: row.preset,
+    protocol: presets[row.preset].protocol,
+    isEnabled: row.is_enabled === 1,
+    issuer: row.issuer,
+    testedAt: row.tested_at,
+    connection: JSON.parse(row.connection) as Connection,
+    sealedSecret: row.sealed_secret,
+    idp: row.idp_metadata === null ? null : (JSON.parse(row.idp_metadata) as IdpMetadata),
+    certificate: row.certificate,
+    rules: JSON.parse(row.rules) as Rules,
+  };
+}
